@@ -10,7 +10,7 @@ const readline = require('node:readline')
 
 const THINK_MS = 20 // Users are not benchmarks.
 const PATIENCE_MS = 100000
-const PASSING = /READONLY|LOADING|MASTERDOWN|NOREPLICAS|UNKNOWN|UNBLOCKED|TRYAGAIN|EXECABORT|ECONNRESET|Connection is closed/
+const PASSING = /READONLY|LOADING|MASTERDOWN|NOREPLICAS|UNKNOWN|UNBLOCKED|EXECABORT|ECONNRESET|Connection is closed/
 
 const counts = { done: 0, errors: 0 }
 const clients = []

@@ -86,7 +86,7 @@ class ApplicationsIT {
     Map<ApplicationKind, Application> running = new EnumMap<>(ApplicationKind.class);
     try {
       for (ApplicationKind kind : ApplicationKind.values()) {
-        running.put(kind, kind.start(ofCluster(onOneShard(kind, "killed"))));
+        running.put(kind, kind.start(ofCluster(prefix(kind, "killed"))));
       }
       running.forEach(ApplicationKind::awaitPart);
       int kills = ROUNDS * SHARDS;
@@ -131,16 +131,13 @@ class ApplicationsIT {
                     .allMatch(shard -> shard.master().onlineReplicas() == REPLICAS));
   }
 
-  /** Keys for one run; those of applications that live on scripts are on all shards. */
+  /**
+   * Keys for one run. A word in braces alone decides on which shard they are; those of applications
+   * that live on scripts are on all.
+   */
   private static String prefix(ApplicationKind kind, String run) {
-    return kind.isOnAllShards()
-        ? kind.name().toLowerCase(Locale.ROOT) + ":" + run + ":"
-        : onOneShard(kind, run);
-  }
-
-  /** A word in braces alone decides on which shard keys are. */
-  private static String onOneShard(ApplicationKind kind, String run) {
-    return "{" + kind.name().toLowerCase(Locale.ROOT) + "}:" + run + ":";
+    String name = kind.name().toLowerCase(Locale.ROOT);
+    return (kind.isOnAllShards() ? name : "{" + name + "}") + ":" + run + ":";
   }
 
   private static ApplicationDatabase ofCluster(String prefix) {

@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.node.engine.KeyClaims.Claim;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -8,11 +9,16 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 import io.vedette.store.loan.LoanBook;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Has commands wait whose keys are at another shard for a moment. Who reads may read with others.
- * Shard's thread only.
+ * Keys are not lent past somebody who waits for them. Shard's thread only.
  */
 public final class LentKeys {
   private static final String LEND = name(ProxyCommands.LEND);
@@ -26,83 +32,156 @@ public final class LentKeys {
   private final LoanBook book;
   private final Commands commands;
   private final WriteStream stream;
-  private boolean someWait;
+  private final Clients clients;
+  private final Consumer<Client> resume;
+  private final KeyClaims claims = new KeyClaims();
 
-  public LentKeys(LoanBook book, Commands commands, WriteStream stream) {
-    this.book = book;
-    this.commands = commands;
-    this.stream = stream;
+  /** By connection: keys that its scripts did not declare, and found to be lent. */
+  private final Map<Session, List<byte[]>> missed = new HashMap<>();
+
+  /** Whose return of keys was the last command; null: that was another one. */
+  private Session repaid;
+
+  public LentKeys(Copy copy) {
+    this.book = copy.keyspace().loans();
+    this.commands = copy.commands();
+    this.stream = copy.the(WriteStream.class);
+    this.clients = copy.clients();
+    this.resume = copy.ports().resume();
+    clients.onLeave(this::left);
   }
 
   private static String name(String subcommand) {
     return (ProxyCommands.VEDETTE + "|" + subcommand).toLowerCase(Locale.ROOT);
   }
 
-  /** Whether any key is lent; replicas only keep account of that. */
+  /** Whether any key is lent or waited for; replicas only keep account of loans. */
   boolean areAny() {
-    return !book.isEmpty() && stream.isMaster();
+    return !(book.isEmpty() && claims.isEmpty()) && stream.isMaster();
   }
 
-  /** Whether a command has had to wait since the last call of this. */
-  public boolean takeWaiting() {
-    boolean taken = someWait;
-    someWait = false;
-    return taken;
+  /**
+   * Keys are here again. Who asks for them anew right behind that keeps his turn: it is a script
+   * that needs more keys, and would need yet others once anybody has come between.
+   */
+  public void repaid(Session by) {
+    repaid = by;
+    wake();
+  }
+
+  /**
+   * Says which keys a connection's scripts lacked: their next try waits for those lent from here.
+   */
+  public void lacked(Session by, List<byte[]> keys) {
+    List<byte[]> lent = keys.stream().filter(this::isLent).toList();
+    if (lent.isEmpty()) {
+      missed.remove(by);
+    } else {
+      missed.put(by, lent);
+    }
+  }
+
+  private boolean isLent(byte[] key) {
+    return book.isLent(key, 0, key.length, true);
+  }
+
+  /** Sees to it that nobody waits behind a client that does not go on in its turn. */
+  public void tick() {
+    claims.removeAbsent();
+    wake();
+  }
+
+  private void left(Session gone) {
+    missed.remove(gone);
+    if (claims.remove(gone)) {
+      wake();
+    }
+  }
+
+  private void wake() {
+    if (!claims.isEmpty()) {
+      claims.inTurn().stream().map(clients::of).filter(Objects::nonNull).forEach(resume);
+    }
   }
 
   /** Whether a command must wait for keys. */
   boolean hold(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    boolean holds = spec != null && concern(session, spec, batch, command);
-    someWait |= holds;
-    return holds;
-  }
-
-  private boolean concern(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    Transaction transaction = session.transaction();
-    if (transaction != null) {
-      if (!spec.name().equals(Transaction.EXEC)) {
-        return false;
-      }
-      CommandBatch queued = transaction.commands();
-      for (int i = 0; i < transaction.size(); i++) {
-        if (areAmong(transaction.spec(i), queued, i)) {
-          return true;
-        }
-      }
+    boolean keepsTurn = repaid == session;
+    repaid = null;
+    if (spec == null) {
       return false;
     }
+    boolean isLoan = spec.name().equals(LEND);
+    boolean areLent = concern(session, spec, batch, command, null);
+    if (areLent || isLoan && !keepsTurn && !claims.isEmpty()) {
+      Claim claim = new Claim(isLoan);
+      concern(session, spec, batch, command, claim);
+      if (areLent || claims.isAnyAhead(session, claim)) {
+        claims.put(session, claim);
+        return true;
+      }
+    }
+    claims.remove(session);
+    return false;
+  }
+
+  /**
+   * Whether a command needs keys that are lent.
+   *
+   * @param claim gets all that it needs; null: nobody asks for that
+   */
+  private boolean concern(
+      Session session, CommandSpec spec, CommandBatch batch, int command, Claim claim) {
+    Transaction transaction = session.transaction();
     boolean carries = spec.name().equals(RUN) || spec.name().equals(RUN_SCRIPTS);
-    if (carries && spec.accepts(batch.argumentCount(command))) {
+    boolean areLent = false;
+    if (transaction != null) {
+      int executed = spec.name().equals(Transaction.EXEC) ? transaction.size() : 0;
+      for (int i = 0; i < executed; i++) {
+        areLent |= areAmong(transaction.spec(i), transaction.commands(), i, claim);
+      }
+    } else if (carries && spec.accepts(batch.argumentCount(command))) {
       CommandBatch carried = CarriedCommands.in(batch, command, COMMANDS, commands).batch();
       for (int i = 0; i < carried.size(); i++) {
-        if (areAmong(commands.resolve(carried, i), carried, i)) {
-          return true;
+        areLent |= areAmong(commands.resolve(carried, i), carried, i, claim);
+      }
+      for (byte[] key : missed.getOrDefault(session, List.of())) {
+        areLent |= isLent(key);
+        if (claim != null) {
+          claim.add(key, true);
         }
       }
-      return false;
+    } else {
+      areLent = areAmong(spec, batch, command, claim);
     }
-    return areAmong(spec, batch, command);
+    return areLent;
   }
 
-  private boolean areAmong(CommandSpec spec, CommandBatch batch, int command) {
+  private boolean areAmong(CommandSpec spec, CommandBatch batch, int command, Claim claim) {
     if (spec == null || !spec.accepts(batch.argumentCount(command))) {
       return false;
     }
     if (spec.keySpecs().isEmpty()) {
       // FLUSHALL, SWAPDB ...
-      return spec.isWrite() && !spec.isInternal();
+      boolean needsAll = spec.isWrite() && !spec.isInternal();
+      if (needsAll && claim != null) {
+        claim.addAll();
+      }
+      return needsAll && !book.isEmpty();
     }
     boolean writes =
         spec.name().equals(LEND)
             ? isForWrites(batch, command)
             : spec.mayReplicate() || spec.runsScript();
+    boolean areLent = false;
     for (int key : spec.keysIn(batch, command, 0)) {
       int offset = batch.offset(command, key);
-      if (book.isLent(batch.bytes(), offset, batch.length(command, key), writes)) {
-        return true;
+      areLent |= book.isLent(batch.bytes(), offset, batch.length(command, key), writes);
+      if (claim != null) {
+        claim.add(batch.copy(command, key, Integer.MAX_VALUE), writes);
       }
     }
-    return false;
+    return areLent;
   }
 
   /** Whether LEND says that the keys may change. */

@@ -159,7 +159,7 @@ final class LoanCommands {
     reading.remove(id);
     stream.endTransaction();
     x.reply().integer(1);
-    goOn();
+    lent.repaid(x.session());
   }
 
   private static List<byte[]> arguments(Execution x, int from) {
@@ -170,20 +170,13 @@ final class LoanCommands {
     return words;
   }
 
-  /** Keys are here again that others may be waiting for. */
-  private void goOn() {
-    if (lent.takeWaiting()) {
-      copy.ports().resumeAll().run();
-    }
-  }
-
   /** What a proxy borrowed to read it is here again when its connection ends. */
   void left(Session gone) {
     for (String id : List.copyOf(reading.keySet())) {
       if (reading.get(id) == gone) {
         reading.remove(id);
         book.end(id);
-        goOn();
+        lent.repaid(gone);
       }
     }
   }
@@ -211,6 +204,7 @@ final class LoanCommands {
     transaction.frame(borrowed);
     x.reply().array(2);
     x.transactions().run(transaction);
+    lent.lacked(x.session(), transaction.lacked() == null ? List.of() : transaction.lacked());
     if (transaction.lacked() != null) {
       throw new CommandError(LackedKeys.error(ProxyCommands.LACKING, transaction.lacked()));
     }

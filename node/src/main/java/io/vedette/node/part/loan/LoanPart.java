@@ -50,6 +50,7 @@ public final class LoanPart implements Part {
   private final Copy copy;
   private final LoanBook book;
   private final WriteStream stream;
+  private final LentKeys lent;
   private final LoanCommands commands;
   private final Map<String, Long> nextWordMs = new HashMap<>();
   private long reservedUntilMs;
@@ -59,7 +60,7 @@ public final class LoanPart implements Part {
     this.copy = copy;
     this.book = copy.keyspace().loans();
     this.stream = copy.the(WriteStream.class);
-    LentKeys lent = new LentKeys(book, copy.commands(), stream);
+    this.lent = new LentKeys(copy);
     copy.offer(LentKeys.class, lent);
     this.commands = new LoanCommands(copy, lent);
     commands.register(copy.commands());
@@ -87,6 +88,7 @@ public final class LoanPart implements Part {
 
   @Override
   public void tick() {
+    lent.tick();
     long nowMs = copy.clock().monotonicMs();
     if (reservedUntilMs > 0 && nowMs >= reservedUntilMs) {
       reservedUntilMs = 0;

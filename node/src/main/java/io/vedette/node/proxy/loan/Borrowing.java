@@ -50,13 +50,17 @@ final class Borrowing {
   /** How many keys that may be. */
   static final int MOST_FOUND = 10_000;
 
+  /** From so many times on it seems that others change which keys these are. */
+  private static final int OUTRUN_FINDS = 2;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final ProxyCore core;
   private final Loans loans;
   private final ProxySession session;
   private final Pending place;
   private final JointCommands commands;
   private final Asker asker;
-  private final long sinceMs;
   private final List<byte[]> watched;
 
   /** Whether the client keeps what it reads. */
@@ -70,6 +74,12 @@ final class Borrowing {
 
   /** How often more of them were found. */
   private int finds;
+
+  /** When the first try failed. To wait for one's turn is no failure, however many are ahead. */
+  private long failingSinceMs = NEVER;
+
+  /** Whether the last try lacked only keys that were known to be needed. */
+  private boolean hasMissed;
 
   private String id;
   private List<Lender> lenders = List.of();
@@ -98,7 +108,6 @@ final class Borrowing {
     this.place = place;
     this.commands = commands;
     this.asker = new LoanAsker(session.protocol(), session.written());
-    this.sinceMs = core.nowMs();
     this.watched = commands.watched() == null ? List.of() : commands.watched().keys();
     this.behind = place.behind;
     this.isKept = core.trackers().keeps(session);
@@ -115,6 +124,10 @@ final class Borrowing {
   void begin() {
     if (!session.isNext(place.whole == null ? place : place.whole)) {
       loans.later(this);
+      return;
+    }
+    if (!hasTurn()) {
+      endParties();
       return;
     }
     id = loans.newId();
@@ -139,6 +152,24 @@ final class Borrowing {
     } else {
       lend(0);
     }
+  }
+
+  private boolean hasTurn() {
+    boolean isOutrun = finds >= OUTRUN_FINDS;
+    boolean mayHaveRivals = commands.callsScripts() && (isOutrun || loans.rivals().areAny());
+    return !mayHaveRivals || loans.rivals().admit(subject(), this, isOutrun);
+  }
+
+  private void leaveRivals() {
+    if (commands.callsScripts() && loans.rivals().areAny()) {
+      loans.rivals().leave(subject(), this);
+    }
+  }
+
+  /** What rivals are known by: the first key that they name, or that they name none. */
+  private HashedBytes subject() {
+    List<byte[]> named = core.keysOf(requests());
+    return new HashedBytes(named.isEmpty() ? new byte[0] : named.getFirst());
   }
 
   /** What is watched is borrowed, too: so it stays as it is until the end. */
@@ -266,13 +297,16 @@ final class Borrowing {
     core.roamingScripts().seen(requests(), true);
     int before = found.size();
     keys.forEach(key -> found.add(new HashedBytes(key)));
+    boolean hadMissed = hasMissed;
+    hasMissed = found.size() == before;
     if (commands.watched() != null) {
       session.lacks(found.stream().map(HashedBytes::bytes).toList());
       again();
-    } else if (found.size() == before) {
-      // Others have these keys, which are of the shard that executes, for a moment.
+    } else if (hasMissed && hadMissed) {
+      // Had they only been lent to others, the second try would have waited: slots are moving.
+      hasMissed = false;
       again();
-    } else if (++finds > MOST_FINDS || found.size() > MOST_FOUND) {
+    } else if (!hasMissed && ++finds > MOST_FINDS || found.size() > MOST_FOUND) {
       giveBack();
       error("ERR " + ProxyCommands.FOREIGN_KEY);
     } else {
@@ -404,8 +438,10 @@ final class Borrowing {
       return;
     }
     long timeoutMs = core.parking().timeoutMs();
-    if (core.nowMs() - sinceMs < timeoutMs) {
+    failingSinceMs = Math.min(failingSinceMs, core.nowMs());
+    if (core.nowMs() - failingSinceMs < timeoutMs) {
       endParties();
+      leaveRivals();
       loans.later(this);
     } else {
       error(
@@ -472,6 +508,7 @@ final class Borrowing {
   private void end() {
     endParties();
     id = "";
+    leaveRivals();
     loans.ended(this);
     if (behind != null) {
       behind.run();

@@ -33,10 +33,15 @@ public final class Loans implements AcrossShards {
   private final Set<Borrowing> running = new HashSet<>();
   private final ArrayDeque<Borrowing> waiting = new ArrayDeque<>();
   private List<Borrowing> again = new ArrayList<>();
+  private final Rivals rivals = new Rivals();
   private final Set<String> settling = new HashSet<>();
 
   public Loans(ProxyCore core) {
     this.core = core;
+  }
+
+  Rivals rivals() {
+    return rivals;
   }
 
   String newId() {
