@@ -17,6 +17,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -97,16 +100,23 @@ class ApplicationsIT {
           awaitReplicas();
         }
       }
-      running.forEach(
-          (kind, application) ->
-              System.out.printf(
-                  Locale.ROOT,
-                  "%s, its master killed (%d): %s%n",
-                  kind,
-                  ROUNDS,
-                  application.finish()));
+      finishTogether(running);
     } finally {
       running.values().forEach(Application::close);
+    }
+  }
+
+  /** Otherwise queues would go on growing while others work off theirs. */
+  private static void finishTogether(Map<ApplicationKind, Application> running) {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      Map<ApplicationKind, CompletableFuture<String>> accounts =
+          new EnumMap<>(ApplicationKind.class);
+      running.forEach(
+          (kind, one) -> accounts.put(kind, CompletableFuture.supplyAsync(one::finish, threads)));
+      accounts.forEach(
+          (kind, account) ->
+              System.out.printf(
+                  Locale.ROOT, "%s, its master killed (%d): %s%n", kind, ROUNDS, account.join()));
     }
   }
 
