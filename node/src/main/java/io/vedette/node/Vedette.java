@@ -1,6 +1,5 @@
 package io.vedette.node;
 
-import com.typesafe.config.ConfigFactory;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.part.client.ClientDirectives;
 import io.vedette.node.part.memory.MemoryPart;
@@ -53,18 +52,6 @@ public final class Vedette implements AutoCloseable {
       akka.jvm-exit-on-fatal-error = off
       """;
 
-  /** What Akka needs, found out once. */
-  private static final class Defaults {
-    static final LoneCopy.Akka AKKA = akka();
-
-    private static LoneCopy.Akka akka() {
-      ClassLoader classes = new GuestClasses();
-      return new LoneCopy.Akka(
-          ConfigFactory.parseString(QUIET).withFallback(ConfigFactory.defaultReference(classes)),
-          classes);
-    }
-  }
-
   /** Many tests are over by then, and needed nobody but the copy itself. */
   private static final long ACTORS_AFTER_MS = 1_000;
 
@@ -93,7 +80,7 @@ public final class Vedette implements AutoCloseable {
           new LoneCopy(
               new ShardCopy.Host(
                   loops, config, Optional.empty(), MemoryPart.ofGuest(), end, new NodeWeb()),
-              () -> Defaults.AKKA,
+              QUIET,
               (port, _) -> FreePort.open(config, port),
               () -> serves.complete(null)));
       loops.later(0, ACTORS_AFTER_MS, copy.join()::beActor);

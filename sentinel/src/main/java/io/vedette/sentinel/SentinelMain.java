@@ -2,11 +2,14 @@ package io.vedette.sentinel;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import akka.persistence.Persistence;
+import akka.persistence.typed.PersistenceId;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.Usage;
+import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.control.OwnedFolder;
 import io.vedette.protocol.login.LoginDirectives;
@@ -173,7 +176,10 @@ public final class SentinelMain {
     return ActorSystem.create(
         SentinelGuardian.create(settings, config, loop, transport, ready, wire, routes),
         ControlPlane.SYSTEM_NAME,
-        ControlPlane.config(SentinelPersistence.config(dir)));
+        BootstrapAdapter.setup(
+            ControlPlane.config(SentinelPersistence.config(dir)),
+            Persistence.class,
+            PersistenceId.class));
   }
 
   /** The sentinel's id: made at its first start, kept in its directory. */

@@ -5,12 +5,9 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import java.time.Duration;
 
 /** One shard copy. Its dispatcher is the event loop of its port, see {@link ShardRunner}. */
 public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
-  private static final Duration TICK_EVERY = Duration.ofMillis(ShardRunner.TICK_EVERY_MS);
-
   private final ShardDuties duties;
 
   private ShardActor(ActorContext<ShardMessage> context, ShardDuties duties) {
@@ -31,13 +28,9 @@ public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
   private static Behavior<ShardMessage> create(ShardRunner copy) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers -> {
-                  ShardDuties duties =
-                      copy.handOver(context.getSelf()::tell, children -> children.adopt(context));
-                  timers.startTimerWithFixedDelay(ShardMessage.Tick.INSTANCE, TICK_EVERY);
-                  return new ShardActor(context, duties);
-                }));
+            new ShardActor(
+                context,
+                copy.handOver(context.getSelf()::tell, children -> children.adopt(context))));
   }
 
   @Override

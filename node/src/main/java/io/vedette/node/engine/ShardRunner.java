@@ -12,14 +12,13 @@ import java.util.function.Function;
  * an actor system; until then tasks of the loop do, for a copy shall serve before.
  */
 public final class ShardRunner implements ShardInbox {
-  static final long TICK_EVERY_MS = 100;
+  private static final long TICK_EVERY_NS = 100_000_000;
 
   private final ScheduledExecutorService loop;
   private final ChildrenAdapter children;
   private volatile ShardInbox way = this::tellLoop;
   // Of the shard's thread.
   private ShardDuties duties;
-  private Future<?> ticks;
   private boolean isActor;
 
   /**
@@ -58,12 +57,18 @@ public final class ShardRunner implements ShardInbox {
             task -> tell(new ShardMessage.Task(task)),
             this::after);
     duties = new ShardDuties(assembly.apply(ports));
-    ticks =
-        loop.scheduleWithFixedDelay(
-            () -> tell(ShardMessage.Tick.INSTANCE),
-            TICK_EVERY_MS,
-            TICK_EVERY_MS,
-            TimeUnit.MILLISECONDS);
+    awaitTick();
+  }
+
+  /** All copies of a loop tick at the same moments, so that it is woken once for them. */
+  private void awaitTick() {
+    long inNs = TICK_EVERY_NS - Math.floorMod(System.nanoTime(), TICK_EVERY_NS);
+    loop.schedule(this::tick, inNs, TimeUnit.NANOSECONDS);
+  }
+
+  private void tick() {
+    tell(ShardMessage.Tick.INSTANCE);
+    awaitTick();
   }
 
   private Runnable after(long delayMs, Runnable task) {
@@ -96,7 +101,6 @@ public final class ShardRunner implements ShardInbox {
    * @return what it does about each message
    */
   ShardDuties handOver(ShardInbox actor, Consumer<ChildrenAdapter> adoption) {
-    ticks.cancel(false);
     // What the loop was told before comes first, and an actor may start others only in its turn.
     loop.execute(
         () -> {

@@ -1,7 +1,5 @@
 package io.vedette.node.process;
 
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
@@ -10,12 +8,12 @@ import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.ShardRunner;
 import io.vedette.node.engine.loop.LoopDispatchers;
 import io.vedette.node.part.standalone.ServerDirectives;
+import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,16 +39,8 @@ public final class LoneCopy {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long TERMINATION_SECONDS = 10;
 
-  /**
-   * How Akka runs in this process.
-   *
-   * @param config all the rest of it, Akka's own defaults included
-   * @param classes where it finds its own
-   */
-  public record Akka(Config config, ClassLoader classes) {}
-
   private final ShardCopy.Host host;
-  private final Supplier<Akka> akka;
+  private final String akka;
   private final CompletableFuture<ShardRunner> copy = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private final CompletableFuture<ActorSystem<Void>> actors = new CompletableFuture<>();
@@ -58,12 +48,11 @@ public final class LoneCopy {
   /**
    * Starts it; returns when its port is open.
    *
-   * @param akka asked when there shall be an actor system
+   * @param akka settings of this process for the actor system
    * @param serves told when the copy has loaded what its files hold; on its thread
    * @throws Exception if the port, or a file, is refused; the message is for the operator
    */
-  public LoneCopy(
-      ShardCopy.Host host, Supplier<Akka> akka, ShardCopy.Opening opening, Runnable serves)
+  public LoneCopy(ShardCopy.Host host, String akka, ShardCopy.Opening opening, Runnable serves)
       throws Exception {
     this.host = host;
     this.akka = akka;
@@ -96,13 +85,12 @@ public final class LoneCopy {
       return;
     }
     try {
-      Akka settings = akka.get();
       LoopDispatchers dispatchers = new LoopDispatchers(host.loops());
       Config config =
           dispatchers
               .config()
-              .withFallback(ConfigFactory.parseString(AKKA))
-              .withFallback(settings.config());
+              .withFallback(ConfigFactory.parseString(AKKA + akka))
+              .withFallback(ControlPlane.COARSE_TIMERS);
       actors.complete(
           ActorSystem.create(
               Behaviors.setup(
@@ -111,8 +99,7 @@ public final class LoneCopy {
                     return Behaviors.empty();
                   }),
               ControlPlane.SYSTEM_NAME,
-              ActorSystemSetup.create(
-                  BootstrapSetup.create(config).withClassloader(settings.classes()), dispatchers)));
+              BootstrapAdapter.setup(config).and(dispatchers)));
     } catch (RuntimeException | Error e) {
       actors.completeExceptionally(e);
       host.end().fail(e);

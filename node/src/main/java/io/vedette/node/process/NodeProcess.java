@@ -1,8 +1,6 @@
 package io.vedette.node.process;
 
-import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -26,6 +24,7 @@ import io.vedette.node.proxy.ProxyActor;
 import io.vedette.protocol.config.CommandLine;
 import io.vedette.protocol.config.ConfigFile;
 import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.control.MembershipAdapter;
 import io.vedette.protocol.control.OwnedFolder;
@@ -131,9 +130,13 @@ public final class NodeProcess {
         ActorSystem.create(
             guardian(identity, sentinels, host, proxy, wire, admission),
             ControlPlane.SYSTEM_NAME,
-            ActorSystemSetup.create(
-                BootstrapSetup.create(ControlPlane.config(dispatchers.config().withFallback(END))),
-                dispatchers));
+            BootstrapAdapter.setup(
+                    ControlPlane.config(
+                        dispatchers
+                            .config()
+                            .withFallback(END)
+                            .withFallback(ControlPlane.COARSE_TIMERS)))
+                .and(dispatchers));
     MembershipAdapter.join(
         system,
         wire,

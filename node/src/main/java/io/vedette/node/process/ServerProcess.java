@@ -1,6 +1,5 @@
 package io.vedette.node.process;
 
-import com.typesafe.config.ConfigFactory;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.logging.ServerLog;
@@ -84,10 +83,7 @@ public final class ServerProcess {
     LoneCopy copy =
         new LoneCopy(
             new ShardCopy.Host(loops, config, file, end, web),
-            () ->
-                new LoneCopy.Akka(
-                    ConfigFactory.parseString(LOGGING).withFallback(ConfigFactory.load()),
-                    ServerProcess.class.getClassLoader()),
+            LOGGING,
             (port, _) -> ServerAddresses.open(config, port),
             serves::countDown);
     copy.beActor();

@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.control.MembershipAdapter;
 import io.vedette.protocol.control.SharedConfiguration;
@@ -71,7 +72,10 @@ public final class ProxyGuardian {
     }
     ActorSystem<Void> system =
         ActorSystem.create(
-            guardian(config, port, wire), ControlPlane.SYSTEM_NAME, ControlPlane.config(END));
+            guardian(config, port, wire),
+            ControlPlane.SYSTEM_NAME,
+            BootstrapAdapter.setup(
+                ControlPlane.config(END.withFallback(ControlPlane.COARSE_TIMERS))));
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),

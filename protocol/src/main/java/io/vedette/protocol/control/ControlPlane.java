@@ -27,6 +27,10 @@ public final class ControlPlane {
   /** Name of the well-known actor of a sentinel process. */
   public static final String SENTINEL_ACTOR = "sentinel";
 
+  /** For processes whose actors are in no hurry: each tick wakes a thread, mostly for nothing. */
+  public static final Config COARSE_TIMERS =
+      ConfigFactory.parseString("akka.scheduler.tick-duration = 50ms");
+
   /** Begins the role that is a process's name. */
   static final String NAME_ROLE = "name:";
 
@@ -39,13 +43,10 @@ public final class ControlPlane {
    * The Akka configuration of a process's own actors, which nobody reaches from outside.
    *
    * @param additions settings of the process's own, over the shared ones
-   * @return a resolved configuration for {@code ActorSystem.create}
+   * @return settings for {@link BootstrapAdapter}
    */
   public static Config config(Config additions) {
-    return additions
-        .withFallback(resource(RESOURCE))
-        .withFallback(ConfigFactory.defaultReference())
-        .resolve();
+    return additions.withFallback(resource(RESOURCE));
   }
 
   private static Config resource(String name) {

@@ -2,7 +2,6 @@ package io.vedette.protocol.control;
 
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
-import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -11,13 +10,18 @@ import akka.cluster.ClusterEvent.ClusterDomainEvent;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.UniqueAddress;
+import akka.cluster.ddata.ReplicatorSettings;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterCommand;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
+import akka.remote.RemoteSettings;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import akka.stream.Materializer;
+import com.typesafe.config.Config;
+import com.typesafe.sslconfig.ssl.SSLConfigSettings;
 import io.vedette.protocol.message.ControlMessage;
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.topology.Endpoint;
@@ -64,10 +68,8 @@ final class MemberSystemAdapter {
       throws IOException {
     InetSocketAddress address = freeLoopback();
     ActorSystemSetup setup =
-        ActorSystemSetup.create(
-            BootstrapSetup.create(
-                ControlPlane.membership(
-                    wire.control(), address, wire.tls().isPresent(), name, roles)));
+        setup(
+            ControlPlane.membership(wire.control(), address, wire.tls().isPresent(), name, roles));
     if (wire.tls().isPresent()) {
       MemberTlsAdapter tls = new MemberTlsAdapter(wire.tls().get());
       setup = setup.and(SSLEngineProviderSetup.create(akka -> tls));
@@ -76,6 +78,18 @@ final class MemberSystemAdapter {
         ActorSystem.create(guardian(wire, history), ControlPlane.SYSTEM_NAME, setup);
     wire.join(address, new RemotingAdapter(system));
     return new MemberSystemAdapter(system);
+  }
+
+  static ActorSystemSetup setup(Config settings) {
+    return BootstrapAdapter.setup(
+        settings,
+        Materializer.class,
+        SSLConfigSettings.class,
+        RemoteSettings.class,
+        Member.class,
+        ReplicatorSettings.class,
+        Cluster.class,
+        ControlMessage.class);
   }
 
   /**

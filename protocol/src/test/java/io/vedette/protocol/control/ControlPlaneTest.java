@@ -2,6 +2,7 @@ package io.vedette.protocol.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.BootstrapSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.protocol.topology.Endpoint;
@@ -12,12 +13,17 @@ import org.junit.jupiter.api.Test;
 
 class ControlPlaneTest {
   private final Config membership =
-      ControlPlane.membership(
-          new Endpoint("10.0.0.1", 7001),
-          new InetSocketAddress("127.0.0.2", 40001),
-          true,
-          "node-1",
-          List.of("node"));
+      MemberSystemAdapter.setup(
+              ControlPlane.membership(
+                  new Endpoint("10.0.0.1", 7001),
+                  new InetSocketAddress("127.0.0.2", 40001),
+                  true,
+                  "node-1",
+                  List.of("node")))
+          .get(BootstrapSetup.class)
+          .orElseThrow()
+          .config()
+          .get();
 
   @Test
   void namesTheProcess() {
@@ -64,5 +70,23 @@ class ControlPlaneTest {
   void pathOfAWellKnownActor() {
     assertThat(ControlPlane.actorPath("10.0.0.2:7000", ControlPlane.SENTINEL_ACTOR))
         .isEqualTo("akka://vedette@10.0.0.2:7000/user/sentinel");
+  }
+
+  @Test
+  void localActorsLoadNothingOfTheCluster() {
+    Config local =
+        BootstrapAdapter.setup(ConfigFactory.empty())
+            .get(BootstrapSetup.class)
+            .orElseThrow()
+            .config()
+            .get();
+    assertThat(local.getObject("akka.actor.serializers"))
+        .containsKey("typed-misc")
+        .doesNotContainKeys("akka-cluster", "artery");
+    assertThat(local.getStringList("akka.library-extensions"))
+        .hasSize(2)
+        .noneMatch(name -> name.contains("stream"));
+    assertThat(membership.getObject("akka.actor.serializers"))
+        .containsKeys("akka-cluster", "artery", "vedette");
   }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.vedette.protocol.access.AccessRuleException;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigLine;
+import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.process.Systemd;
@@ -156,7 +157,9 @@ public final class RedisSentinelMain {
             port::publish);
     api.system =
         ActorSystem.create(
-            actor.behavior(), ControlPlane.SYSTEM_NAME, ControlPlane.config(ConfigFactory.empty()));
+            actor.behavior(),
+            ControlPlane.SYSTEM_NAME,
+            BootstrapAdapter.setup(ControlPlane.config(ConfigFactory.empty())));
     port.bind(settings.get(RedisSentinelSettings.BIND), port());
     return api.system;
   }
