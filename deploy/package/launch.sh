@@ -22,7 +22,9 @@ record_starts() {
   local log=$caches.log reason
   say "recording how the processes start, so that they start fast (once; about half a minute)"
   rm -rf "$caches.new" && mkdir -p "$caches.new" || return
-  if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&-; then
+  if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&- &&
+    archive_classes server server >>"$log" 2>&1 9>&- && archive_classes node server node proxy >>"$log" 2>&1 9>&-; then
+    rm "$caches.new"/{server,node,proxy}.aot
     rm -rf "$caches"
     mv "$caches.new" "$caches"
   else
@@ -31,6 +33,17 @@ record_starts() {
     return 1
   fi
 }
+
+# ROLE RECORDED...: makes a role's archive of the classes that the recorded roles have listed.
+archive_classes() (
+  cd "$caches.new" || exit
+  role=$1
+  shift
+  # Classes have other numbers in each list.
+  sed 's/ id: [0-9]*$//' "${@/%/.aot}" | awk '!/ source: / && !seen[$0]++' >classes
+  export VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=$role.jsa"
+  VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm classes
+)
 
 # Sets maxmemory to the bytes that the process will find in its configuration, where the last word counts; 0: none.
 find_maxmemory() {
@@ -95,7 +108,7 @@ last_maxmemory() {
 size_heap() {
   find_maxmemory "$@"
   [ "$maxmemory" -gt 0 ] || return
-  jvm+=(-Xms32m -XX:ZUncommitDelay=1)
+  jvm+=(-XX:ZUncommitDelay=1)
   jvm+=("-Xmx$(((maxmemory / 8 * 9 >> 20) + 80))m" "-XX:MaxDirectMemorySize=$(((maxmemory >> 22) + 32))m")
 }
 
@@ -109,6 +122,24 @@ is_current() {
   return 0
 }
 
+# Adds to jvm what has a role start from its cache, or record for one. Under ZGC an AOT cache keeps no lambdas, as a plain
+# archive of classes does, which is made of a list of them. Nodes and proxies share one, and so its memory.
+use_cache() {
+  local cache=$caches/$1.aot record=AOTCacheOutput use=AOTCache
+  case $1 in
+    server | node | proxy) cache=$caches/${1/proxy/node}.jsa record=DumpLoadedClassList use=SharedArchiveFile ;;
+  esac
+  if [ -n "${VEDETTE_AOT_OUT:-}" ]; then
+    jvm+=("-XX:$record=$VEDETTE_AOT_OUT")
+    unset VEDETTE_AOT_OUT
+  elif [ "${VEDETTE_AOT:-}" != never ] && [ -f "$cache" ] && is_current "$cache"; then
+    # By itself the JVM moves a cache to another address each time, which takes it longer than all the rest; and it
+    # compiles at once whatever it compiled when it recorded.
+    jvm+=("-XX:$use=$cache" -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
+      "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
+  fi
+}
+
 # Sets class_path.
 join_jars() {
   local IFS=:
@@ -116,7 +147,7 @@ join_jars() {
 }
 
 run() {
-  local role=$1 main=$2 cache class_path
+  local role=$1 main=$2 class_path
   shift 2
   join_jars
   jvm=(-XX:+UseCompactObjectHeaders --sun-misc-unsafe-memory-access=allow
@@ -130,29 +161,33 @@ run() {
     -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=0)
   # Netty loads native code from a file that it writes: /tmp may be full, or run nothing.
   [ -z "${natives:-}" ] || jvm+=("-Dio.netty.native.workdir=$natives")
+  if [ "$role" != deploy ]; then
+    # Higher thresholds than usual keep the compilers from what only a start needs, which took them as long as the start
+    # itself; under load they are passed within a second.
+    jvm+=(-XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=15000
+      -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000)
+    # Memory that buffers and compilers have used and freed would otherwise stay with the process.
+    export MALLOC_ARENA_MAX=2
+    jvm+=(-XX:TrimNativeHeapInterval=5000)
+  fi
   case $role in
-    # The heap grows when data comes: committing a part of a large machine's memory at the start takes
-    # longer than everything else the JVM does then. Thresholds four times the usual ones keep the slow
-    # compiler from competing with the start; under load they are passed within a second.
     server | node | proxy)
       # Scripts recurse on the loops' own stacks, and long ones are compiled like short ones.
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
-      # Without a need the heap is not collected until a tenth of it is full: an idle process would grow that far.
-      jvm+=(-XX:+UseZGC -Xms64m -XX:ZCollectionIntervalMinor=30 -XX:Tier4InvocationThreshold=20000
-        -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000)
-      if [ "$role" != proxy ]; then
-        # Memory that buffers, compiler and heap have used and freed would otherwise stay with the process.
-        export MALLOC_ARENA_MAX=2
-        jvm+=(-XX:TrimNativeHeapInterval=5000 -XX:ZUncommitDelay=5)
+      # The heap grows when data comes, and shrinks when they go: HeapGoal has it collected. What has lived through
+      # two collections is data, and shall not be looked at by a dozen more.
+      jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
+      # Without a need the heap is not collected until a tenth of it is full. A proxy has no data to look at then.
+      if [ "$role" = proxy ]; then
+        jvm+=(-XX:ZCollectionIntervalMinor=5)
+      else
+        jvm+=(-XX:ZCollectionIntervalMinor=30)
         size_heap "${@:2}"
       fi
       ;;
     # Sentinels compute little, but unseal hundreds of reports a second where there are many shards: only the slow
     # compiler knows the processor's instructions for that.
-    sentinel)
-      jvm+=(-XX:+UseSerialGC -Xmx128m -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400
-        -XX:Tier4CompileThreshold=60000)
-      ;;
+    sentinel) jvm+=(-XX:+UseSerialGC -Xms40m -Xmn8m -Xmx128m) ;;
     deploy)
       jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
@@ -162,23 +197,7 @@ run() {
       esac
       ;;
   esac
-  if [ "$role" = proxy ]; then
-    # It has no data: what clients leave is collected every few seconds, however large the heap may grow, and what a
-    # peak took goes back to the machine within a minute.
-    export MALLOC_ARENA_MAX=2
-    jvm+=(-XX:ZCollectionIntervalMinor=5 -XX:ZCollectionIntervalMajor=20 -XX:ZUncommitDelay=5
-      -XX:TrimNativeHeapInterval=5000)
-  fi
-  # A server loads what a node loads.
-  cache=$caches/${role/server/node}.aot
-  if [ -n "${VEDETTE_AOT_OUT:-}" ]; then
-    jvm+=("-XX:AOTCacheOutput=$VEDETTE_AOT_OUT")
-    unset VEDETTE_AOT_OUT
-  elif [ "${VEDETTE_AOT:-}" != never ] && [ -f "$cache" ] && is_current "$cache"; then
-    # By itself the JVM moves a cache to another address each time, which takes it longer than all the rest.
-    jvm+=("-XX:AOTCache=$cache" -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
-      "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
-  fi
+  use_cache "$role"
   # A list of jars has colons between them, and no way to write one that belongs to a name.
   case $home in *:*) die "cannot run from '$home': Java wants a folder without ':' in its name" ;; esac
   shopt -s execfail

@@ -1,5 +1,6 @@
 package io.vedette.node;
 
+import io.vedette.node.machine.HeapGoal;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
 import io.vedette.node.proxy.ProxyGuardian;
@@ -35,7 +36,10 @@ public final class NodeMain {
       switch (role) {
         case "server" -> ServerProcess.start(rest);
         case "node" -> NodeProcess.start(rest);
-        case "proxy" -> ProxyGuardian.start(rest);
+        case "proxy" -> {
+          ProxyGuardian.start(rest);
+          HeapGoal.begin();
+        }
         default -> throw new IllegalArgumentException("usage: server|node|proxy ...");
       }
     } catch (Exception e) {

@@ -3,6 +3,7 @@ package io.vedette.node.machine;
 import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
+import io.vedette.protocol.pages.HeapLimit;
 import io.vedette.protocol.process.Recurring;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -24,14 +25,15 @@ import javax.management.openmbean.CompositeData;
  * else sets it, and a process that only hosts a server for its own ends has no such goal.
  */
 public final class HeapGoal {
-  /** Garbage that may gather however little is alive. */
+  /** Garbage that may gather however little is alive. With 32 MB ZGC never came to rest. */
   private static final long ROOM_BYTES = 256L << 20;
 
   /** What the program is at work with, garbage included, however much lies outside of the heap. */
   private static final long LEAST_BYTES = 64L << 20;
 
   /**
-   * Smaller heaps are left alone: to look after one takes 50 ms of processor time to begin with.
+   * Smaller heaps have no goal: to follow the collector takes 50 ms of processor time to begin
+   * with.
    */
   private static final long FROM_BYTES = 192L << 20;
 
@@ -47,13 +49,17 @@ public final class HeapGoal {
   /** Its collections, which it tells apart from their pauses. */
   private static final String COLLECTIONS = "Cycles";
 
-  private final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
   private final LeftoverGarbage garbage = new LeftoverGarbage();
   private final AtomicLong dataBytes = new AtomicLong();
   private boolean follows;
 
   /** In the heap after the last collection; {@link #ANY} until one was looked at. */
   private long aliveBytes = ANY;
+
+  private long allocatedBytes;
+
+  /** Allocated in a second. It rises at once, and falls by halves: loads have gaps. */
+  private long rateBytes;
 
   private long pageBytes;
   private long goalBytes = Runtime.getRuntime().maxMemory();
@@ -64,6 +70,7 @@ public final class HeapGoal {
   public static HeapGoal begin() {
     HeapGoal goal = new HeapGoal();
     Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
+    HeapLimit.follow(goal::outside);
     return goal;
   }
 
@@ -73,30 +80,32 @@ public final class HeapGoal {
   }
 
   private void lookForEver() {
-    while (true) {
-      LockSupport.parkNanos(this, LOOK_EVERY_NS);
+    LockSupport.parkNanos(this, LOOK_EVERY_NS);
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    for (; ; LockSupport.parkNanos(this, LOOK_EVERY_NS)) {
       try {
-        look();
+        look(threads.getTotalThreadAllocatedBytes());
       } catch (RuntimeException | Error _) {
         // No heap needs another look more than a full one.
-        garbage.collected(usedBytes(), dataInHeap());
+        garbage.collected(usedBytes(), dataBytes.get());
       }
     }
   }
 
-  private void look() {
-    if (Runtime.getRuntime().totalMemory() < FROM_BYTES) {
-      return;
-    }
-    if (!follows) {
+  private void look(long allAllocatedBytes) {
+    rateBytes = Math.max(rateBytes / 2, allAllocatedBytes - allocatedBytes);
+    allocatedBytes = allAllocatedBytes;
+    if (!follows && Runtime.getRuntime().totalMemory() >= FROM_BYTES) {
       follows = true;
       follow();
     }
-    if (garbage.isDue(threads.getTotalThreadAllocatedBytes(), usedBytes(), dataInHeap())) {
+    long data = dataBytes.get();
+    if (garbage.isDue(rateBytes, usedBytes(), data)) {
       if (stopsNobody()) {
         System.gc();
       }
-      garbage.collected(usedBytes(), dataInHeap());
+      // What was deleted meanwhile may have been taken for alive.
+      garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
     }
   }
 
@@ -106,12 +115,9 @@ public final class HeapGoal {
         .allMatch(collector -> collector.getName().startsWith(ZGC));
   }
 
-  private static long usedBytes() {
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-  }
-
-  private synchronized long dataInHeap() {
-    return Math.max(0, dataBytes.get() - pageBytes);
+  /** Pages count as well: those that nobody gave back are found by a collection. */
+  private synchronized long usedBytes() {
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + pageBytes;
   }
 
   private void follow() {
@@ -147,7 +153,7 @@ public final class HeapGoal {
   }
 
   /** Long values have so much memory of their own; from any thread. */
-  public synchronized void outside(long bytes) {
+  private synchronized void outside(long bytes) {
     pageBytes = bytes;
     aim();
   }

@@ -2,59 +2,49 @@ package io.vedette.node.machine;
 
 /**
  * Decides when a heap is worth a collection that nothing else will cause. The collector runs when
- * memory is asked for: what a peak or a {@code FLUSHALL} left behind would stay with a process that
- * asks for little. Pure.
+ * memory is asked for: what a start, a peak or a {@code FLUSHALL} left behind would stay with a
+ * process that asks for little. Pure.
  */
 final class LeftoverGarbage {
-  /** What the program itself has alive, more or less. */
-  static final long PROGRAM_BYTES = 48L << 20;
-
   /** Less is not worth looking at everything that is alive. */
-  static final long LEAST_BYTES = 32L << 20;
+  static final long LEAST_BYTES = 12L << 20;
 
-  /** Who allocates more between two looks is at work, and the collector comes by itself. */
-  static final long BUSY_BYTES = 16L << 20;
-
-  /** Looks in a row at which the process must not have been at work. */
-  private static final int QUIET_LOOKS = 5;
-
-  /** Looks between two collections: whoever works a little all the time must not pay for more. */
+  /**
+   * Looks between two collections. Nor is garbage collected that would be there again within as
+   * many: the collector comes by itself to a process that is at work.
+   */
   static final int PAUSE_LOOKS = 30;
 
-  private int quietLooks;
   private int looksToPause;
-  private long allocatedBefore;
 
-  /** What is in the heap beside data and program, as far as the last collection could not help. */
+  /** The data at the last collection. */
+  private long formerDataBytes;
+
+  /** What is in use beside the data, as far as the last collection could not help. */
   private long keptBytes;
 
   /**
    * Looks once more; to be done every second.
    *
-   * @param allocatedBytes by all threads since the process began
-   * @param usedBytes of the heap, garbage included
-   * @param dataBytes that are known to be alive in it
+   * @param rateBytes allocated from one look to the next, of late
+   * @param usedBytes garbage included
+   * @param dataBytes that are known to be alive
    * @return whether to collect now; {@link #collected} is to follow
    */
-  boolean isDue(long allocatedBytes, long usedBytes, long dataBytes) {
-    looksToPause = Math.max(0, looksToPause - 1);
-    quietLooks = allocatedBytes - allocatedBefore > BUSY_BYTES ? 0 : quietLooks + 1;
-    allocatedBefore = allocatedBytes;
-    long surplus = surplus(usedBytes, dataBytes);
-    keptBytes = Math.min(keptBytes, surplus);
+  boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
+    boolean areMostGone = formerDataBytes - 2 * dataBytes > LEAST_BYTES;
+    looksToPause = areMostGone ? 0 : Math.max(0, looksToPause - 1);
+    keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
+    long garbageBytes = usedBytes - dataBytes - keptBytes;
     return looksToPause == 0
-        && quietLooks >= QUIET_LOOKS
-        && surplus - keptBytes > Math.max(LEAST_BYTES, dataBytes / 8);
+        && garbageBytes > rateBytes * PAUSE_LOOKS
+        && garbageBytes > Math.max(LEAST_BYTES, dataBytes / 8);
   }
 
-  /** A collection has ended with so much in the heap. */
+  /** A collection has ended with so much in use. */
   void collected(long usedBytes, long dataBytes) {
     looksToPause = PAUSE_LOOKS;
-    quietLooks = 0;
-    keptBytes = surplus(usedBytes, dataBytes);
-  }
-
-  private static long surplus(long usedBytes, long dataBytes) {
-    return Math.max(0, usedBytes - dataBytes - PROGRAM_BYTES);
+    formerDataBytes = dataBytes;
+    keptBytes = usedBytes - dataBytes;
   }
 }

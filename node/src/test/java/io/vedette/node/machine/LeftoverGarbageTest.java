@@ -8,15 +8,13 @@ class LeftoverGarbageTest {
   private static final long MB = 1 << 20;
 
   private final LeftoverGarbage garbage = new LeftoverGarbage();
-  private long allocatedMb;
 
   @Test
   void whatAPeakLeftIsCollectedOnceItIsOver() {
     for (int looks = 0; looks < 100; looks++) {
-      allocatedMb += 50;
-      assertThat(garbage.isDue(allocatedMb * MB, 1000 * MB, 0)).isFalse();
+      assertThat(garbage.isDue(50 * MB, 1000 * MB, 0)).isFalse();
     }
-    assertThat(looksUntilDue(1000, 10)).isEqualTo(5);
+    assertThat(looksUntilDue(1000, 10)).isOne();
     garbage.collected(60 * MB, 10 * MB);
     assertThat(looksUntilDue(70, 10)).isEqualTo(NEVER);
   }
@@ -29,7 +27,7 @@ class LeftoverGarbageTest {
 
   @Test
   void whatACollectionLeavesIsLeftAlone() {
-    assertThat(looksUntilDue(500, 10)).isEqualTo(5);
+    assertThat(looksUntilDue(500, 10)).isOne();
     garbage.collected(400 * MB, 10 * MB);
     assertThat(looksUntilDue(410, 10)).isEqualTo(NEVER);
     assertThat(looksUntilDue(450, 10)).isLessThan(NEVER);
@@ -41,11 +39,17 @@ class LeftoverGarbageTest {
     assertThat(looksUntilDue(1000, 10)).isEqualTo(LeftoverGarbage.PAUSE_LOOKS);
   }
 
+  @Test
+  void unlessMostOfTheDataAreGone() {
+    garbage.collected(1000 * MB, 950 * MB);
+    assertThat(looksUntilDue(1000, 0)).isOne();
+  }
+
   private static final int NEVER = 100;
 
   private int looksUntilDue(int usedMb, int dataMb) {
     int looks = 1;
-    while (looks < NEVER && !garbage.isDue(allocatedMb * MB, usedMb * MB, dataMb * MB)) {
+    while (looks < NEVER && !garbage.isDue(0, usedMb * MB, dataMb * MB)) {
       looks++;
     }
     return looks;

@@ -5,7 +5,9 @@ import io.vedette.cluster.Patience;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,9 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs each kind of process of a cluster once and has its JVM keep an AOT cache (JEP 514) of the
- * classes and profiles it used, so that later starts need about half the time. A cache holds for
- * exactly the jars it was made with; the launcher passes it over otherwise.
+ * Runs each kind of process once and has its JVM note the classes that it used, of which the
+ * launcher makes start-up caches: later starts need about half the time. A cache holds for exactly
+ * the jars it was made with; the launcher passes it over otherwise.
  */
 public final class StartRecording {
   /**
@@ -34,7 +36,8 @@ public final class StartRecording {
   private final Launcher launcher;
 
   /**
-   * @param folder gets {@code node.aot}, {@code proxy.aot}, {@code sentinel.aot}
+   * @param folder gets {@code server.aot}, {@code node.aot}, {@code proxy.aot}, {@code
+   *     sentinel.aot}
    */
   public StartRecording(Path folder) {
     this.folder = folder;
@@ -46,6 +49,7 @@ public final class StartRecording {
     // Beside the caches, which take more room: /tmp may be small.
     Path scratch = Files.createTempDirectory(folder, "cluster");
     recordCluster(scratch.resolve("cluster"));
+    recordServer(scratch);
     Folders.delete(scratch);
   }
 
@@ -59,6 +63,40 @@ public final class StartRecording {
       Await.until(START, () -> areMembers(ClusterView.look(state.roster())));
     } finally {
       cluster.destroy(WRITE_CACHE);
+    }
+  }
+
+  private void recordServer(Path dir) throws IOException {
+    Address at = new Address("127.0.0.1", FreePorts.search().block(1));
+    List<String> arguments =
+        List.of(
+            "server",
+            "--bind",
+            at.host(),
+            "--port",
+            Integer.toString(at.port()),
+            "--dir",
+            dir.toString(),
+            "--appendonly",
+            "yes");
+    // It is the second start that counts, which has files to load.
+    for (int start = 0; start < 2; start++) {
+      ProcessId server = launcher.start(dir.resolve("server.log"), arguments);
+      try {
+        Await.until(START, () -> !server.isAlive() || serves(at));
+        warm(at);
+      } finally {
+        server.signal("TERM");
+        Await.until(WRITE_CACHE, () -> !server.isAlive());
+      }
+    }
+  }
+
+  private static boolean serves(Address at) {
+    try (RespClient client = RespClient.connect(at, TIMEOUT_MS)) {
+      return client.call("SET", "key", "value").is("OK");
+    } catch (IOException _) {
+      return false;
     }
   }
 

@@ -45,7 +45,7 @@ public final class Launcher {
     return new Launcher(home, Optional.empty(), "", List.of());
   }
 
-  /** The same, but the first process of each role records its start into an AOT cache there. */
+  /** The same, but the first process of each role records its start there. */
   public Launcher recordingInto(Path folder) {
     return new Launcher(home, Optional.of(folder), jvmOptions, before);
   }

@@ -11,7 +11,6 @@ import io.vedette.node.figures.InfoSection;
 import io.vedette.node.machine.HeapGoal;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.pages.HeapLimit;
 import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.LazyFree;
@@ -62,7 +61,6 @@ public final class MemoryPart implements Part {
   /** What the copies of this process have together. */
   public static MemoryShare ofThisProcess() {
     HeapGoal heap = HeapGoal.begin();
-    HeapLimit.follow(heap::outside);
     return new MemoryShare(HeapRoom.OF_THIS_PROCESS.dataBytes(), heap::dataChanged);
   }
 
