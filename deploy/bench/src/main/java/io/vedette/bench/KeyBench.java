@@ -52,6 +52,7 @@ public final class KeyBench {
   private final boolean quick;
   private final List<Integer> sizes;
   private final List<Integer> pipelines;
+  private final int connections;
   private final int rounds;
   private final Consumer<String> progress;
   private final List<Row> rows = new ArrayList<>();
@@ -67,10 +68,11 @@ public final class KeyBench {
       boolean quick,
       List<Integer> sizes,
       List<Integer> pipelines,
+      int connections,
       int rounds,
       Consumer<String> progress) {
-    if (rounds < 1) {
-      throw new ClusterException("--rounds must be at least 1");
+    if (rounds < 1 || connections < 1) {
+      throw new ClusterException("--rounds and --connections must be at least 1");
     }
     if (sizes.stream().anyMatch(size -> size < 1) || !PIPELINES.keySet().containsAll(pipelines)) {
       throw new ClusterException(
@@ -79,16 +81,19 @@ public final class KeyBench {
     this.quick = quick;
     this.sizes = sizes.isEmpty() ? SIZES : List.copyOf(sizes);
     this.pipelines = pipelines.isEmpty() ? List.copyOf(PIPELINES.keySet()) : pipelines;
+    this.connections = connections;
     this.rounds = rounds;
     this.progress = progress;
   }
 
   /** Runs everything. */
   public FigureTable run() {
+    // Those of the last turn may not be gone yet.
+    String[] limit = {"--maxclients", Integer.toString(2 * connections + KeyLoad.CONNECTIONS)};
     try (Scratch scratch = new Scratch(Launcher.ofCheckout(), progress)) {
       for (int keys : sizes) {
-        try (Contender vedette = scratch.vedette("keys-" + keys);
-            Contender redis = scratch.redis("r-keys-" + keys)) {
+        try (Contender vedette = scratch.vedette("keys-" + keys, limit);
+            Contender redis = scratch.redis("r-keys-" + keys, limit)) {
           for (Contender server : List.of(vedette, redis)) {
             progress.accept(String.format(Locale.ROOT, "%,d keys for %s", keys, server.name()));
             KeyLoad.fill(server.at(), keys);
@@ -163,11 +168,15 @@ public final class KeyBench {
       this.keys = keys;
       this.pipeline = pipeline;
       this.writesOfFive = writesOfFive;
-      this.commands = (pipeline == 1 ? 40_000 : 400_000) / (quick ? 5 : 1);
+      this.commands =
+          Math.max(connections * pipeline, (pipeline == 1 ? 40_000 : 400_000) / (quick ? 5 : 1));
     }
 
     double cpuMicros(Contender server) throws IOException {
-      try (KeyLoad load = new KeyLoad(server.at(), keys, pipeline, writesOfFive, ++seed)) {
+      try (KeyLoad load =
+          new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
+        // Until each was answered once, the server is busy with accepting them.
+        load.run(connections * pipeline);
         long before = server.process().cpuNanos();
         load.run(commands);
         return (server.process().cpuNanos() - before) / 1e3 / commands;
@@ -175,7 +184,9 @@ public final class KeyBench {
     }
 
     Latencies waits(Contender server, double commandsPerSecond) throws IOException {
-      try (KeyLoad load = new KeyLoad(server.at(), keys, pipeline, writesOfFive, ++seed)) {
+      try (KeyLoad load =
+          new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
+        load.run(connections * pipeline);
         return load.runPaced(commands, commandsPerSecond);
       }
     }

@@ -84,7 +84,8 @@ public final class LayerBench {
 
   private double cpuMicros(Contender server, int pipeline, boolean writes, Duration time)
       throws IOException {
-    try (KeyLoad load = new KeyLoad(server.at(), keys, pipeline, writes ? 5 : 0, 1)) {
+    try (KeyLoad load =
+        new KeyLoad(server.at(), KeyLoad.CONNECTIONS, keys, pipeline, writes ? 5 : 0, 1)) {
       long cpuBefore = server.process().cpuNanos();
       long startedNanos = System.nanoTime();
       long commands = 0;

@@ -2,6 +2,7 @@ package io.vedette.bench.command;
 
 import io.vedette.bench.KeyBench;
 import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.load.KeyLoad;
 import io.vedette.protocol.text.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,6 +26,9 @@ final class KeyBenchCommand implements Callable<Integer> {
   @Option(names = "--pipeline", description = "commands sent at once (default: 1, 16 and 64)")
   private List<Integer> pipelines = List.of();
 
+  @Option(names = "--connections", description = "so many clients (default: 50)")
+  private int connections = KeyLoad.CONNECTIONS;
+
   @Option(names = "--rounds", defaultValue = "1", description = "rounds of 9 turns (default: 1)")
   private int rounds;
 
@@ -34,7 +38,14 @@ final class KeyBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     FigureTable table =
-        new KeyBench(quick, keys, pipelines, rounds, line -> System.err.println("  " + line)).run();
+        new KeyBench(
+                quick,
+                keys,
+                pipelines,
+                connections,
+                rounds,
+                line -> System.err.println("  " + line))
+            .run();
     System.out.print(json ? Json.write(table.figures()) + "\n" : table.text());
     return 0;
   }

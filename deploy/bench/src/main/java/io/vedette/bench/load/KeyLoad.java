@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Reads and writes random ones of many keys from {@link #CONNECTIONS} connections on the calling
- * thread. The same seed gives the same commands, so that two servers get the same.
+ * Reads and writes random ones of many keys from several connections on the calling thread. The
+ * same seed gives the same commands, so that two servers get the same.
  */
 public final class KeyLoad implements AutoCloseable {
-  static final int CONNECTIONS = 50;
+  /** Unless somebody wants another number. */
+  public static final int CONNECTIONS = 50;
 
   /** Values are of 16, 32, ... or 1,024 bytes, each as often. */
   private static final int LEAST_VALUE_BYTES = 16;
@@ -45,10 +46,11 @@ public final class KeyLoad implements AutoCloseable {
   /**
    * Connects.
    *
+   * @param clients how many connections
    * @param pipeline commands that a connection sends at once
    * @param writesOfFive how many of five commands are {@code SET}, the others {@code GET}
    */
-  public KeyLoad(Address at, int keys, int pipeline, int writesOfFive, long seed)
+  public KeyLoad(Address at, int clients, int keys, int pipeline, int writesOfFive, long seed)
       throws IOException {
     this.keys = keys;
     this.pipeline = pipeline;
@@ -58,7 +60,7 @@ public final class KeyLoad implements AutoCloseable {
       int length = LEAST_VALUE_BYTES << i;
       values[i] = bytes("$" + length + "\r\n" + "v".repeat(length) + "\r\n");
     }
-    for (int i = 0; i < CONNECTIONS; i++) {
+    for (int i = 0; i < clients; i++) {
       connections.add(new LoadConnection(at, selector, pipeline * COMMAND_BYTES));
     }
   }
@@ -69,7 +71,7 @@ public final class KeyLoad implements AutoCloseable {
 
   /** Writes every key once. */
   public static void fill(Address at, int keys) throws IOException {
-    try (KeyLoad load = new KeyLoad(at, keys, 64, 5, 1)) {
+    try (KeyLoad load = new KeyLoad(at, CONNECTIONS, keys, 64, 5, 1)) {
       load.nextInTurn = 0;
       load.run(keys);
     }
@@ -118,7 +120,7 @@ public final class KeyLoad implements AutoCloseable {
     int answered = 0;
     while (answered < groups) {
       long dueNanos = startedNanos + (long) (sent * groupNanos);
-      LoadConnection next = connections.get(sent % CONNECTIONS);
+      LoadConnection next = connections.get(sent % connections.size());
       if (sent < groups && next.isIdle() && System.nanoTime() - dueNanos >= 0) {
         send(next, pipeline, dueNanos);
         sent++;
