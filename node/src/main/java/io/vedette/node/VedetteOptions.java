@@ -8,6 +8,7 @@ import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.config.InvalidValueException;
 import io.vedette.protocol.process.Watchdog;
+import io.vedette.protocol.service.ServiceDirectives;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.protocol.web.WebDirectives;
 import java.io.InputStream;
@@ -30,14 +31,14 @@ public final class VedetteOptions {
                   WebDirectives.PORT,
                   WebDirectives.OPEN,
                   Watchdog.EXIT,
-                  ServerDirectives.LOGLEVEL,
-                  ServerDirectives.LOGFILE,
-                  ServerDirectives.SYSLOG_ENABLED,
-                  ServerDirectives.SYSLOG_IDENT,
-                  ServerDirectives.SYSLOG_FACILITY,
-                  ServerDirectives.PIDFILE,
-                  ServerDirectives.DAEMONIZE,
-                  ServerDirectives.SUPERVISED,
+                  ServiceDirectives.LOGLEVEL,
+                  ServiceDirectives.LOGFILE,
+                  ServiceDirectives.SYSLOG_ENABLED,
+                  ServiceDirectives.SYSLOG_IDENT,
+                  ServiceDirectives.SYSLOG_FACILITY,
+                  ServiceDirectives.PIDFILE,
+                  ServiceDirectives.DAEMONIZE,
+                  ServiceDirectives.SUPERVISED,
                   ServerDirectives.OOM_SCORE_ADJ,
                   ServerDirectives.OOM_SCORE_ADJ_VALUES))
           .toList();

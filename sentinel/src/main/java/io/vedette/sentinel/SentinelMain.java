@@ -104,7 +104,7 @@ public final class SentinelMain {
     if (arguments.size() >= 2 && arguments.getFirst().equals("--config")) {
       arguments.removeFirst();
     }
-    Optional<ActorSystem<?>> ofRedis = RedisSentinelMain.start(arguments, Tripwire::isRefusal);
+    Optional<ActorSystem<?>> ofRedis = RedisSentinelMain.start(arguments);
     return ofRedis.isPresent() ? ofRedis.get() : start(SentinelSettings.parse(arguments));
   }
 

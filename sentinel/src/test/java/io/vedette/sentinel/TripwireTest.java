@@ -7,6 +7,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.Transport;
+import io.vedette.sentinel.socket.KeptConnection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -102,10 +103,10 @@ class TripwireTest {
   @Test
   void aRefusalIsKnownInEveryLanguage() {
     ConnectException refused = new ConnectException("Verbindungsaufbau abgelehnt");
-    assertThat(Tripwire.isRefusal(refused, 1)).isTrue();
-    assertThat(Tripwire.isRefusal(refused, TimeUnit.SECONDS.toNanos(1))).isFalse();
-    assertThat(Tripwire.isRefusal(new ConnectTimeoutException(), 1)).isFalse();
-    assertThat(Tripwire.isRefusal(new NoRouteToHostException(), 1)).isFalse();
+    assertThat(KeptConnection.isRefusal(refused, 1)).isTrue();
+    assertThat(KeptConnection.isRefusal(refused, TimeUnit.SECONDS.toNanos(1))).isFalse();
+    assertThat(KeptConnection.isRefusal(new ConnectTimeoutException(), 1)).isFalse();
+    assertThat(KeptConnection.isRefusal(new NoRouteToHostException(), 1)).isFalse();
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.vedette.node.metrics;
 
 import io.vedette.node.figures.ProcessFacts;
-import io.vedette.node.machine.Supervision;
 import io.vedette.node.machine.SystemName;
 import io.vedette.protocol.process.CpuTimes;
+import io.vedette.protocol.service.Supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,6 @@ package io.vedette.node.process;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
-import io.vedette.node.logging.ServerLog;
-import io.vedette.node.machine.Daemon;
 import io.vedette.node.part.client.ClientDirectives;
 import io.vedette.node.part.shutdown.ShutdownDirectives;
 import io.vedette.node.part.snapshot.SavePoints;
@@ -14,6 +12,7 @@ import io.vedette.protocol.RedisVersion;
 import io.vedette.protocol.config.CommandLine;
 import io.vedette.protocol.config.ConfigFile;
 import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.logging.ServerLog;
 import io.vedette.protocol.process.Watchdog;
 import io.vedette.protocol.transport.Processors;
 import io.vedette.protocol.transport.Transport;
@@ -55,9 +54,7 @@ public final class ServerProcess {
       config.put(SnapshotDirectives.SAVE, SavePoints.REDIS_DEFAULT);
     }
     ServerSurroundings surroundings = new ServerSurroundings(config);
-    if (surroundings.isDaemonAbsent()) {
-      System.exit(Daemon.start(input));
-    }
+    surroundings.service.leaveToDaemon(input);
     surroundings.openLog();
     Logger log = LoggerFactory.getLogger("Server");
     log.info(
@@ -96,14 +93,14 @@ public final class ServerProcess {
         signal -> ShutdownDirectives.onSignal(config, signal),
         () -> {
           log.info("Vedette is now ready to exit, bye bye...");
-          surroundings.ends();
+          surroundings.service.ends();
         });
     log.info("Running mode=standalone, port={}.", config.get(ServerDirectives.PORT));
     log.info("Server initialized");
     serves.await();
     log.info("Ready to accept connections");
     Watchdog.ofProcess().watch(loops.executors(), config.get(Watchdog.EXIT));
-    surroundings.serves(loops.executors());
+    surroundings.service.serves(loops.executors());
     copy.awaitActors();
   }
 }

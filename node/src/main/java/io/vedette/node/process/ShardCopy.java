@@ -31,6 +31,7 @@ import io.vedette.protocol.config.ConfigFile;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.service.ServiceDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,7 +186,7 @@ public final class ShardCopy {
     return new JvmProcessFacts(
         host.loops().transport().label(),
         host.file().map(file -> file.path().toString()).orElse(""),
-        host.config().get(ServerDirectives.SUPERVISED).in(System.getenv()));
+        host.config().get(ServiceDirectives.SUPERVISED).in(System.getenv()));
   }
 
   private final class Process implements CopyHost {

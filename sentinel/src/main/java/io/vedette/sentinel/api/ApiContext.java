@@ -1,6 +1,5 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.login.ClientState;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,7 +22,7 @@ record ApiContext(
   /** Closes the connections of clients that may not stay after a change of users. */
   void closeForbidden() {
     clients.all().stream()
-        .filter(ClientState::isForbidden)
+        .filter(client -> client.isForbidden() && !client.closing)
         .forEach(client -> client.wire.closeAfterFlush());
   }
 

@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** The text of INFO on a sentinel's port. */
 final class InfoReport {
+  static final String CRASH_FLAGS = "sentinel_simulate_failure_flags";
+
   private static final List<String> ALL = List.of("server", "clients", "cpu", "stats", "sentinel");
   private static final List<String> EVERYTHING = List.of("all", "default", "everything");
 
@@ -79,7 +81,7 @@ final class InfoReport {
     lines.put("sentinel_tilt_since_seconds", tiltMs >= 0 ? tiltMs / 1000 : -1);
     lines.put("sentinel_running_scripts", running);
     lines.put("sentinel_scripts_queue_length", queued);
-    lines.put("sentinel_simulate_failure_flags", 0);
+    lines.put(CRASH_FLAGS, 0);
     lines.putAll(more);
     for (int i = 0; i < masters.size(); i++) {
       lines.put("master" + i, masters.get(i));

@@ -26,6 +26,9 @@ public interface MasterWatch {
   /** Another sentinel says hello here. */
   void heard(String hello);
 
+  /** The users are now those of these lines of a configuration. */
+  void usersChanged(List<String> lines);
+
   /** Ends the process in good order. */
   void shutdown();
 
@@ -36,10 +39,12 @@ public interface MasterWatch {
    * @param tiltMs for how long nothing was judged; -1 if all is
    * @param running programs of the operator's
    * @param queued those that wait
+   * @param crashFlags what SENTINEL SIMULATE-FAILURE has asked for
    */
-  record Figures(List<String> masters, long tiltMs, int running, int queued) {
+  record Figures(List<String> masters, long tiltMs, int running, int queued, int crashFlags) {
     Map<String, Object> section() {
-      return InfoReport.ofMasters(masters, tiltMs, running, queued, Map.of());
+      return InfoReport.ofMasters(
+          masters, tiltMs, running, queued, Map.of(InfoReport.CRASH_FLAGS, crashFlags));
     }
   }
 }

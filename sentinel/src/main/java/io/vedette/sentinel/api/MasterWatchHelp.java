@@ -15,6 +15,8 @@ final class MasterWatchHelp {
         "    Tell whether enough sentinels are there to agree on a failover and to vote for it.",
         "CONFIG GET <param> [<param> ...] | SET <param> <value> [<param> <value> ...]",
         "    Show or change how this sentinel presents itself.",
+        "DEBUG [<period> <milliseconds> ...]",
+        "    Show or change how often this sentinel asks, and how long it waits.",
         "FAILOVER <master-name>",
         "    Have a replica take over at once, without asking the other sentinels.",
         "FLUSHCONFIG",
@@ -44,6 +46,8 @@ final class MasterWatchHelp {
         "SENTINELS <master-name>",
         "    Show a list of the other sentinels and their state.",
         "SET <master-name> <option> <value> [<option> <value> ...]",
-        "    Change how that master is watched.");
+        "    Change how that master is watched.",
+        "SIMULATE-FAILURE [CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]",
+        "    Have the process end at that point of its next failover.");
   }
 }

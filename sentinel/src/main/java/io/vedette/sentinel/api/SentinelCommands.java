@@ -20,6 +20,14 @@ final class SentinelCommands {
   private static final Set<String> WHILE_SUBSCRIBED =
       Set.of("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ping", "quit", "reset");
 
+  /** Valkey's names of subcommands of SENTINEL. */
+  private static final Map<String, String> OF_VALKEY =
+      Map.of(
+          "primary", "master",
+          "primaries", "masters",
+          "get-primary-addr-by-name", "get-master-addr-by-name",
+          "is-primary-down-by-addr", "is-master-down-by-addr");
+
   /** Most argument bytes that an unknown command is quoted with. */
   private static final int QUOTED_ARGUMENT_CHARS = 128;
 
@@ -33,7 +41,9 @@ final class SentinelCommands {
     new SentinelPubSubCommands(context).all().forEach(this::add);
     new ServerCommands(context, commands.values()).all().forEach(this::add);
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
-    add(ApiCommand.container("acl", new SentinelAclCommands(context, this::has).all()));
+    add(
+        ApiCommand.container(
+            "acl", new SentinelAclCommands(context, this::has, context.users()::changed).all()));
     add(ApiCommand.container("config", new SentinelConfigCommands(context).all()));
     add(ApiCommand.container("sentinel", new SentinelSubcommands(context).all()));
   }
@@ -45,7 +55,10 @@ final class SentinelCommands {
     new SentinelPubSubCommands(context).all().forEach(this::add);
     add(new ServerCommands(context, commands.values()).describing());
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
-    add(ApiCommand.container("acl", new SentinelAclCommands(context, this::has).reading()));
+    Runnable keep = () -> watch.usersChanged(context.users().all().lines());
+    add(
+        ApiCommand.container(
+            "acl", new SentinelAclCommands(context, this::has, keep).ofOwnUsers()));
     new MasterWatchCommands(context, watch).all().forEach(this::add);
   }
 
@@ -70,6 +83,9 @@ final class SentinelCommands {
     session.active(context.clockMs().getAsLong());
     context.traffic().commands++;
     if (command != null && args.length > 1 && !command.subcommands().isEmpty()) {
+      if (name.equals("sentinel")) {
+        args[1] = OF_VALKEY.getOrDefault(args[1].toLowerCase(Locale.ROOT), args[1]);
+      }
       command = subcommands.get(name + "|" + args[1].toLowerCase(Locale.ROOT));
       if (command == null) {
         out.error(unknownSubcommand(args));

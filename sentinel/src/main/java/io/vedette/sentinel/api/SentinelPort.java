@@ -24,12 +24,16 @@ import java.util.function.Predicate;
  */
 public final class SentinelPort implements AutoCloseable {
   private static final int ACCEPT_BACKLOG = 511;
+  private static final String DENIED =
+      "DENIED This sentinel is in protected mode and its default user has no password, so it takes"
+          + " clients from the loopback interface only. Set a password, or 'protected-mode no'.";
 
   private final EventLoop loop;
   private final Transport transport;
   private final ApiContext context;
   private final SentinelCommands commands;
   private final List<Channel> listening = new ArrayList<>();
+  private boolean isProtected;
   private long nextSessionId = 1 + ThreadLocalRandom.current().nextInt(16);
 
   /**
@@ -92,6 +96,17 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /**
+   * To be called before {@link #bind}.
+   *
+   * @param protectedMode whether other machines are kept out as long as no password is asked for
+   * @param maxRefusals that ACL LOG keeps
+   */
+  public void guard(boolean protectedMode, long maxRefusals) {
+    isProtected = protectedMode;
+    context.users().keepRefusals(maxRefusals);
+  }
+
+  /**
    * Starts to listen on the given local addresses.
    *
    * @throws IOException if one cannot be bound; none is then
@@ -138,6 +153,13 @@ public final class SentinelPort implements AutoCloseable {
     if (context.clients().size() >= context.identity().maxClients()) {
       context.traffic().rejectedConnections++;
       SentinelConnection.reject(channel, "ERR max number of clients reached");
+      return;
+    }
+    if (isProtected
+        && !context.users().authenticator().isRequired()
+        && !channel.remoteAddress().getAddress().isLoopbackAddress()) {
+      context.traffic().rejectedConnections++;
+      SentinelConnection.reject(channel, DENIED);
       return;
     }
     Tls.ofProcess().accept(channel, () -> {});

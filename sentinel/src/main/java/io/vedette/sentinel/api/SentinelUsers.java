@@ -22,6 +22,7 @@ final class SentinelUsers {
 
   private final Users users = new Users();
   private final Authenticator authenticator = new Authenticator(users, new GuessLimit());
+  private final AccessLog refusals = new AccessLog();
   private final SharedAccounts shared;
   private final AccessGuard access;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
@@ -33,13 +34,16 @@ final class SentinelUsers {
    * @param clockMs monotonic clock
    */
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
-    AccessLog refusals = new AccessLog();
     refusals.maxEntries(MAX_REFUSALS);
     access = new AccessGuard(refusals, clockMs, unixClockMs);
     authenticator.password(password);
     // From now on, for the password is nobody else's business.
     shared = new SharedAccounts(users, (name, rules) -> outlet.accept(name, rules));
   }
+
+  void keepRefusals(long most) {
+ refusals.maxEntries(most);
+}
 
   Users all() {
     return users;

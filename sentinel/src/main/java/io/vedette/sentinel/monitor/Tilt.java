@@ -24,13 +24,18 @@ public final class Tilt {
 
   /** Takes note of an input; they normally come every 20 ms. */
   public void onInput(long nowMs) {
+    onInput(nowMs, TRIGGER_MS, periodMs);
+  }
+
+  /** The same for a sentinel whose times can be changed. */
+  public void onInput(long nowMs, long triggerMs, long holdMs) {
     long gapMs = nowMs - lastInputMs;
     lastInputMs = nowMs;
-    if (gapMs < 0 || gapMs > TRIGGER_MS) {
+    if (gapMs < 0 || gapMs > triggerMs) {
       if (sinceMs < 0) {
         sinceMs = nowMs;
       }
-      untilMs = nowMs + periodMs;
+      untilMs = nowMs + holdMs;
     }
   }
 

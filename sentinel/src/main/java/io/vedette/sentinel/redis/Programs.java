@@ -1,6 +1,7 @@
 package io.vedette.sentinel.redis;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.sentinel.redis.watch.Period;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +23,6 @@ final class Programs {
   private static final int MAX_RUNNING = 16;
   private static final int MAX_QUEUED = 256;
   private static final int MAX_ATTEMPTS = 10;
-  private static final long FIRST_DELAY_MS = 30_000;
-  private static final long MAX_RUN_MS = 60_000;
 
   /** The status by which a program asks to be run again. */
   private static final int AGAIN = 1;
@@ -39,14 +39,30 @@ final class Programs {
   }
 
   private final File folder;
+  private final ToLongFunction<Period> periodsMs;
   private final Deque<Job> queued = new ArrayDeque<>();
   private final List<Job> running = new ArrayList<>();
 
   /**
    * @param folder in which they run
    */
-  Programs(File folder) {
+  Programs(File folder, ToLongFunction<Period> periodsMs) {
     this.folder = folder;
+    this.periodsMs = periodsMs;
+  }
+
+  /** Whether a path, one char a byte, leads from a folder to a program. */
+  static boolean canRun(File folder, String path) {
+    File program = locate(folder, text(path));
+    return program.isFile() && program.canExecute();
+  }
+
+  private static File locate(File folder, String path) {
+    return path.startsWith("/") ? new File(path) : new File(folder.getAbsoluteFile(), path);
+  }
+
+  static String text(String bytes) {
+    return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
   int running() {
@@ -62,12 +78,9 @@ final class Programs {
       LOG.warn("{} programs wait already: {} is not run", MAX_QUEUED, queued.peek().command);
       queued.remove();
     }
+    String path = canRun(folder, program) ? locate(folder, text(program)).getPath() : text(program);
     List<String> command =
-        Stream.concat(Stream.of(program), arguments.stream())
-            .map(
-                word ->
-                    new String(word.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
-            .toList();
+        Stream.concat(Stream.of(path), arguments.stream().map(Programs::text)).toList();
     queued.add(new Job(command));
     tick(nowMs);
   }
@@ -77,7 +90,7 @@ final class Programs {
       if (!job.process.isAlive()) {
         running.remove(job);
         ended(job, nowMs);
-      } else if (nowMs - job.atMs > MAX_RUN_MS) {
+      } else if (nowMs - job.atMs > periodsMs.applyAsLong(Period.SCRIPT_MAX_RUNTIME)) {
         LOG.warn("{} does not end and is killed", job.command);
         job.process.destroyForcibly();
       }
@@ -110,7 +123,7 @@ final class Programs {
   private void ended(Job job, long nowMs) {
     int status = job.process.exitValue();
     if (status == AGAIN && job.attempts < MAX_ATTEMPTS && queued.size() < MAX_QUEUED) {
-      job.atMs = nowMs + (FIRST_DELAY_MS << job.attempts - 1);
+      job.atMs = nowMs + (periodsMs.applyAsLong(Period.SCRIPT_RETRY_DELAY) << job.attempts - 1);
       queued.add(job);
     } else if (status != 0) {
       LOG.warn("{} ended with status {}", job.command, status);

@@ -1,28 +1,31 @@
 package io.vedette.sentinel.redis;
 
-import akka.actor.CoordinatedShutdown;
+import io.vedette.sentinel.redis.watch.Rehearsal;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.access.AccessRuleException;
+import io.vedette.protocol.config.CommandLine;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigLine;
+import io.vedette.protocol.config.ConfigReader;
 import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.logging.ServerLog;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.process.Systemd;
 import io.vedette.protocol.process.Watchdog;
+import io.vedette.protocol.service.Service;
+import io.vedette.protocol.service.ServiceDirectives;
+import io.vedette.protocol.service.Supervision;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.sentinel.api.ApiIdentity;
-import io.vedette.sentinel.api.MasterWatch;
 import io.vedette.sentinel.api.SentinelPort;
+import io.vedette.sentinel.redis.watch.Self;
 import io.vedette.sentinel.redis.watch.Watch;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -31,24 +34,24 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a sentinel of plain Redis masters. */
 public final class RedisSentinelMain {
   private static final int ID_BYTES = 20;
 
-  private final RedisSentinelSettings settings;
-  private final Refusal refusal;
-  private final StateFile file;
+  /** These say that a file is for a sentinel of a database of Vedette. */
+  private static final Set<String> OF_VEDETTE =
+      Set.of("name", "database", "control-port", "sentinels", "join");
 
-  private RedisSentinelMain(RedisSentinelSettings settings, Refusal refusal) {
+  private final RedisSentinelSettings settings;
+
+  private RedisSentinelMain(RedisSentinelSettings settings) {
     this.settings = settings;
-    this.refusal = refusal;
-    this.file = new StateFile(settings.file);
   }
 
   /**
@@ -57,47 +60,69 @@ public final class RedisSentinelMain {
    * @param arguments {@code FILE [--directive value]...}
    * @return empty if the file is one for a sentinel of Vedette's own
    */
-  public static Optional<ActorSystem<?>> start(List<String> arguments, Refusal refusal)
+  public static Optional<ActorSystem<?>> start(List<String> arguments)
       throws ConfigException, IOException {
-    Optional<RedisSentinelSettings> settings = RedisSentinelSettings.parse(arguments);
-    return settings.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new RedisSentinelMain(settings.get(), refusal).start());
+    CommandLine commandLine = CommandLine.parse(arguments);
+    if (commandLine.file().isEmpty() || commandLine.standardInput()) {
+      return Optional.empty();
+    }
+    Path file = commandLine.file().get();
+    List<ConfigLine> lines = new ArrayList<>(ConfigReader.readFile(file));
+    lines.addAll(ConfigReader.readText("command line", commandLine.directives()));
+    if (lines.stream()
+        .anyMatch(line -> line.problem() == null && OF_VEDETTE.contains(line.name()))) {
+      return Optional.empty();
+    }
+    // Before the directives, whose classes have loggers.
+    ServerLog.install();
+    ServerLog.isSentinel();
+    return Optional.of(new RedisSentinelMain(new RedisSentinelSettings(file, lines)).start());
   }
 
   private ActorSystem<?> start() throws ConfigException, IOException {
-    if (!Files.isDirectory(settings.resolve(""))) {
-      throw new ConfigException("the folder " + settings.resolve("") + " of 'dir' is not there");
-    }
-    if (!settings.get(RedisSentinelSettings.LOGFILE).isEmpty()) {
-      Path log = settings.resolve(settings.get(RedisSentinelSettings.LOGFILE));
-      System.setOut(
-          new PrintStream(new FileOutputStream(log.toFile(), true), true, StandardCharsets.UTF_8));
-    }
+    Service service = service();
     Tls.ofProcess().follow(settings.values, () -> Tls.Entry.PLAIN);
     String id = id();
-    Watch watch =
-        new Watch(
-            id,
-            port(),
-            settings.get(LoginDirectives.REQUIREPASS),
-            RandomGenerator.getDefault(),
-            WatchActor.nowMs());
-    load(watch);
-    file.write(watch.lines());
+    Watch watch = watch(id);
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();
-    ActorSystem<WatchActor.Input> system = run(watch, id, loop);
-    if (!settings.get(RedisSentinelSettings.PIDFILE).isEmpty()) {
-      Path pid = settings.resolve(settings.get(RedisSentinelSettings.PIDFILE));
-      Files.writeString(pid, ProcessHandle.current().pid() + "\n");
-      pid.toFile().deleteOnExit();
-    }
-    LoggerFactory.getLogger("Sentinel")
-        .info("sentinel {} is ready: port {}, state in {}", id, port(), file.path());
+    WatchAdapter outside = new WatchAdapter(loop, identity(id));
+    // The port first: where it is taken, the file may be that of a sentinel that runs.
+    open(outside.port);
+    StateFile file = new StateFile(settings.file);
+    file.write(watch.lines());
+    Programs programs = new Programs(settings.dir().toFile(), watch::ms);
+    ActorSystem<WatchActor.Input> system =
+        ActorSystem.create(
+            new WatchActor(watch, programs, file, outside).behavior(),
+            ControlPlane.SYSTEM_NAME,
+            ControlPlane.config(ConfigFactory.empty()));
+    outside.runsIn(system);
+    service.began();
+    Runtime.getRuntime().addShutdownHook(new Thread(service::ends));
+    log().info("sentinel {} is ready: port {}, state in {}", id, port(), file.path());
     List<Executor> threads = List.of(loop, system.executionContext());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
-    Systemd.serves(System.getenv(), threads);
+    service.serves(threads);
+    new Rehearsal(RandomGenerator.getDefault()).play();
     return system;
+  }
+
+  private Service service() throws ConfigException, IOException {
+    if (!Files.isDirectory(settings.dir())) {
+      throw new ConfigException("the folder " + settings.dir() + " of 'dir' is not there");
+    }
+    if (System.getenv(Systemd.SOCKET) != null) {
+      // Every kind of sentinel tells systemd whenever that wants it.
+      settings.values.put(ServiceDirectives.SUPERVISED, Supervision.SYSTEMD);
+    }
+    Service service = new Service(settings.values, settings.dir());
+    service.leaveToDaemon(new byte[0]);
+    service.openLog();
+    return service;
+  }
+
+  private static Logger log() {
+    return LoggerFactory.getLogger("Sentinel");
   }
 
   private int port() {
@@ -121,7 +146,15 @@ public final class RedisSentinelMain {
     return HexFormat.of().formatHex(random);
   }
 
-  private void load(Watch watch) throws ConfigException {
+  private Watch watch(String id) throws ConfigException {
+    Self self =
+        new Self(
+            id,
+            port(),
+            settings.get(LoginDirectives.REQUIREPASS),
+            settings.get(ServiceDirectives.LOGLEVEL),
+            path -> Programs.canRun(settings.dir().toFile(), path));
+    Watch watch = new Watch(self, RandomGenerator.getDefault(), WatchActor.nowMs());
     List<ConfigException> refused = new ArrayList<>();
     watch.load(
         settings.state.stream().map(ConfigLine::arguments).toList(),
@@ -129,14 +162,10 @@ public final class RedisSentinelMain {
     if (!refused.isEmpty()) {
       throw ConfigException.of(refused);
     }
+    return watch;
   }
 
-  private ActorSystem<WatchActor.Input> run(Watch watch, String id, EventLoop loop)
-      throws ConfigException, IOException {
-    Api api = new Api();
-    SentinelPort port =
-        new SentinelPort(
-            loop, Transport.NIO, identity(id), api, WatchActor::nowMs, System::currentTimeMillis);
+  private void open(SentinelPort port) throws ConfigException, IOException {
     for (ConfigLine user : settings.users) {
       List<String> words = user.arguments();
       try {
@@ -145,20 +174,20 @@ public final class RedisSentinelMain {
         throw user.refused(e.getMessage());
       }
     }
-    String name = "sentinel-" + id.substring(0, 8);
-    WatchActor actor =
-        new WatchActor(
-            watch,
-            new Programs(settings.resolve("").toFile()),
-            file,
-            order ->
-                new ServerLinkAdapter(loop, Transport.NIO, order, name, refusal, api::tellWatch),
-            port::publish);
-    api.system =
-        ActorSystem.create(
-            actor.behavior(), ControlPlane.SYSTEM_NAME, ControlPlane.config(ConfigFactory.empty()));
-    port.bind(settings.get(RedisSentinelSettings.BIND), port());
-    return api.system;
+    port.guard(
+        settings.get(RedisSentinelSettings.PROTECTED_MODE),
+        settings.get(RedisSentinelSettings.ACLLOG_MAX_LEN));
+    try {
+      port.bind(settings.get(RedisSentinelSettings.BIND), port());
+    } catch (IOException e) {
+      if (settings.get(ServiceDirectives.LOGFILE).isEmpty()
+          || settings.get(ServiceDirectives.DAEMONIZE)) {
+        throw e;
+      }
+      // Where redis-sentinel tells it.
+      log().error(e.getMessage());
+      System.exit(1);
+    }
   }
 
   private ApiIdentity identity(String id) {
@@ -173,50 +202,5 @@ public final class RedisSentinelMain {
         settings.get(LoginDirectives.REQUIREPASS),
         settings.get(LoginDirectives.MAXCLIENTS),
         Map.of());
-  }
-
-  /** Hands to the watch's thread what clients and connections bring. */
-  private static final class Api implements MasterWatch {
-    private volatile ActorSystem<WatchActor.Input> system;
-
-    private void tell(WatchActor.Task task) {
-      system.tell(new WatchActor.Input(task));
-    }
-
-    void tellWatch(BiConsumer<Watch, Long> task) {
-      tell((actor, nowMs) -> task.accept(actor.watch, nowMs));
-    }
-
-    @Override
-    public void ask(List<String> args, int protocol, Consumer<byte[]> answer) {
-      tell((actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs)));
-    }
-
-    @Override
-    public void names(Consumer<List<String>> answer) {
-      tell((actor, nowMs) -> answer.accept(List.copyOf(actor.watch.names())));
-    }
-
-    @Override
-    public void figures(Consumer<Figures> answer) {
-      tell(
-          (actor, nowMs) ->
-              answer.accept(
-                  new Figures(
-                      actor.watch.infoLines(),
-                      actor.watch.tiltMs(nowMs),
-                      actor.programs.running(),
-                      actor.programs.queued())));
-    }
-
-    @Override
-    public void heard(String hello) {
-      tell((actor, nowMs) -> actor.watch.heard(hello, nowMs));
-    }
-
-    @Override
-    public void shutdown() {
-      CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason());
-    }
   }
 }

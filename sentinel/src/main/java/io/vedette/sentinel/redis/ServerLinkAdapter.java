@@ -1,10 +1,13 @@
 package io.vedette.sentinel.redis;
 
 import io.netty.channel.EventLoop;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.sentinel.redis.watch.Order;
 import io.vedette.sentinel.redis.watch.Reply;
 import io.vedette.sentinel.redis.watch.Watch;
+import io.vedette.sentinel.socket.KeptConnection;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -19,43 +22,41 @@ final class ServerLinkAdapter {
   @FunctionalInterface
   interface Inlet extends Consumer<BiConsumer<Watch, Long>> {}
 
+  private interface Listener extends KeptConnection.Listener {
+    void replied(Reply reply);
+  }
+
   private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
-  private final LinkAdapter commands;
-  private final LinkAdapter hellos;
+  private final KeptConnection commands;
+  private final KeptConnection hellos;
 
   /**
    * @param name by which operators know the connections
    */
-  ServerLinkAdapter(
-      EventLoop loop,
-      Transport transport,
-      Order.Connect order,
-      String name,
-      Refusal refusal,
-      Inlet inlet) {
+  ServerLinkAdapter(EventLoop loop, Order.Connect order, String name, Inlet inlet) {
     commands =
-        new LinkAdapter(
-            loop,
-            transport,
-            order.endpoint(),
-            greeting(order, name + "-cmd"),
-            refusal,
-            new Commands(order.link(), inlet));
-    hellos =
-        order.subscribe() == null ? null : hellos(loop, transport, order, name, refusal, inlet);
+        connection(loop, order, greeting(order, name + "-cmd"), new Commands(order.link(), inlet));
+    if (order.subscribe() == null) {
+      hellos = null;
+    } else {
+      List<String[]> greeting = greeting(order, name + "-pubsub");
+      greeting.add(new String[] {order.subscribe(), HELLO_CHANNEL});
+      hellos = connection(loop, order, greeting, new Hellos(inlet));
+    }
   }
 
-  private static LinkAdapter hellos(
-      EventLoop loop,
-      Transport transport,
-      Order.Connect order,
-      String name,
-      Refusal refusal,
-      Inlet inlet) {
-    List<String[]> greeting = greeting(order, name + "-pubsub");
-    greeting.add(new String[] {order.subscribe(), HELLO_CHANNEL});
-    return new LinkAdapter(loop, transport, order.endpoint(), greeting, refusal, new Hellos(inlet));
+  private static KeptConnection connection(
+      EventLoop loop, Order.Connect order, List<String[]> greeting, Listener listener) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    greeting.forEach(command -> bytes.writeBytes(CommandText.of(command)));
+    return new KeptConnection(
+        loop,
+        Transport.NIO,
+        order.endpoint(),
+        bytes.toByteArray(),
+        () -> new ReplyReader(greeting.size(), listener::replied),
+        listener);
   }
 
   private static List<String[]> greeting(Order.Connect order, String name) {
@@ -78,7 +79,7 @@ final class ServerLinkAdapter {
   }
 
   void send(Order.Send order) {
-    commands.send(order.opening(), order.words());
+    commands.send(order.opening(), CommandText.of(order.words().toArray(String[]::new)));
   }
 
   void renew() {
@@ -95,7 +96,7 @@ final class ServerLinkAdapter {
     }
   }
 
-  private record Commands(long link, Inlet inlet) implements LinkAdapter.Listener {
+  private record Commands(long link, Inlet inlet) implements Listener {
     @Override
     public void opened(String localHost) {
       inlet.accept((watch, nowMs) -> watch.opened(link, localHost, nowMs));
@@ -117,7 +118,7 @@ final class ServerLinkAdapter {
     }
   }
 
-  private record Hellos(Inlet inlet) implements LinkAdapter.Listener {
+  private record Hellos(Inlet inlet) implements Listener {
     @Override
     public void opened(String localHost) {}
 

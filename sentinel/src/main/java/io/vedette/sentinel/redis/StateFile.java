@@ -23,19 +23,45 @@ import java.util.Set;
  * The configuration file, in which a sentinel's state stands as well. Lines about other things and
  * comments stay as they are, and what has changed stays in its place.
  */
-record StateFile(Path path) {
+final class StateFile {
   private static final String SENTINEL = "sentinel";
+
+  private final Path file;
+
+  /** The lines of other directives that are changed and not written yet, by their names. */
+  private final Map<String, List<String>> changed = new LinkedHashMap<>();
+
+  /** After a failed write the file may read well, and not be on the disk. */
+  private boolean isInDoubt;
+
+  StateFile(Path path) throws IOException {
+    file = path.toRealPath();
+  }
+
+  Path path() {
+    return file;
+  }
+
+  /** The next write puts these in the place of all lines of a directive. */
+  void change(String directive, List<String> lines) {
+    changed.put(directive, lines);
+  }
 
   /** Puts the state into the file; durable when this returns. */
   void write(List<StateLine> state) throws IOException {
-    Path file = path.toRealPath();
     String present = Files.readString(file, StandardCharsets.ISO_8859_1);
     String next = rewrite(present, state);
-    if (!next.equals(present)) {
+    for (Map.Entry<String, List<String>> directive : changed.entrySet()) {
+      next = replace(next, directive.getKey(), directive.getValue());
+    }
+    if (!next.equals(present) || isInDoubt) {
+      isInDoubt = true;
       keepRights(file);
       ByteBuffer bytes = ByteBuffer.wrap(next.getBytes(StandardCharsets.ISO_8859_1));
       DurableFolder.open(file.getParent()).replace(file, bytes);
+      isInDoubt = false;
     }
+    changed.clear();
   }
 
   /** There are passwords in it: what will take its place is never open to more people. */
@@ -69,9 +95,28 @@ record StateFile(Path path) {
     return String.join("\n", lines) + "\n";
   }
 
+  /** The text with other lines for a directive, where its first one stood. */
+  static String replace(String present, String directive, List<String> wanted) {
+    List<String> lines = new ArrayList<>();
+    int place = -1;
+    for (String text : (Iterable<String>) present.lines()::iterator) {
+      if (!text.strip().split("\\s", 2)[0].equalsIgnoreCase(directive)) {
+        lines.add(text);
+      } else if (place < 0) {
+        place = lines.size();
+      }
+    }
+    lines.addAll(
+        place < 0 ? lines.size() : place,
+        wanted.stream().map(line -> quoted(List.of(line.split(" ")))).toList());
+    return String.join("\n", lines) + "\n";
+  }
+
   private static String text(StateLine line) {
-    StringBuilder text = new StringBuilder(SENTINEL);
-    line.words().forEach(word -> text.append(' ').append(ConfigWords.quoteIfNeeded(word)));
-    return text.toString();
+    return SENTINEL + " " + quoted(line.words());
+  }
+
+  private static String quoted(List<String> words) {
+    return String.join(" ", words.stream().map(ConfigWords::quoteIfNeeded).toList());
   }
 }

@@ -2,19 +2,19 @@ package io.vedette.sentinel.redis;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.vedette.protocol.logging.LogLevel;
+import io.vedette.protocol.logging.ServerLog;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.service.ServiceDirectives;
 import io.vedette.sentinel.redis.watch.Order;
-import io.vedette.sentinel.redis.watch.StateLine;
 import io.vedette.sentinel.redis.watch.Watch;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,37 +30,26 @@ final class WatchActor {
 
   private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
   private static final Duration TICK = Duration.ofMillis(40);
+  private static final int CRASH_STATUS = 99;
 
   final Watch watch;
   final Programs programs;
   private final StateFile file;
-  private final Function<Order.Connect, ServerLinkAdapter> connector;
-  private final BiConsumer<String, String> publisher;
+  private final WatchAdapter outside;
   private final Map<Long, ServerLinkAdapter> links = new HashMap<>();
-  private boolean hasFailed;
+  private boolean isSaved = true;
 
-  /**
-   * @param connector makes connections, which are opened here
-   * @param publisher tells the subscribers of the API, channel first
-   */
-  WatchActor(
-      Watch watch,
-      Programs programs,
-      StateFile file,
-      Function<Order.Connect, ServerLinkAdapter> connector,
-      BiConsumer<String, String> publisher) {
+  WatchActor(Watch watch, Programs programs, StateFile file, WatchAdapter outside) {
     this.watch = watch;
     this.programs = programs;
     this.file = file;
-    this.connector = connector;
-    this.publisher = publisher;
+    this.outside = outside;
   }
 
   static long nowMs() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Ends when the state cannot be kept, since a vote that is forgotten may be given twice. */
   Behavior<Input> behavior() {
     return Behaviors.withTimers(
         timers -> {
@@ -76,7 +65,8 @@ final class WatchActor {
                   Input.class,
                   input -> {
                     input.task.run(this, nowMs());
-                    return obey() ? Behaviors.same() : Behaviors.stopped();
+                    obey();
+                    return Behaviors.same();
                   })
               .build();
         });
@@ -93,40 +83,44 @@ final class WatchActor {
     }
     if (!obey()) {
       out.clear();
-      out.error("ERR the state of this sentinel cannot be kept");
+      out.error("ERR Failed to save config file. Check server logs.");
     }
     return out.toByteArray();
   }
 
-  private boolean obey() {
-    if (hasFailed) {
-      return false;
-    }
-    List<Order> orders = watch.takeOrders();
-    // The newest state holds whatever one of the orders wanted saved.
-    if (orders.stream().anyMatch(Order.Save.class::isInstance) && !save(watch.lines())) {
-      hasFailed = true;
-      return false;
-    }
-    orders.forEach(this::carryOut);
-    return true;
+  /** Keeps the users as they are now. */
+  void keepUsers(List<String> lines) {
+    file.change(RedisSentinelSettings.USER, lines);
+    save();
   }
 
-  private boolean save(List<StateLine> state) {
+  /** False if the state was to be saved, and is not. */
+  private boolean obey() {
+    List<Order> orders = watch.takeOrders();
+    orders.forEach(this::carryOut);
+    return isSaved || orders.stream().noneMatch(Order.Save.class::isInstance);
+  }
+
+  private void save() {
     try {
-      file.write(state);
-      return true;
+      file.write(watch.lines());
+      if (!isSaved) {
+        LOG.warn("the state is in {} again", file.path());
+      }
+      isSaved = true;
     } catch (IOException e) {
-      LOG.error(
-          "the state cannot be kept in {}, and the process ends: {}", file.path(), e.toString());
-      return false;
+      if (isSaved) {
+        LOG.error("no votes until the state can be kept in {}: {}", file.path(), e.toString());
+      }
+      isSaved = false;
     }
+    watch.saved(isSaved);
   }
 
   private void carryOut(Order order) {
     switch (order) {
       case Order.Connect connect -> {
-        ServerLinkAdapter link = connector.apply(connect);
+        ServerLinkAdapter link = outside.link(connect);
         links.put(connect.link(), link);
         link.open();
       }
@@ -138,15 +132,28 @@ final class WatchActor {
           link.send(send);
         }
       }
-      case Order.Publish(String channel, String message) -> {
-        String text =
-            new String(message.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-        LOG.info("{} {}", channel, text);
-        publisher.accept(channel, text);
+      case Order.Publish(String channel, String message, boolean isWarning) -> {
+        String text = Programs.text(message);
+        outside.publish(channel, text);
+        if (isWarning) {
+          LOG.warn("{} {}", channel, text);
+        } else {
+          LOG.info("{} {}", channel, text);
+        }
+      }
+      case Order.LookUp(String host) -> outside.lookUp(host, (actor, nowMs) -> {});
+      case Order.Log(LogLevel level) -> {
+        ServerLog.level(level);
+        String name = ServiceDirectives.LOGLEVEL.name();
+        file.change(name, List.of(name + " " + level.name().toLowerCase(Locale.ROOT)));
+      }
+      case Order.Crash(String point) -> {
+        LOG.warn("the process ends, as SENTINEL SIMULATE-FAILURE {} has asked", point);
+        Runtime.getRuntime().halt(CRASH_STATUS);
       }
       case Order.Run(String program, List<String> arguments) ->
           programs.add(program, arguments, nowMs());
-      case Order.Save _ -> {}
+      case Order.Save _ -> save();
     }
   }
 }

@@ -1,19 +1,18 @@
 package io.vedette.node.part.standalone;
 
-import io.vedette.node.logging.LogLevel;
-import io.vedette.node.logging.SystemLog;
 import io.vedette.node.machine.OomScore;
-import io.vedette.node.machine.Supervision;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.config.DirectiveType;
 import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.protocol.service.ServiceDirectives;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.store.command.CommandRename;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What only {@code server} honours, since in a cluster others decide it. */
 public final class ServerDirectives {
@@ -23,25 +22,6 @@ public final class ServerDirectives {
           .immutable();
   public static final Directive<Path> DIR =
       Directive.of("dir", new FolderType(), FolderType.WORKING_FOLDER).guarded();
-  public static final Directive<LogLevel> LOGLEVEL = Directive.choice("loglevel", LogLevel.NOTICE);
-
-  /** Empty: standard output. */
-  public static final Directive<String> LOGFILE = Directive.text("logfile", "").immutable();
-
-  public static final Directive<Boolean> SYSLOG_ENABLED =
-      Directive.yesNo("syslog-enabled", false).immutable();
-  public static final Directive<String> SYSLOG_IDENT =
-      Directive.text("syslog-ident", "redis").immutable();
-  public static final Directive<SystemLog.Facility> SYSLOG_FACILITY =
-      Directive.choice("syslog-facility", SystemLog.Facility.LOCAL0).immutable();
-
-  /** Empty: none is written, unless the process is a daemon. */
-  public static final Directive<String> PIDFILE = Directive.text("pidfile", "").immutable();
-
-  public static final Directive<Boolean> DAEMONIZE =
-      Directive.yesNo("daemonize", false).immutable();
-  public static final Directive<Supervision> SUPERVISED =
-      Directive.choice("supervised", Supervision.NO).immutable();
   public static final Directive<OomScore.Mode> OOM_SCORE_ADJ =
       Directive.choice("oom-score-adj", OomScore.Mode.NO);
   public static final Directive<List<Integer>> OOM_SCORE_ADJ_VALUES =
@@ -70,25 +50,19 @@ public final class ServerDirectives {
   private ServerDirectives() {}
 
   public static List<Directive<?>> all() {
-    return List.of(
-        REPLICAOF,
-        DIR,
-        LOGLEVEL,
-        LOGFILE,
-        SYSLOG_ENABLED,
-        SYSLOG_IDENT,
-        SYSLOG_FACILITY,
-        PIDFILE,
-        DAEMONIZE,
-        SUPERVISED,
-        OOM_SCORE_ADJ,
-        OOM_SCORE_ADJ_VALUES,
-        BIND,
-        PORT,
-        UNIXSOCKET,
-        UNIXSOCKETPERM,
-        UNIXSOCKETGROUP,
-        RENAME_COMMAND);
+    List<Directive<?>> own =
+        List.of(
+            REPLICAOF,
+            DIR,
+            OOM_SCORE_ADJ,
+            OOM_SCORE_ADJ_VALUES,
+            BIND,
+            PORT,
+            UNIXSOCKET,
+            UNIXSOCKETPERM,
+            UNIXSOCKETGROUP,
+            RENAME_COMMAND);
+    return Stream.concat(own.stream(), ServiceDirectives.ALL.stream()).toList();
   }
 
   /** The port under which a master and its sentinels know this server. */

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** SENTINEL and its subcommands, with the shapes and texts of Redis's sentinels. */
 final class Answers {
@@ -19,14 +18,18 @@ final class Answers {
    * Words of the subcommands that the table of commands leaves to the sentinel; at least so many.
    */
   private static final Map<String, Integer> LEAST_WORDS =
-      Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3);
+      Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3, "simulate-failure", 3);
 
   private final Watch watch;
   private final MasterCommands commands;
+  private final ConfigCommands config;
+  private final DebugCommands debug;
 
   Answers(Watch watch) {
     this.watch = watch;
     this.commands = new MasterCommands(watch);
+    this.config = new ConfigCommands(watch);
+    this.debug = new DebugCommands(watch.station);
   }
 
   void write(List<String> args, ReplyBuffer out) {
@@ -35,6 +38,7 @@ final class Answers {
       out.error("ERR wrong number of arguments for 'sentinel|" + subcommand + "' command");
       return;
     }
+    List<String> rest = args.subList(2, args.size());
     switch (subcommand) {
       case "masters" ->
           states(
@@ -50,11 +54,11 @@ final class Answers {
         watch.station.save();
         out.ok();
       }
-      case "config" -> config(args, out);
-      case "info-cache" -> infoCache(args.subList(2, args.size()), out);
+      case "config" -> config.answer(rest, out);
+      case "info-cache" -> infoCache(rest, out);
       case "monitor" -> result(commands.monitor(args), out);
-      case "debug", "simulate-failure" ->
-          out.error("ERR SENTINEL " + subcommand.toUpperCase(Locale.ROOT) + " is not supported");
+      case "debug" -> debug.debug(rest, out);
+      case "simulate-failure" -> debug.simulateFailure(rest, out);
       default -> ofMaster(args, out);
     }
   }
@@ -85,7 +89,7 @@ final class Answers {
     }
   }
 
-  private static void result(String line, ReplyBuffer out) {
+  static void result(String line, ReplyBuffer out) {
     if (line.startsWith("OK")) {
       out.simple(line);
     } else {
@@ -101,7 +105,7 @@ final class Answers {
     out.bulk(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private static void state(Map<String, String> fields, ReplyBuffer out) {
+  static void state(Map<String, String> fields, ReplyBuffer out) {
     out.map(fields.size());
     fields.forEach(
         (field, value) -> {
@@ -121,7 +125,7 @@ final class Answers {
       out.nullArray();
       return;
     }
-    Endpoint endpoint = vigil.master.endpoint();
+    Endpoint endpoint = vigil.master.announced();
     out.array(2);
     bulk(endpoint.host(), out);
     bulk(Integer.toString(endpoint.port()), out);
@@ -140,16 +144,20 @@ final class Answers {
     }
     Vigil vigil =
         watch.vigils.values().stream()
-            .filter(each -> each.master.endpoint().equals(asked))
+            .filter(each -> each.master.isAt(asked))
             .findFirst()
             .orElse(null);
     String candidate = args.get(5);
-    boolean isVote = vigil != null && !candidate.equals("*");
+    boolean isVote = vigil != null && !candidate.equals("*") && !watch.station.isUnsaved;
     if (isVote) {
       vigil.vote(epoch, candidate);
     }
+    boolean isDown = vigil != null && vigil.findsMasterDown(watch.isTilted());
+    if (isDown && !isVote) {
+      vigil.askDoubters();
+    }
     out.array(3);
-    out.integer(vigil != null && vigil.master.server.isDown() && !watch.isTilted() ? 1 : 0);
+    out.integer(isDown ? 1 : 0);
     bulk(isVote && vigil.master.leader != null ? vigil.master.leader : "*", out);
     out.integer(isVote ? vigil.master.leaderEpoch : 0);
   }
@@ -163,33 +171,9 @@ final class Answers {
     return chosen.size();
   }
 
-  private static boolean matches(String pattern, String text) {
+  static boolean matches(String pattern, String text) {
     return Glob.matches(
         pattern.getBytes(StandardCharsets.ISO_8859_1), text.getBytes(StandardCharsets.ISO_8859_1));
-  }
-
-  private void config(List<String> args, ReplyBuffer out) {
-    if (args.get(2).equalsIgnoreCase("set")) {
-      result(commands.configure(args), out);
-    } else if (args.get(2).equalsIgnoreCase("get")) {
-      Map<String, String> found = new TreeMap<>();
-      watch
-          .station
-          .settings
-          .all()
-          .forEach(
-              (name, value) -> {
-                if (args.stream()
-                    .skip(3)
-                    .anyMatch(each -> matches(each.toLowerCase(Locale.ROOT), name))) {
-                  found.put(name, value);
-                }
-              });
-      state(found, out);
-    } else {
-      out.error(
-          "ERR Only SENTINEL CONFIG GET <param> [<param> <param> ...] / SET <param> <value> [<param> <value> ...] are supported.");
-    }
   }
 
   private void infoCache(List<String> names, ReplyBuffer out) {
@@ -228,7 +212,7 @@ final class Answers {
               + ",status="
               + status
               + ",address="
-              + master.endpoint().host()
+              + master.announced().host()
               + ":"
               + master.endpoint().port()
               + ",slaves="

@@ -1,17 +1,27 @@
 package io.vedette.sentinel.redis.watch;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * Asks the other sentinels what they think of a master and for their votes, and gives this one's.
  * One question of Redis's protocol serves both.
  */
 final class Ballot {
-  /** For how long the opinion of another sentinel counts. */
-  private static final long OPINION_MS = 5_000;
+  /** How an election stands for this sentinel. */
+  enum Outcome {
+    OPEN,
+    WON,
+    /** Another has won. */
+    LOST,
+    /** Enough have voted, and nobody can win any more. */
+    SPLIT
+  }
 
-  /** How soon a sentinel that has not noticed yet is asked again, at first and later on. */
+  /** How soon a sentinel that has not noticed yet is asked again at first. */
   private static final long EAGER_MS = 50;
 
-  private static final long PATIENT_MS = 1_000;
   private static final long EAGER_FOR_MS = 3_000;
 
   /** How soon a vote is asked for again that has not come. */
@@ -34,31 +44,44 @@ final class Ballot {
   void ask(Master master, long epoch) {
     long nowMs = station.nowMs;
     boolean isEager = nowMs - master.server.downSinceMs() < EAGER_FOR_MS;
-    long againMs = epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : PATIENT_MS;
+    long patientMs = station.ms(Period.ASK_PERIOD);
+    long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
     for (Peer peer : master.peers.values()) {
-      boolean isNew = peer.askedEpoch != epoch;
-      boolean hasVoted = epoch >= 0 && peer.leader != null && peer.leaderEpoch >= epoch;
-      if (peer.link.isOpen() && (isNew || !hasVoted && nowMs - peer.askedMs >= againMs)) {
-        peer.askedEpoch = epoch;
-        peer.askedMs = nowMs;
-        station.send(
-            peer.link,
-            reply -> take(peer, reply),
-            "SENTINEL",
-            "is-master-down-by-addr",
-            master.endpoint().host(),
-            Integer.toString(master.endpoint().port()),
-            Long.toString(station.epoch),
-            epoch >= 0 ? station.id : NOBODY);
+      boolean hasSaid = epoch >= 0 ? peer.answeredEpoch == epoch : peer.saysDown;
+      if (peer.askedEpoch != epoch || nowMs - peer.askedMs >= (hasSaid ? patientMs : againMs)) {
+        ask(master, peer, epoch);
       }
     }
   }
 
-  private void take(Peer peer, Reply reply) {
+  void ask(Master master, Peer peer, long epoch) {
+    if (!peer.link.isOpen()) {
+      return;
+    }
+    peer.askedEpoch = epoch;
+    peer.askedMs = station.nowMs;
+    Server server = master.server;
+    station.send(
+        peer.link,
+        reply -> {
+          if (server == master.server && server.isDown()) {
+            take(peer, epoch, reply);
+          }
+        },
+        "SENTINEL",
+        "is-master-down-by-addr",
+        master.announced().host(),
+        Integer.toString(master.endpoint().port()),
+        Long.toString(epoch >= 0 ? epoch : station.epoch),
+        epoch >= 0 ? station.id : NOBODY);
+  }
+
+  private void take(Peer peer, long epoch, Reply reply) {
     if (reply.items().size() != 3) {
       return;
     }
     peer.saysDown = reply.number(0) == 1;
+    peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
     peer.saidMs = station.nowMs;
     String leader = reply.items().get(1).text();
     if (leader != null && !leader.equals(NOBODY)) {
@@ -71,19 +94,37 @@ final class Ballot {
   int opinions(Master master) {
     long others =
         master.peers.values().stream()
-            .filter(peer -> peer.saysDown && station.nowMs - peer.saidMs <= OPINION_MS)
+            .filter(
+                peer ->
+                    peer.saysDown
+                        && station.nowMs - peer.saidMs <= station.validMs(Period.ASK_PERIOD))
             .count();
     return 1 + (int) others;
   }
 
-  /** Votes for this sentinel in an epoch, its own among them. */
-  int votes(Master master, long epoch) {
-    long others =
-        master.peers.values().stream()
-            .filter(peer -> peer.leaderEpoch == epoch && station.id.equals(peer.leader))
-            .count();
+  /** Counts the votes of an epoch in which this sentinel stands. */
+  Outcome count(Master master, long epoch) {
+    Map<String, Integer> votes = new HashMap<>();
     boolean isOwn = master.leaderEpoch == epoch && station.id.equals(master.leader);
-    return (int) others + (isOwn ? 1 : 0);
+    votes.put(station.id, isOwn ? 1 : 0);
+    int answered = 1;
+    int awaited = 0;
+    for (Peer peer : master.peers.values()) {
+      if (peer.leaderEpoch == epoch) {
+        votes.put(peer.leader, votes.getOrDefault(peer.leader, 0) + 1);
+      }
+      if (peer.answeredEpoch == epoch && peer.leaderEpoch <= epoch) {
+        answered++;
+      } else if (!peer.isDown()) {
+        awaited++;
+      }
+    }
+    int needed = master.votesNeeded();
+    int most = Collections.max(votes.values());
+    if (most >= needed) {
+      return votes.get(station.id) == most ? Outcome.WON : Outcome.LOST;
+    }
+    return answered >= needed && most + awaited < needed ? Outcome.SPLIT : Outcome.OPEN;
   }
 
   /**

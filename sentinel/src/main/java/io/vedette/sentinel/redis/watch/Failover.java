@@ -1,6 +1,7 @@
 package io.vedette.sentinel.redis.watch;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Replaces one master: an election, the choice of a replica, its promotion. What the others have to
@@ -30,24 +31,19 @@ final class Failover {
 
   private static final int TURN_ROUND_TRIPS = 4;
 
-  /**
-   * An election that is not won by then is lost; so much at most is added by chance. Each next one
-   * may take twice as long, up to a limit, since disks or machines may be too busy for less.
-   */
-  private static final long ELECTION_MS = 1_000;
+  private static final long MAX_TURN_MS = 1_000;
 
-  private static final int MAX_DOUBLINGS = 3;
+  /** So many split votes in a row are repeated without waiting for the election's end. */
+  private static final int MAX_QUICK_REPEATS = 5;
 
   /** How long replicas may take to say how much they have. */
-  private static final long CHOICE_MS = 300;
+  private static final long CHOICE_MS = 1_000;
 
   /** How soon the next attempt follows one for which there was no replica. */
   private static final long AGAIN_MS = 5_000;
 
-  /** How long a sentinel leaves the failover to the one that it voted for. */
-  private static final long PATIENCE_MS = 10_000;
-
   private static final long ASK_MS = 100;
+  private static final String NOT_ELECTED = "-failover-abort-not-elected";
 
   private final Station station;
   private final Master master;
@@ -59,7 +55,6 @@ final class Failover {
   private boolean isForced;
   private long epoch;
   private long stepMs;
-  private long electionEndsMs;
   private int lostElections;
   private long notBeforeMs;
   private Server chosen;
@@ -92,27 +87,44 @@ final class Failover {
 
   /** Enough sentinels have just agreed that the master is down. */
   void agreed() {
-    long before =
-        master.peers.values().stream()
-            .filter(peer -> peer.link.isOpen() && peer.runId().compareTo(station.id) < 0)
-            .count();
-    long roundTripMs =
-        master.peers.values().stream().mapToLong(peer -> peer.link.roundTripMs).max().orElse(0);
-    long turnMs = Math.max(TURN_MS, TURN_ROUND_TRIPS * roundTripMs);
-    notBeforeMs = Math.max(notBeforeMs, station.nowMs + before * turnMs);
+    notBeforeMs = Math.max(notBeforeMs, ownTurnMs(peer -> peer.link.isOpen(), TURN_MS));
+  }
+
+  /** When all such sentinels with lower ids have had their turn. */
+  private long ownTurnMs(Predicate<Peer> stands, long leastMs) {
+    long turnMs = leastMs;
+    int before = 0;
+    for (Peer peer : master.peers.values()) {
+      if (stands.test(peer) && !peer.isDown() && peer.runId().compareTo(station.id) < 0) {
+        before++;
+        turnMs = Math.max(turnMs, TURN_ROUND_TRIPS * peer.link.roundTripMs);
+      }
+    }
+    return station.nowMs + before * Math.min(turnMs, MAX_TURN_MS);
+  }
+
+  /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
+  void lookAgainFirst() {
+    notBeforeMs = Math.max(notBeforeMs, station.nowMs + station.ms(Period.PING_PERIOD));
   }
 
   /** Another sentinel got this one's vote. */
   void leaveTo(long otherEpoch) {
     if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
-      abort("-failover-abort-not-elected");
+      abort(NOT_ELECTED);
     }
-    notBeforeMs = station.nowMs + PATIENCE_MS + station.random.nextLong(ELECTION_MS);
+    standBack();
   }
 
-  /** Another sentinel has appointed a master. */
+  private void standBack() {
+    notBeforeMs =
+        station.nowMs + station.ms(Period.ELECTION_TIMEOUT) + station.random.nextLong(MAX_TURN_MS);
+  }
+
+  /** Another sentinel has appointed a master, whose own failure need not wait for anybody. */
   void overtaken() {
     lostElections = 0;
+    notBeforeMs = 0;
     step = Step.NONE;
     chosen = null;
   }
@@ -140,11 +152,15 @@ final class Failover {
 
   /** Does what can be done now; called whenever something was heard, and by the clock. */
   void advance() {
-    if (step == Step.NONE && master.agreedDownMs >= 0 && station.nowMs >= notBeforeMs) {
+    if (station.isUnsaved && (step == Step.ELECTION || step == Step.CHOICE)) {
+      abort(NOT_ELECTED);
+    }
+    if (step == Step.NONE
+        && !station.isUnsaved
+        && master.agreedDownMs >= 0
+        && station.nowMs >= notBeforeMs) {
       isForced = false;
       begin();
-      long limitMs = ELECTION_MS << Math.min(lostElections, MAX_DOUBLINGS);
-      electionEndsMs = station.nowMs + limitMs + station.random.nextLong(limitMs);
     }
     if (step == Step.ELECTION) {
       elect();
@@ -155,20 +171,40 @@ final class Failover {
     if (step == Step.PROMOTION) {
       promote();
     }
-    if (step == Step.REWIRING && following.isDone(stepMs)) {
+    if (step == Step.REWIRING && master.agreedDownMs >= 0) {
+      // The replicas would wait for a dead master until the time is up.
+      following.leave();
+      step = Step.NONE;
+    } else if (step == Step.REWIRING && following.isDone(stepMs)) {
       step = Step.NONE;
     }
   }
 
   private void elect() {
-    if (ballot.votes(master, epoch) >= master.votesNeeded()) {
+    if (!master.server.isDown()) {
+      abort(NOT_ELECTED);
+      return;
+    }
+    Ballot.Outcome outcome = ballot.count(master, epoch);
+    if (outcome == Ballot.Outcome.WON) {
       lostElections = 0;
       station.warn(master, "+elected-leader", master.describe());
       choose();
-    } else if (station.nowMs >= electionEndsMs) {
+    } else if (outcome == Ballot.Outcome.LOST) {
+      // A new election would only interrupt the winner.
+      abort(NOT_ELECTED);
+      standBack();
+    } else if (outcome == Ballot.Outcome.SPLIT && lostElections < MAX_QUICK_REPEATS) {
       lostElections++;
-      abort("-failover-abort-not-elected");
-      notBeforeMs = station.nowMs + station.random.nextLong(ELECTION_MS);
+      abort(NOT_ELECTED);
+      // The turns were too short for these machines. The first of the rivals goes on at once.
+      notBeforeMs =
+          ownTurnMs(
+              peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
+    } else if (station.nowMs - stepMs >= station.ms(Period.ELECTION_TIMEOUT)) {
+      lostElections++;
+      abort(NOT_ELECTED);
+      notBeforeMs = station.nowMs + station.random.nextLong(MAX_TURN_MS);
     }
   }
 
@@ -180,6 +216,7 @@ final class Failover {
   }
 
   private void pick() {
+    station.pass(CrashPoint.AFTER_ELECTION);
     boolean allHeard =
         master.replicas.values().stream()
             .filter(replica -> replica.link.isOpen() && !replica.isDown())
@@ -187,7 +224,7 @@ final class Failover {
     if (!allHeard && station.nowMs - stepMs < CHOICE_MS) {
       return;
     }
-    Optional<Server> best = ReplicaChoice.best(master, station.nowMs);
+    Optional<Server> best = ReplicaChoice.best(master, station);
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
       notBeforeMs = station.nowMs + AGAIN_MS;
@@ -241,8 +278,10 @@ final class Failover {
     station.warn(master, "+failover-state-reconf-slaves", master.describe());
     enter(Step.REWIRING);
     chosen = null;
+    notBeforeMs = 0;
     following.appoint(promoted, epoch, "leader");
     following.begin();
+    station.pass(CrashPoint.AFTER_PROMOTION);
   }
 
   private void abort(String event) {

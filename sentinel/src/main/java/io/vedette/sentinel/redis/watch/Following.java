@@ -5,14 +5,8 @@ import java.util.List;
 
 /** Appoints a master's successor, and has all other servers follow it. */
 final class Following {
-  /** After so long a replica that was told to follow and does not is told anew. */
-  private static final long AGAIN_MS = 10_000;
-
-  /** So long a server may be astray, since a newer appointment may be on its way to here. */
-  private static final long ASTRAY_MS = 8_000;
-
-  /** How recent the hellos are by which sentinels are known to agree. */
-  private static final long AGREED_MS = 5_000;
+  /** For so many hellos a server may be astray, since a newer appointment may be on its way. */
+  private static final int ASTRAY_HELLOS = 4;
 
   /** So long a server that was told whom to follow may take until it says so. */
   private static final long TOLD_MS = 3_000;
@@ -46,8 +40,8 @@ final class Following {
     successor.roleSinceMs = station.nowMs;
     master.peers.values().forEach(peer -> peer.saysDown = false);
     station.save();
-    Endpoint from = former.endpoint;
-    Endpoint to = successor.endpoint;
+    Endpoint from = master.announced(former);
+    Endpoint to = master.announced();
     String fromHost = from.host();
     String fromPort = Integer.toString(from.port());
     String toPort = Integer.toString(to.port());
@@ -56,10 +50,9 @@ final class Following {
     master.servers().forEach(server -> server.astraySinceMs = -1);
     station.tell("+slave", master.describe(former));
     if (!master.settings.reconfigScript.isEmpty()) {
-      station.order(
-          new Order.Run(
-              master.settings.reconfigScript,
-              List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort)));
+      station.run(
+          master.settings.reconfigScript,
+          List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort));
     }
     talk.helloToAll();
   }
@@ -92,12 +85,11 @@ final class Following {
       }
       if (isBusy(replica)) {
         look(replica);
-      } else if (!replica.follows(master.endpoint())
-          && (isLate || busy < master.settings.parallelSyncs)) {
+      } else if (!master.leads(replica) && (isLate || busy < master.settings.parallelSyncs)) {
         busy++;
         tell(replica, "+slave-reconf-sent");
       }
-      areAllDone &= !isBusy(replica) && replica.follows(master.endpoint());
+      areAllDone &= !isBusy(replica) && master.leads(replica);
     }
     if (areAllDone || isLate) {
       if (isLate) {
@@ -115,7 +107,7 @@ final class Following {
   }
 
   private void look(Server replica) {
-    boolean follows = replica.follows(master.endpoint());
+    boolean follows = master.leads(replica);
     if (replica.rewiring == Server.Rewiring.SENT && follows) {
       replica.rewiring = Server.Rewiring.IN_PROGRESS;
       station.tell("+slave-reconf-inprog", master.describe(replica));
@@ -124,7 +116,7 @@ final class Following {
       replica.rewiring = Server.Rewiring.NONE;
       station.tell("+slave-reconf-done", master.describe(replica));
     } else if (replica.rewiring == Server.Rewiring.SENT
-        && station.nowMs - replica.rewiredMs > AGAIN_MS) {
+        && station.nowMs - replica.rewiredMs > station.ms(Period.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = Server.Rewiring.NONE;
       station.tell("-slave-reconf-sent-timeout", master.describe(replica));
     } else if (station.nowMs - replica.infoAskedMs >= ASK_MS) {
@@ -140,13 +132,13 @@ final class Following {
   private void command(Server replica, String event) {
     replica.rewiredMs = station.nowMs;
     replica.astraySinceMs = -1;
-    talk.follow(replica, master.endpoint(), reply -> talk.askInfo(replica));
+    talk.follow(replica, master.announced(), reply -> talk.askInfo(replica));
     station.tell(event, master.describe(replica));
   }
 
   /** Brings back a server that is master beside the master, or follows somebody else. */
   void correct(Server replica) {
-    if (isRewiring || replica.follows(master.endpoint()) || !replica.link.isOpen()) {
+    if (isRewiring || master.leads(replica) || !replica.link.isOpen()) {
       replica.astraySinceMs = -1;
       return;
     }
@@ -159,7 +151,9 @@ final class Following {
     }
     boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed;
     if (isMasterSane()
-        && (hasComeBack && isAgreed() || station.nowMs - replica.astraySinceMs >= ASTRAY_MS)) {
+        && (hasComeBack && isAgreed()
+            || station.nowMs - replica.astraySinceMs
+                >= ASTRAY_HELLOS * station.ms(Period.PUBLISH_PERIOD))) {
       command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");
     }
   }
@@ -170,7 +164,7 @@ final class Following {
         && server.link.isOpen()
         && server.info.isMaster()
         && server.infoMs >= 0
-        && station.nowMs - server.infoMs <= AGREED_MS;
+        && station.nowMs - server.infoMs <= station.validMs(Period.INFO_PERIOD);
   }
 
   /** Whether a majority has just told of this very appointment. */
@@ -178,7 +172,7 @@ final class Following {
     long others =
         master.peers.values().stream()
             .filter(peer -> peer.configEpoch == master.configEpoch)
-            .filter(peer -> station.nowMs - peer.helloMs <= AGREED_MS)
+            .filter(peer -> station.nowMs - peer.helloMs <= station.validMs(Period.PUBLISH_PERIOD))
             .count();
     return others + 1 > master.sentinels() / 2;
   }

@@ -20,8 +20,10 @@ final class InstanceFields {
     boolean isMaster = instance == master.server;
     put(
         "name",
-        isMaster ? master.name : instance instanceof Peer ? instance.runId() : instance.endpoint);
-    put("ip", instance.endpoint.host());
+        isMaster
+            ? master.name
+            : instance instanceof Peer ? instance.runId() : master.announced(instance));
+    put("ip", master.announced(instance).host());
     put("port", instance.endpoint.port());
     put("runid", instance.runId());
     put("flags", flags(instance));
@@ -99,7 +101,7 @@ final class InstanceFields {
     add(flags, "s_down", instance.isDown());
     add(flags, "o_down", isMaster && master.agreedDownMs >= 0);
     add(flags, isMaster ? "master" : instance instanceof Peer ? "sentinel" : "slave", true);
-    add(flags, "disconnected", !instance.link.isOpen());
+    add(flags, "disconnected", !instance.link.isOpen() || instance.link.isShutOut());
     add(flags, "master_down", instance instanceof Peer peer && peer.saysDown);
     add(flags, "failover_in_progress", isMaster && vigil.failover.step() != Failover.Step.NONE);
     add(flags, "promoted", instance == vigil.failover.chosen());

@@ -10,12 +10,16 @@ final class Link {
   static final int MAX_AWAITED = 100;
 
   final long id;
+  private final long madeMs;
   final Deque<Consumer<Reply>> awaited = new ArrayDeque<>();
   private boolean open;
   private int openings;
   private boolean lost;
   private boolean refused;
   private long openedMs;
+
+  /** The opening that was asked for a password; 0 if a later one was let in, or none was asked. */
+  private int shutOutOpening;
 
   /** Since when a ping is without a good answer; -1 if none is. */
   long unansweredMs = -1;
@@ -31,6 +35,7 @@ final class Link {
 
   Link(long id, long nowMs) {
     this.id = id;
+ madeMs = nowMs;
     answeredMs = nowMs;
     wellMs = nowMs;
   }
@@ -55,6 +60,25 @@ final class Link {
     refused = true;
   }
 
+  void shutOut() {
+    shutOutOpening = openings;
+  }
+
+  void letIn() {
+    if (!needsNewLogin()) {
+      shutOutOpening = 0;
+    }
+  }
+
+  boolean isShutOut() {
+    return shutOutOpening > 0;
+  }
+
+  /** Also if the server asks for none any more: the subscription to hellos was refused as well. */
+  boolean needsNewLogin() {
+    return shutOutOpening == openings;
+  }
+
   /** How often it was opened. */
   int openings() {
     return openings;
@@ -67,6 +91,11 @@ final class Link {
   /** Nobody listens where a process was: it has ended. */
   boolean isProvenDead() {
     return lost && refused;
+  }
+
+  /** Whether the other end has ever answered a ping, or refused a connection. */
+  boolean hasShownAnything() {
+    return refused || answeredMs > madeMs;
   }
 
   boolean isOpenFor(long ms, long nowMs) {
@@ -82,10 +111,10 @@ final class Link {
   }
 
   /** This sentinel was away itself: what it did not hear meanwhile proves nothing. */
-  void forgive(long nowMs) {
-    wellMs = nowMs;
+  void forgive(long awayMs) {
+    wellMs += awayMs;
     if (unansweredMs >= 0) {
-      unansweredMs = nowMs;
+      unansweredMs += awayMs;
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 final class Master {
   final String name;
   final MasterSettings settings;
+  private final HostNames names;
   final Map<Endpoint, Server> replicas = new LinkedHashMap<>();
 
   /** By their ids. */
@@ -29,13 +30,46 @@ final class Master {
   /** Since when enough sentinels find it down; -1 if they do not. */
   long agreedDownMs = -1;
 
-  Master(String name, MasterSettings settings) {
+  Master(String name, MasterSettings settings, HostNames names) {
+    this.names = names;
     this.name = name;
     this.settings = settings;
   }
 
   Endpoint endpoint() {
     return server.endpoint;
+  }
+
+  /** Where others are told that the master is. */
+  Endpoint announced() {
+    return announced(server);
+  }
+
+  Endpoint announced(Instance instance) {
+    return names.announced(instance.endpoint);
+  }
+
+  boolean isAt(Endpoint endpoint) {
+    return serverAt(endpoint) == server;
+  }
+
+  /** By any of its names; null if none is known there. */
+  Server serverAt(Endpoint endpoint) {
+    // The very name first: the last address of a host that is gone may be another's by now.
+    Server named = endpoint.equals(endpoint()) ? server : replicas.get(endpoint);
+    return named != null
+        ? named
+        : servers().stream()
+            .filter(each -> names.areSame(each.endpoint, endpoint))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Whether a server follows the master, or is that very process under another name. */
+  boolean leads(Server replica) {
+    Endpoint followed = replica.info.master();
+    return followed != null && names.areSame(followed, endpoint())
+        || !replica.runId().isEmpty() && replica.runId().equals(server.runId());
   }
 
   Collection<Server> servers() {
@@ -54,14 +88,15 @@ final class Master {
 
   /** How events name the master, a replica or a sentinel of it. */
   String describe(Instance instance) {
-    String address = instance.endpoint.host() + " " + instance.endpoint.port();
+    Endpoint at = announced(instance);
+    String address = at.host() + " " + at.port();
     if (instance == server) {
       return "master " + name + " " + address;
     }
-    String own = endpoint().host() + " " + endpoint().port();
+    String own = announced().host() + " " + endpoint().port();
     return instance instanceof Peer peer
         ? "sentinel " + peer.runId() + " " + address + " @ " + name + " " + own
-        : "slave " + instance.endpoint + " " + address + " @ " + name + " " + own;
+        : "slave " + at + " " + address + " @ " + name + " " + own;
   }
 
   String describe() {

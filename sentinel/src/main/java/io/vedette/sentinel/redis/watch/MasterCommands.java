@@ -2,7 +2,6 @@ package io.vedette.sentinel.redis.watch;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -28,7 +27,6 @@ final class MasterCommands {
   String monitor(List<String> args) {
     String name = args.get(2);
     int quorum;
-    Endpoint endpoint;
     try {
       quorum = Integer.parseInt(args.get(5));
     } catch (NumberFormatException e) {
@@ -45,12 +43,14 @@ final class MasterCommands {
     if (watch.vigils.containsKey(name)) {
       return "ERR Duplicate master name.";
     }
-    try {
-      endpoint = StateReader.address(args.get(3), args.get(4));
-    } catch (IllegalArgumentException e) {
-      return "ERR " + e.getMessage();
+    Endpoint endpoint = ServerInfo.endpoint(args.get(3), args.get(4));
+    if (endpoint == null && !args.get(3).isEmpty()) {
+      return "ERR Invalid port number.";
     }
-    watch.monitor(name, endpoint, new MasterSettings(quorum));
+    if (endpoint == null || !watch.station.names.isKnown(endpoint)) {
+      return "ERR Invalid IP address or hostname specified";
+    }
+    watch.monitor(name, endpoint, new MasterSettings(quorum, watch.station));
     watch.station.save();
     return OK;
   }
@@ -66,7 +66,7 @@ final class MasterCommands {
     if (vigil.failover.step() != Failover.Step.NONE) {
       return "INPROG Failover already in progress";
     }
-    if (ReplicaChoice.best(vigil.master, watch.station.nowMs).isEmpty()) {
+    if (ReplicaChoice.best(vigil.master, watch.station).isEmpty()) {
       return "NOGOODSLAVE No suitable replica to promote";
     }
     vigil.failover.force();
@@ -74,10 +74,9 @@ final class MasterCommands {
   }
 
   String set(Vigil vigil, List<String> args) {
-    boolean greetsAnew = false;
     int at = FIRST_OPTION;
     while (at < args.size()) {
-      String option = args.get(at).toLowerCase(Locale.ROOT);
+      String option = StateLine.option(args.get(at));
       int next = at + 1 + MasterSettings.arguments(option);
       if (!MasterSettings.has(option) || next > args.size()) {
         return "ERR Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'";
@@ -87,6 +86,12 @@ final class MasterCommands {
             + " deny-scripts-reconfig configuration directive in your Sentinel configuration";
       }
       List<String> values = args.subList(at + 1, next);
+      if (SCRIPTS.contains(option) && !isProgramOrNone(values.getFirst())) {
+        return (option.equals(MasterSettings.NOTIFICATION_SCRIPT)
+                ? "ERR Notification"
+                : "ERR Client reconfiguration")
+            + " script seems non existing or non executable";
+      }
       try {
         vigil.master.settings.set(option, values);
       } catch (IllegalArgumentException e) {
@@ -96,41 +101,25 @@ final class MasterCommands {
             + args.get(at)
             + "'";
       }
-      greetsAnew |= GREETINGS.contains(option);
-      String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
-      watch.station.warn(
-          vigil.master, "+set", vigil.master.describe() + " " + option + " " + shown);
+      changed(vigil, option, values);
       at = next;
-    }
-    watch.station.save();
-    if (greetsAnew) {
-      vigil.reconnect();
     }
     return OK;
   }
 
-  String configure(List<String> args) {
-    SelfSettings settings = watch.station.settings;
-    if (args.size() < FIRST_OPTION + 2 || args.size() % 2 == 0) {
-      return "ERR wrong number of arguments for 'sentinel|config' command";
-    }
-    for (int i = FIRST_OPTION; i < args.size(); i += 2) {
-      if (!settings.has(args.get(i).toLowerCase(Locale.ROOT))) {
-        return "ERR Invalid argument '" + args.get(i) + "' to SENTINEL CONFIG SET";
-      }
-    }
-    for (int i = FIRST_OPTION; i < args.size(); i += 2) {
-      try {
-        settings.set(args.get(i).toLowerCase(Locale.ROOT), args.get(i + 1));
-      } catch (IllegalArgumentException e) {
-        return "ERR Invalid value '"
-            + args.get(i + 1)
-            + "' to SENTINEL CONFIG SET '"
-            + args.get(i)
-            + "'";
-      }
-    }
+  private boolean isProgramOrNone(String path) {
+    return path.isEmpty() || watch.station.settings.self.isProgram().test(path);
+  }
+
+  /** Holds even if a later option of the same command is refused. */
+  private void changed(Vigil vigil, String option, List<String> values) {
+    String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
+    watch.station.warn(vigil.master, "+set", vigil.master.describe() + " " + option + " " + shown);
     watch.station.save();
-    return OK;
+    if (GREETINGS.contains(option)) {
+      vigil.reconnectServers();
+    } else if (option.equals(MasterSettings.QUORUM) && vigil.master.server.isDown()) {
+      vigil.failover.lookAgainFirst();
+    }
   }
 }

@@ -11,13 +11,11 @@ final class MasterSettings {
   static final String NOTIFICATION_SCRIPT = "notification-script";
   static final String RECONFIG_SCRIPT = "client-reconfig-script";
   private static final String RENAME = "rename-command";
-  private static final String QUORUM = "quorum";
-  private static final long DEFAULT_DOWN_AFTER_MS = 30_000;
-  private static final long DEFAULT_FAILOVER_TIMEOUT_MS = 180_000;
+  static final String QUORUM = "quorum";
 
   int quorum;
-  long downAfterMs = DEFAULT_DOWN_AFTER_MS;
-  long failoverTimeoutMs = DEFAULT_FAILOVER_TIMEOUT_MS;
+  long downAfterMs;
+  long failoverTimeoutMs;
   int parallelSyncs = 1;
   long rebootDownAfterMs;
   String user = "";
@@ -28,8 +26,10 @@ final class MasterSettings {
   /** What the servers call commands, by their names in capitals. */
   final Map<String, String> renamed = new LinkedHashMap<>();
 
-  MasterSettings(int quorum) {
+  MasterSettings(int quorum, Station station) {
     this.quorum = quorum;
+    downAfterMs = station.ms(Period.DEFAULT_DOWN_AFTER);
+    failoverTimeoutMs = station.ms(Period.DEFAULT_FAILOVER_TIMEOUT);
   }
 
   String commandName(String command) {
@@ -89,7 +89,7 @@ final class MasterSettings {
     }
   }
 
-  private static long number(String text, long least) {
+  static long number(String text, long least) {
     long number = Long.parseLong(text);
     if (number < least || number > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(text + " is out of range");
@@ -100,8 +100,8 @@ final class MasterSettings {
   /** The options with their values, without the master's name. */
   List<StateLine> lines() {
     List<StateLine> lines = new ArrayList<>();
-    add(lines, "down-after-milliseconds", downAfterMs, DEFAULT_DOWN_AFTER_MS);
-    add(lines, "failover-timeout", failoverTimeoutMs, DEFAULT_FAILOVER_TIMEOUT_MS);
+    add(lines, "down-after-milliseconds", downAfterMs, Period.DEFAULT_DOWN_AFTER.standardMs);
+    add(lines, "failover-timeout", failoverTimeoutMs, Period.DEFAULT_FAILOVER_TIMEOUT.standardMs);
     add(lines, "parallel-syncs", parallelSyncs, 1);
     add(lines, "master-reboot-down-after-period", rebootDownAfterMs, 0);
     add(lines, NOTIFICATION_SCRIPT, notificationScript);

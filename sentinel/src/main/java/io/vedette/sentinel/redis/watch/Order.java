@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.watch;
 
+import io.vedette.protocol.logging.LogLevel;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
@@ -30,11 +31,20 @@ public sealed interface Order {
    */
   record Send(long link, int opening, List<String> words) implements Order {}
 
-  /** Has the state on the disk before anybody hears of what follows. */
+  /** Finds the address of a host, for {@link Watch#found}. */
+  record LookUp(String host) implements Order {}
+
+  /** Sets how much is logged, also in the file. */
+  record Log(LogLevel level) implements Order {}
+
+  /** Ends the process as a crash does. */
+  record Crash(String point) implements Order {}
+
+  /** Has the state on the disk, and tells {@link Watch#saved}. */
   record Save() implements Order {}
 
-  /** Tells the subscribers of the API. */
-  record Publish(String channel, String message) implements Order {}
+  /** Tells the subscribers of the API, and the log. */
+  record Publish(String channel, String message, boolean isWarning) implements Order {}
 
   /** Runs a program of the operator's. */
   record Run(String program, List<String> arguments) implements Order {}

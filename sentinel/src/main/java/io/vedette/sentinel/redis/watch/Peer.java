@@ -17,6 +17,9 @@ final class Peer extends Instance {
   /** The epoch in which it was asked for a vote last. */
   long askedEpoch = -1;
 
+  /** The last epoch in which it gave or refused its vote. */
+  long answeredEpoch = -1;
+
   /** Whom it voted for; null if it was not heard. */
   String leader;
 

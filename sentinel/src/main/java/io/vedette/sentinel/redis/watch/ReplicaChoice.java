@@ -9,9 +9,6 @@ import java.util.Optional;
  * former master that has just come back does not count.
  */
 final class ReplicaChoice {
-  /** For how long an answer counts. */
-  private static final long FRESH_MS = 5_000;
-
   /** A replica may have been without its master for so many times what makes a server down. */
   private static final int DOWN_TIMES = 10;
 
@@ -24,21 +21,22 @@ final class ReplicaChoice {
 
   private ReplicaChoice() {}
 
-  static Optional<Server> best(Master master, long nowMs) {
+  static Optional<Server> best(Master master, Station station) {
     return master.replicas.values().stream()
-        .filter(server -> isGood(server, master, nowMs))
+        .filter(server -> isGood(server, master, station))
         .min(BEST_FIRST);
   }
 
-  private static boolean isGood(Server server, Master master, long nowMs) {
+  private static boolean isGood(Server server, Master master, Station station) {
+    long nowMs = station.nowMs;
     long masterDownMs = master.server.isDown() ? nowMs - master.server.downSinceMs() : 0;
     return server.link.isOpen()
         && !server.isDown()
         && server.info.priority() != 0
         && server.infoMs >= 0
         && server.hasFollowed
-        && nowMs - server.infoMs <= FRESH_MS
-        && nowMs - server.link.wellMs <= FRESH_MS
+        && nowMs - server.infoMs <= station.validMs(Period.INFO_PERIOD)
+        && nowMs - server.link.wellMs <= station.validMs(Period.PING_PERIOD)
         && server.info.linkDownMs() <= masterDownMs + DOWN_TIMES * master.settings.downAfterMs;
   }
 }

@@ -1,48 +1,54 @@
 package io.vedette.sentinel.redis.watch;
 
+import io.vedette.protocol.logging.LogLevel;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * How this sentinel presents itself, as {@code sentinel.conf} and SENTINEL CONFIG SET say it.
- * Options about names of hosts are known, with the only value that there is here.
- */
+/** How this sentinel presents itself, as {@code sentinel.conf} and SENTINEL CONFIG SET say it. */
 final class SelfSettings {
+  static final String USER = "sentinel-user";
+  static final String PASSWORD = "sentinel-pass";
+
+  /** In the file a directive of its own, without {@code sentinel} before it. */
+  static final String LOGLEVEL = "loglevel";
+
+  private static final String RESOLVE_NAMES = "resolve-hostnames";
+  private static final String ANNOUNCE_NAMES = "announce-hostnames";
+  private static final String ANNOUNCE_IP = "announce-ip";
   private static final String ANNOUNCE_PORT = "announce-port";
-  private static final String USER = "sentinel-user";
-  private static final String PASSWORD = "sentinel-pass";
-  private static final List<String> ABOUT_NAMES =
-      List.of("resolve-hostnames", "announce-hostnames");
+  private static final String YES = "yes";
+  private static final String NO = "no";
   private static final int MAX_PORT = 65_535;
 
-  private final int port;
-  private final String ownPassword;
-  private final Map<String, String> values = new LinkedHashMap<>();
+  /** In the order of SENTINEL CONFIG GET. */
+  private static final Map<String, String> STANDARD = new LinkedHashMap<>();
+
+  static {
+    STANDARD.put(RESOLVE_NAMES, NO);
+    STANDARD.put(ANNOUNCE_NAMES, NO);
+    STANDARD.put(ANNOUNCE_IP, "");
+    STANDARD.put(ANNOUNCE_PORT, "0");
+    STANDARD.put(USER, "");
+    STANDARD.put(PASSWORD, "");
+  }
+
+  final Self self;
+  private final Map<String, String> values = new LinkedHashMap<>(STANDARD);
 
   /** Whether the programs that are run are the configuration file's alone. */
   boolean deniesScripts = true;
 
-  /**
-   * @param port where its API is
-   * @param ownPassword what its own clients need, and by default the other sentinels' as well
-   */
-  SelfSettings(int port, String ownPassword) {
-    this.port = port;
-    this.ownPassword = ownPassword;
-    ABOUT_NAMES.forEach(name -> values.put(name, "no"));
-    values.put("announce-ip", "");
-    values.put(ANNOUNCE_PORT, "0");
-    values.put(USER, "");
-    values.put(PASSWORD, "");
+  SelfSettings(Self self) {
+    this.self = self;
+    set(LOGLEVEL, self.logLevel().name());
   }
 
   /** Whether a line with this option names no master. */
   static boolean isOfSentinel(String option) {
-    return ABOUT_NAMES.contains(option)
-        || option.startsWith("announce-")
-        || option.startsWith("sentinel-")
+    return STANDARD.containsKey(option)
         || Set.of("myid", "current-epoch", "deny-scripts-reconfig").contains(option);
   }
 
@@ -51,42 +57,68 @@ final class SelfSettings {
   }
 
   /**
-   * Sets an option that there is.
+   * A value as it is kept.
    *
-   * @throws IllegalArgumentException if it cannot have this value
+   * @throws IllegalArgumentException if the option cannot have it
    */
-  void set(String option, String value) {
-    if (ABOUT_NAMES.contains(option) && !value.equalsIgnoreCase("no")) {
-      throw new IllegalArgumentException(
-          "names of hosts are not supported: masters and sentinels are known by their addresses");
-    }
-    if (option.equals(ANNOUNCE_PORT)) {
-      int number = Integer.parseInt(value);
-      if (number < 0 || number > MAX_PORT) {
-        throw new IllegalArgumentException("not a port");
+  static String checked(String option, String value) {
+    return switch (option) {
+      case RESOLVE_NAMES, ANNOUNCE_NAMES -> isYes(value) ? YES : NO;
+      case LOGLEVEL -> level(value).name().toLowerCase(Locale.ROOT);
+      case ANNOUNCE_PORT -> {
+        int number = Integer.parseInt(value);
+        if (number < 0 || number > MAX_PORT) {
+          throw new IllegalArgumentException("not a port");
+        }
+        yield Integer.toString(number);
       }
+      default -> value;
+    };
+  }
+
+  static boolean isYes(String value) {
+    if (!value.equalsIgnoreCase(YES) && !value.equalsIgnoreCase(NO)) {
+      throw new IllegalArgumentException("yes or no is expected");
     }
-    values.put(option, value);
+    return value.equalsIgnoreCase(YES);
+  }
+
+  static LogLevel level(String value) {
+    return LogLevel.valueOf(value.toUpperCase(Locale.ROOT));
+  }
+
+  void set(String option, String value) {
+    values.put(option, checked(option, value));
   }
 
   Map<String, String> all() {
     return values;
   }
 
-  /** Those that are not as they are by default. */
-  Map<String, String> given() {
-    Map<String, String> given = new LinkedHashMap<>(values);
-    given.values().removeAll(List.of("", "0", "no"));
-    return given;
+  List<StateLine> lines() {
+    return STANDARD.keySet().stream().map(this::line).toList();
+  }
+
+  private StateLine line(String option) {
+    String value = values.get(option);
+    return new StateLine(List.of(option, value), value.equals(STANDARD.get(option)));
+  }
+
+  boolean resolvesNames() {
+    return values.get(RESOLVE_NAMES).equals(YES);
+  }
+
+  boolean announcesNames() {
+    return values.get(ANNOUNCE_NAMES).equals(YES);
   }
 
   String announcedHost(String local) {
-    return values.get("announce-ip").isEmpty() ? local : values.get("announce-ip");
+    return values.get(ANNOUNCE_IP).isEmpty() ? local : values.get(ANNOUNCE_IP);
   }
 
   int announcedPort() {
     int announced = Integer.parseInt(values.get(ANNOUNCE_PORT));
-    return announced == 0 ? port : announced;
+    return announced == 0 ? self.port() : announced;
   }
 
   String user() {
@@ -94,6 +126,6 @@ final class SelfSettings {
   }
 
   String passwordOfSentinels() {
-    return values.get(PASSWORD).isEmpty() ? ownPassword : values.get(PASSWORD);
+    return values.get(PASSWORD).isEmpty() ? self.password() : values.get(PASSWORD);
   }
 }

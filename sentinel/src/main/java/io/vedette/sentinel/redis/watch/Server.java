@@ -57,10 +57,6 @@ final class Server extends Instance {
     infoAnsweredFromMs = askedMs;
   }
 
-  boolean follows(Endpoint master) {
-    return !info.isMaster() && master.equals(info.master());
-  }
-
   /** Whether it has answered INFO to a question of that time or later. */
   boolean infoHeardSince(long ms) {
     return infoMs >= 0 && infoAnsweredFromMs >= ms;

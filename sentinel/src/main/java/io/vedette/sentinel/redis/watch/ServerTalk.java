@@ -69,7 +69,7 @@ final class ServerTalk {
             station.id,
             station.epoch,
             master.name,
-            master.endpoint(),
+            master.announced(),
             master.configEpoch);
     String publish = instance instanceof Peer ? "PUBLISH" : name("PUBLISH");
     station.send(instance.link, reply -> {}, publish, Hello.CHANNEL, hello.toString());
@@ -96,11 +96,16 @@ final class ServerTalk {
     link.roundTripMs = station.nowMs - link.pingedMs;
     boolean isLoading = reply.beginsWith("LOADING");
     if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
+      link.letIn();
       link.wellMs = station.nowMs;
       link.unansweredMs = -1;
       if (instance instanceof Server server && !isLoading) {
         server.rebootedMs = -1;
       }
+    } else if (reply.beginsWith("NOAUTH")) {
+      link.shutOut();
+    } else if (reply.beginsWith("BUSY") && instance.isDown() && instance instanceof Server server) {
+      send(server, "SCRIPT", "KILL");
     }
   }
 

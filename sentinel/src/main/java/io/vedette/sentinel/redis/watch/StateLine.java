@@ -18,9 +18,16 @@ public record StateLine(List<String> words, boolean isStandard) {
     words = List.copyOf(words);
   }
 
+  /** The one name of an option that older Redis or Valkey spell in their own way. */
+  static String option(String said) {
+    return said.toLowerCase(Locale.ROOT)
+        .replace("-slave", "-replica")
+        .replace("primary-", "master-");
+  }
+
   /** What a line is about, whatever it says: two with one subject cannot both hold. */
   public static List<String> subject(List<String> words) {
-    String option = words.getFirst().toLowerCase(Locale.ROOT).replace("-slave", "-replica");
+    String option = option(words.getFirst());
     if (REPEATED.contains(option)) {
       return List.of(option, String.join(" ", words.subList(1, words.size())));
     }

@@ -3,7 +3,6 @@ package io.vedette.sentinel.redis.watch;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Writes what a sentinel has to know after a restart as {@code sentinel.conf} has it. */
 final class StateLines {
@@ -15,12 +14,9 @@ final class StateLines {
     StateLines state = new StateLines();
     Station station = watch.station;
     state.add("myid", station.id);
-    for (Map.Entry<String, String> option : station.settings.given().entrySet()) {
-      state.add(option.getKey(), option.getValue());
-    }
-    if (!station.settings.deniesScripts) {
-      state.add("deny-scripts-reconfig", "no");
-    }
+    state.lines.addAll(station.settings.lines());
+    boolean denies = station.settings.deniesScripts;
+    state.lines.add(new StateLine(List.of("deny-scripts-reconfig", denies ? "yes" : "no"), denies));
     watch.vigils.values().forEach(vigil -> state.add(vigil.master));
     state.add("current-epoch", Long.toString(station.epoch));
     return state.lines;
@@ -32,7 +28,7 @@ final class StateLines {
 
   private void add(Master master) {
     String name = master.name;
-    Endpoint endpoint = master.endpoint();
+    Endpoint endpoint = master.announced();
     String port = Integer.toString(endpoint.port());
     add("monitor", name, endpoint.host(), port, Integer.toString(master.settings.quorum));
     for (StateLine option : master.settings.lines()) {
@@ -42,12 +38,13 @@ final class StateLines {
     }
     add("config-epoch", name, Long.toString(master.configEpoch));
     add("leader-epoch", name, Long.toString(master.leaderEpoch));
-    for (Endpoint replica : master.replicas.keySet()) {
+    for (Server server : master.replicas.values()) {
+      Endpoint replica = master.announced(server);
       add("known-replica", name, replica.host(), Integer.toString(replica.port()));
     }
     for (Peer peer : master.peers.values()) {
       String peerPort = Integer.toString(peer.endpoint.port());
-      add("known-sentinel", name, peer.endpoint.host(), peerPort, peer.runId());
+      add("known-sentinel", name, master.announced(peer).host(), peerPort, peer.runId());
     }
   }
 }

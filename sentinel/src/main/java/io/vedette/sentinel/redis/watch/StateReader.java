@@ -5,12 +5,22 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Reads what {@link StateLines} writes, and what operators and Redis's own sentinels write. */
 final class StateReader {
+  /** A line may stand before those that it rests on. */
+  private enum Pass {
+    SELF,
+    MASTERS,
+    REST;
+
+    static Pass of(String option) {
+      return SelfSettings.isOfSentinel(option) ? SELF : option.equals("monitor") ? MASTERS : REST;
+    }
+  }
+
   /** What is known of one master before it is watched. */
   private static final class Draft {
     final MasterSettings settings;
@@ -20,9 +30,9 @@ final class StateReader {
     long configEpoch;
     long leaderEpoch;
 
-    Draft(Endpoint endpoint, int quorum) {
+    Draft(Endpoint endpoint, MasterSettings settings) {
       this.endpoint = endpoint;
-      this.settings = new MasterSettings(quorum);
+      this.settings = settings;
     }
   }
 
@@ -38,20 +48,15 @@ final class StateReader {
     lengths.put("config-epoch", 3);
     lengths.put("leader-epoch", 3);
     lengths.put("known-replica", 4);
-    lengths.put("known-slave", 4);
     lengths.put("known-sentinel", 5);
-    lengths.put("current-epoch", 2);
-    lengths.put("myid", 2);
-    lengths.put("deny-scripts-reconfig", 2);
   }
 
   void load(List<List<String>> lines) {
-    // Whatever is said of a master may stand before the line that names it.
-    for (boolean isFirst : new boolean[] {true, false}) {
+    for (Pass pass : Pass.values()) {
       for (int i = 0; i < lines.size(); i++) {
         List<String> line = lines.get(i);
-        String option = line.isEmpty() ? "" : line.getFirst().toLowerCase(Locale.ROOT);
-        if (option.equals("monitor") == isFirst) {
+        String option = line.isEmpty() ? "" : StateLine.option(line.getFirst());
+        if (Pass.of(option) == pass) {
           try {
             read(option, line);
           } catch (IllegalArgumentException e) {
@@ -70,7 +75,7 @@ final class StateReader {
   private void read(String option, List<String> line) {
     SelfSettings self = watch.station.settings;
     int length =
-        self.has(option)
+        SelfSettings.isOfSentinel(option)
             ? 2
             : isOfMaster(option)
                 ? 2 + MasterSettings.arguments(option)
@@ -86,7 +91,7 @@ final class StateReader {
       case "myid" -> {}
       case "monitor" -> monitor(line);
       case "current-epoch" -> watch.station.epoch = Long.parseLong(value);
-      case "deny-scripts-reconfig" -> self.deniesScripts = !value.equalsIgnoreCase("no");
+      case "deny-scripts-reconfig" -> self.deniesScripts = SelfSettings.isYes(value);
       default -> {
         if (self.has(option)) {
           self.set(option, value);
@@ -118,28 +123,27 @@ final class StateReader {
     if (drafts.containsKey(name)) {
       throw new IllegalArgumentException("Duplicate master name.");
     }
-    drafts.put(name, new Draft(address(line.get(2), line.get(3)), quorum));
+    drafts.put(
+        name,
+        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, watch.station)));
   }
 
-  private static void ofMaster(String option, Draft draft, List<String> values) {
+  private void ofMaster(String option, Draft draft, List<String> values) {
     switch (option) {
       case "config-epoch" -> draft.configEpoch = Long.parseLong(values.getFirst());
       case "leader-epoch" -> draft.leaderEpoch = Long.parseLong(values.getFirst());
-      case "known-replica", "known-slave" ->
-          draft.replicas.add(address(values.get(0), values.get(1)));
+      case "known-replica" -> draft.replicas.add(address(values.get(0), values.get(1)));
       case "known-sentinel" ->
           draft.sentinels.put(values.get(2), address(values.get(0), values.get(1)));
       default -> draft.settings.set(option, values);
     }
   }
 
-  /**
-   * @throws IllegalArgumentException for a name, which would have to be looked up
-   */
-  static Endpoint address(String host, String port) {
-    if (!host.matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.%a-z]*")) {
+  /** A name need not have an address yet: its host may come up later than this one. */
+  private Endpoint address(String host, String port) {
+    if (!watch.station.names.isAllowed(host)) {
       throw new IllegalArgumentException(
-          "Invalid IP address or hostname specified: names of hosts are not supported");
+          "the name of a host needs 'sentinel resolve-hostnames yes'");
     }
     return new Endpoint(host, Integer.parseInt(port));
   }
@@ -148,6 +152,7 @@ final class StateReader {
     Vigil vigil = watch.monitor(name, draft.endpoint, draft.settings);
     vigil.master.configEpoch = draft.configEpoch;
     vigil.master.leaderEpoch = draft.leaderEpoch;
+    watch.station.epoch = Math.max(watch.station.epoch, draft.configEpoch);
     draft.replicas.forEach(vigil::knowReplica);
     draft.sentinels.forEach(
         (runId, endpoint) -> {

@@ -2,30 +2,75 @@ package io.vedette.sentinel.redis.watch;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** This sentinel itself, and by which ways it acts: what all that it watches has in common. */
 final class Station {
+  private static final long LEAST_VALID_MS = 5_000;
+  private static final int VALID_PERIODS = 2;
+
   final String id;
   final RandomGenerator random;
   final SelfSettings settings;
+  final HostNames names = new HostNames(this);
+
+  /** Those that SENTINEL DEBUG has changed. */
+  final Map<Period, Long> periodsMs = new EnumMap<>(Period.class);
+
+  final Set<CrashPoint> crashPoints = EnumSet.noneOf(CrashPoint.class);
   long epoch;
   long nowMs;
+  long begunMs;
+
+  /** The state could not be written. No vote counts then: once forgotten it may be given again. */
+  boolean isUnsaved;
+
   private List<Order> orders = new ArrayList<>();
+  private final List<Order> news = new ArrayList<>();
+  private boolean mustSave;
+  private long saveDueMs = Long.MAX_VALUE;
+  private Order.Crash crash;
   private long links;
 
-  Station(String id, SelfSettings settings, RandomGenerator random, long nowMs) {
-    this.id = id;
-    this.settings = settings;
+  Station(Self self, RandomGenerator random, long nowMs) {
+    this.id = self.id();
+    this.settings = new SelfSettings(self);
     this.random = random;
     this.nowMs = nowMs;
   }
 
+  long ms(Period period) {
+    return periodsMs.getOrDefault(period, period.standardMs);
+  }
+
+  /** For how long something counts that is heard once in such a period. */
+  long validMs(Period period) {
+    return Math.max(LEAST_VALID_MS, VALID_PERIODS * ms(period));
+  }
+
+  /**
+   * Commands do not wait for the disk, since none carries a vote, and the longer a candidate keeps
+   * silent the more rivals it gets. Clients and programs hear only what is saved.
+   */
   List<Order> takeOrders() {
-    List<Order> taken = orders;
+    List<Order> taken = crash == null ? orders : new ArrayList<>();
     orders = new ArrayList<>();
+    if (mustSave) {
+      mustSave = false;
+      saveDueMs = Long.MAX_VALUE;
+      taken.add(new Order.Save());
+    }
+    taken.addAll(news);
+    news.clear();
+    if (crash != null) {
+      taken.add(crash);
+    }
     return taken;
   }
 
@@ -34,7 +79,25 @@ final class Station {
   }
 
   void save() {
-    orders.add(new Order.Save());
+    mustSave = true;
+  }
+
+  /** Leaves the saving to a tick, so that many changes are one write. */
+  void saveIn(long ms) {
+    saveDueMs = Math.min(saveDueMs, nowMs + ms);
+  }
+
+  void tick() {
+    names.forgetUnused();
+    if (nowMs >= saveDueMs) {
+      save();
+    }
+  }
+
+  void pass(CrashPoint point) {
+    if (crashPoints.contains(point)) {
+      crash = new Order.Crash(point.text);
+    }
   }
 
   Link connectServer(Endpoint endpoint, MasterSettings master) {
@@ -81,13 +144,17 @@ final class Station {
 
   /** Tells of what operators may want to be woken for. */
   void warn(Master master, String type, String message) {
-    tell(type, message);
+    news.add(new Order.Publish(type, message, true));
     if (!master.settings.notificationScript.isEmpty()) {
-      orders.add(new Order.Run(master.settings.notificationScript, List.of(type, message)));
+      run(master.settings.notificationScript, List.of(type, message));
     }
   }
 
   void tell(String type, String message) {
-    orders.add(new Order.Publish(type, message));
+    news.add(new Order.Publish(type, message, false));
+  }
+
+  void run(String program, List<String> arguments) {
+    news.add(new Order.Run(program, arguments));
   }
 }

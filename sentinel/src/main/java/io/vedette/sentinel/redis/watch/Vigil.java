@@ -7,17 +7,17 @@ import java.util.Map;
 
 /** The watch over one master: looks after its connections, and judges by what they bring. */
 final class Vigil {
-  static final long INFO_MS = 2_000;
   private static final long BUSY_INFO_MS = 1_000;
-  private static final long MAX_PING_MS = 1_000;
   private static final long MIN_PING_MS = 20;
-  private static final long HELLO_MS = 2_000;
 
-  /** A connection that has gone silent is made anew, but no more often than so. */
-  private static final long RENEW_MS = 15_000;
+  /** A master that calls itself a replica is down so many INFOs later than one that is silent. */
+  private static final int WRONG_ROLE_INFOS = 10;
 
-  /** A replica that calls itself one and is monitored as master: so much longer than silence. */
-  private static final long WRONG_ROLE_MS = 20_000;
+  /** So long nothing is found out after a reset: whoever asked for it can see that it was done. */
+  private static final long BLANK_MS = 200;
+
+  /** So long the first connections of a process may take on a busy machine. */
+  private static final long START_MS = 5_000;
 
   /** Most replicas and most sentinels of one master that are followed up. */
   static final int MAX_INSTANCES = 1_000;
@@ -29,6 +29,7 @@ final class Vigil {
   private final Ballot ballot;
   private final Following following;
   private final Map<Long, Vigil> byLink;
+  private long blankUntilMs;
 
   /**
    * @param byLink where all vigils enter their connections
@@ -49,12 +50,14 @@ final class Vigil {
     return new Server(endpoint, link, station.nowMs, isMaster);
   }
 
-  void knowReplica(Endpoint endpoint) {
-    if (!endpoint.equals(master.endpoint())
-        && !master.replicas.containsKey(endpoint)
-        && master.replicas.size() < MAX_INSTANCES) {
-      master.replicas.put(endpoint, connect(endpoint, false));
+  /** Null if it is known already, or there are too many. */
+  Server knowReplica(Endpoint endpoint) {
+    if (master.serverAt(endpoint) != null || master.replicas.size() >= MAX_INSTANCES) {
+      return null;
     }
+    Server replica = connect(endpoint, false);
+    master.replicas.put(endpoint, replica);
+    return replica;
   }
 
   Peer knowPeer(String runId, Endpoint endpoint) {
@@ -66,12 +69,20 @@ final class Vigil {
   }
 
   /** Makes the connections to the servers anew, with the settings that hold now. */
-  void reconnect() {
-    for (Server server : master.servers()) {
-      drop(server);
-      server.link = station.connectServer(server.endpoint, master.settings);
-      byLink.put(server.link.id, this);
-    }
+  void reconnectServers() {
+    master
+        .servers()
+        .forEach(each -> relink(each, station.connectServer(each.endpoint, master.settings)));
+  }
+
+  void reconnectPeers() {
+    master.peers.values().forEach(each -> relink(each, station.connectSentinel(each.endpoint)));
+  }
+
+  private void relink(Instance instance, Link link) {
+    drop(instance);
+    instance.link = link;
+    byLink.put(link.id, this);
   }
 
   /** Forgets all but the master's address, to find out anew. */
@@ -85,6 +96,7 @@ final class Vigil {
     drop(master.server);
     master.server = connect(master.endpoint(), true);
     master.agreedDownMs = -1;
+    blankUntilMs = station.nowMs + BLANK_MS;
     station.warn(master, "+reset-master", master.describe());
     station.save();
   }
@@ -106,7 +118,7 @@ final class Vigil {
 
   void opened(Instance instance) {
     talk.ping(instance);
-    if (instance instanceof Server server) {
+    if (instance instanceof Server server && station.nowMs >= blankUntilMs) {
       talk.askInfo(server);
     }
     talk.hello(instance);
@@ -123,34 +135,47 @@ final class Vigil {
   private void tend(Instance instance) {
     Link link = instance.link;
     long nowMs = station.nowMs;
-    if (!link.isOpen()) {
+    // Keeps it at hand for the moment of a failover.
+    station.names.address(instance.endpoint.host());
+    if (!link.isOpen() || nowMs < blankUntilMs) {
       return;
     }
     long downAfterMs = master.settings.downAfterMs;
-    if (link.silentMs(nowMs) > downAfterMs / 2 && link.isOpenFor(RENEW_MS, nowMs)) {
+    long pingMs = station.ms(Period.PING_PERIOD);
+    if (link.silentMs(nowMs) > downAfterMs / 2
+            && link.isOpenFor(station.ms(Period.MIN_LINK_RECONNECT_PERIOD), nowMs)
+        || link.needsNewLogin() && link.isOpenFor(pingMs, nowMs)) {
       station.order(new Order.Renew(link.id));
       link.closed();
       return;
     }
-    if (nowMs - link.pingedMs >= Math.clamp(downAfterMs / 4, MIN_PING_MS, MAX_PING_MS)) {
+    if (nowMs - link.pingedMs >= Math.min(pingMs, Math.max(MIN_PING_MS, downAfterMs / 4))) {
       talk.ping(instance);
     }
-    if (nowMs - instance.helloSentMs >= HELLO_MS) {
+    if (nowMs - instance.helloSentMs >= station.ms(Period.PUBLISH_PERIOD)) {
       talk.hello(instance);
     }
+    long infoMs = station.ms(Period.INFO_PERIOD);
     boolean isBusy = master.server.isDown() || failover.step() != Failover.Step.NONE;
     if (instance instanceof Server server
-        && nowMs - server.infoAskedMs >= (isBusy ? BUSY_INFO_MS : INFO_MS)) {
+        && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
       talk.askInfo(server);
     }
   }
 
-  /** Judges anew by all that is known, and acts. */
+  /**
+   * Judges anew by all that is known, and acts. After an absence of this sentinel silence proves
+   * nothing, but a refusal still does.
+   */
   void react(boolean isTilted) {
-    if (isTilted) {
+    for (Instance instance : instances()) {
+      if (!isTilted || instance.isDown() || instance.link.isProvenDead()) {
+        judge(instance);
+      }
+    }
+    if (isTilted && !findsMasterDown(true) && failover.step() != Failover.Step.REWIRING) {
       return;
     }
-    instances().forEach(this::judge);
     if (master.server.isDown()) {
       ballot.ask(master, failover.electionEpoch());
     }
@@ -159,10 +184,23 @@ final class Vigil {
     if (failover.electionEpoch() >= 0) {
       ballot.ask(master, failover.electionEpoch());
     }
-    if (failover.step() == Failover.Step.NONE) {
+    if (failover.step() == Failover.Step.NONE && !isTilted) {
       List.copyOf(master.replicas.values()).stream()
           .filter(replica -> replica.infoMs >= 0)
           .forEach(following::correct);
+    }
+  }
+
+  boolean findsMasterDown(boolean isTilted) {
+    return master.server.isDown() && (!isTilted || master.server.link.isProvenDead());
+  }
+
+  /** Somebody asks about the master, so one that had not noticed its end may have by now. */
+  void askDoubters() {
+    for (Peer peer : master.peers.values()) {
+      if (master.agreedDownMs < 0 && !peer.saysDown) {
+        ballot.ask(master, peer, failover.electionEpoch());
+      }
     }
   }
 
@@ -176,11 +214,17 @@ final class Vigil {
       }
     } else if (!isDown && instance.isDown()) {
       instance.up();
+      if (instance == master.server) {
+        master.peers.values().forEach(peer -> peer.saysDown = false);
+      }
       station.warn(master, "-sdown", master.describe(instance));
     }
   }
 
   private boolean isSilent(Instance instance) {
+    if (station.nowMs - station.begunMs < START_MS && !instance.link.hasShownAnything()) {
+      return false;
+    }
     return instance.link.silentMs(station.nowMs) > master.settings.downAfterMs
         || instance.link.isProvenDead();
   }
@@ -188,7 +232,8 @@ final class Vigil {
   private boolean isUseless(Server server) {
     MasterSettings settings = master.settings;
     return !server.info.isMaster()
-            && station.nowMs - server.roleSinceMs > settings.downAfterMs + WRONG_ROLE_MS
+            && station.nowMs - server.roleSinceMs
+                > settings.downAfterMs + WRONG_ROLE_INFOS * station.ms(Period.INFO_PERIOD)
         || server.rebootedMs >= 0
             && settings.rebootDownAfterMs > 0
             && station.nowMs - server.rebootedMs > settings.rebootDownAfterMs;
@@ -227,13 +272,10 @@ final class Vigil {
     server.told(text, askedMs, station.nowMs);
     if (server == master.server && info.isMaster()) {
       for (Endpoint replica : info.replicas()) {
-        if (!master.replicas.containsKey(replica)) {
-          knowReplica(replica);
-          Server known = master.replicas.get(replica);
-          if (known != null) {
-            station.tell("+slave", master.describe(known));
-            station.save();
-          }
+        Server found = station.names.isKnown(replica) ? knowReplica(replica) : null;
+        if (found != null) {
+          station.tell("+slave", master.describe(found));
+          station.saveIn(0);
         }
       }
     }
@@ -242,8 +284,8 @@ final class Vigil {
   /** Another sentinel tells of itself and of the master. */
   void heard(Hello hello) {
     Peer peer = master.peers.get(hello.runId());
-    if (peer == null || !peer.endpoint.equals(hello.sentinel())) {
-      peer = meet(hello, peer);
+    if (peer == null || !station.names.areSame(peer.endpoint, hello.sentinel())) {
+      peer = station.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
       if (peer == null) {
         return;
       }
@@ -254,7 +296,12 @@ final class Vigil {
     if (hello.configEpoch() <= master.configEpoch) {
       return;
     }
-    if (hello.master().equals(master.endpoint())) {
+    Server successor = master.serverAt(hello.master());
+    if (successor == null && !station.names.isKnown(hello.master())) {
+      // The next hello says it again.
+      return;
+    }
+    if (successor == master.server) {
       master.configEpoch = hello.configEpoch();
       station.save();
       return;
@@ -262,8 +309,6 @@ final class Vigil {
     station.warn(master, "+config-update-from", master.describe(peer));
     failover.overtaken();
     following.leave();
-    knowReplica(hello.master());
-    Server successor = master.replicas.get(hello.master());
     if (successor == null) {
       successor = connect(hello.master(), true);
     }
@@ -277,7 +322,8 @@ final class Vigil {
     }
     List<Peer> replaced =
         master.peers.values().stream()
-            .filter(peer -> peer == before || peer.endpoint.equals(hello.sentinel()))
+            .filter(
+                peer -> peer == before || station.names.areSame(peer.endpoint, hello.sentinel()))
             .toList();
     for (Peer each : replaced) {
       master.peers.remove(each.runId());
@@ -292,7 +338,7 @@ final class Vigil {
       peer.leaderEpoch = before.leaderEpoch;
       station.tell("+sentinel-address-switch", master.describe(peer));
     }
-    station.save();
+    station.saveIn(0);
     return peer;
   }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
@@ -16,8 +17,10 @@ import java.util.random.RandomGenerator;
  * gives afterwards, before the next one.
  */
 public final class Watch {
-  /** How long nothing is judged after this sentinel was away itself. */
-  private static final int TILT_MS = 5_000;
+  private static final long SAVE_AGAIN_MS = 1_000;
+
+  /** What a pause between two inputs has more than this is held against nobody else. */
+  private static final long AWAY_MS = 200;
 
   final Station station;
   final Map<String, Vigil> vigils = new LinkedHashMap<>();
@@ -26,14 +29,9 @@ public final class Watch {
   private boolean hasBegun;
   private final Answers answers;
 
-  /**
-   * @param id 40 hex digits, the same after every restart
-   * @param port where it speaks the Sentinel API
-   * @param password that its clients need; empty if none
-   */
-  public Watch(String id, int port, String password, RandomGenerator random, long nowMs) {
-    station = new Station(id, new SelfSettings(port, password), random, nowMs);
-    tilt = new Tilt(TILT_MS, nowMs);
+  public Watch(Self self, RandomGenerator random, long nowMs) {
+    station = new Station(self, random, nowMs);
+    tilt = new Tilt((int) Period.TILT_PERIOD.standardMs, nowMs);
     answers = new Answers(this);
   }
 
@@ -45,6 +43,7 @@ public final class Watch {
   /** Goes by the clock; to be called every 20 to 50 ms. */
   public void tick(long nowMs) {
     at(nowMs);
+    station.tick();
     if (tilt.endsNow(nowMs)) {
       station.tell("-tilt", "#tilt mode exited");
     }
@@ -55,22 +54,24 @@ public final class Watch {
     if (!hasBegun) {
       // The process may have taken long to start.
       hasBegun = true;
-      tilt = new Tilt(TILT_MS, nowMs);
-      forgive(nowMs);
+      tilt = new Tilt((int) Period.TILT_PERIOD.standardMs, nowMs);
+      station.begunMs = nowMs;
+    }
+    if (nowMs - station.nowMs > AWAY_MS) {
+      forgive(nowMs - station.nowMs - AWAY_MS);
     }
     boolean wasActive = tilt.isActive();
-    tilt.onInput(nowMs);
+    tilt.onInput(nowMs, ms(Period.TILT_TRIGGER), ms(Period.TILT_PERIOD));
     station.nowMs = nowMs;
     if (tilt.isActive() && !wasActive) {
       station.tell("+tilt", "#tilt mode entered");
-      forgive(nowMs);
     }
   }
 
-  private void forgive(long nowMs) {
+  private void forgive(long awayMs) {
     vigils.values().stream()
         .flatMap(vigil -> vigil.instances().stream())
-        .forEach(instance -> instance.link.forgive(nowMs));
+        .forEach(instance -> instance.link.forgive(awayMs));
   }
 
   /**
@@ -142,6 +143,41 @@ public final class Watch {
     answers.write(args, out);
   }
 
+  /** The host that must have been looked up before this command can be answered. */
+  public Optional<String> hostNeededBy(List<String> args) {
+    return args.size() > 3 && args.get(1).equalsIgnoreCase("monitor")
+        ? Optional.of(args.get(3))
+            .filter(host -> !HostNames.isAddress(host) && station.settings.resolvesNames())
+        : Optional.empty();
+  }
+
+  /**
+   * A name has been looked up.
+   *
+   * @param address null if none was found
+   */
+  public void found(String host, String address, long nowMs) {
+    at(nowMs);
+    station.names.found(host, address);
+  }
+
+  /** What became of an attempt to write the state. */
+  public void saved(boolean isOnDisk) {
+    station.isUnsaved = !isOnDisk;
+    if (!isOnDisk) {
+      station.saveIn(SAVE_AGAIN_MS);
+    }
+  }
+
+  public long ms(Period period) {
+    return station.ms(period);
+  }
+
+  /** What SENTINEL SIMULATE-FAILURE has asked for, a bit each. */
+  public int crashFlags() {
+    return station.crashPoints.stream().mapToInt(point -> 1 << point.ordinal()).sum();
+  }
+
   /** The masters' lines in INFO. */
   public List<String> infoLines() {
     return answers.infoLines();
@@ -176,7 +212,7 @@ public final class Watch {
 
   /** Begins to watch a master that is not watched yet. */
   Vigil monitor(String name, Endpoint endpoint, MasterSettings settings) {
-    Vigil vigil = new Vigil(station, new Master(name, settings), byLink);
+    Vigil vigil = new Vigil(station, new Master(name, settings, station.names), byLink);
     vigil.master.server = vigil.connect(endpoint, true);
     vigils.put(name, vigil);
     station.warn(vigil.master, "+monitor", vigil.master.describe() + " quorum " + settings.quorum);

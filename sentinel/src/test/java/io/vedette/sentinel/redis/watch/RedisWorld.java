@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.watch;
 
+import io.vedette.protocol.logging.LogLevel;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
 import java.math.BigInteger;
@@ -106,7 +107,7 @@ final class RedisWorld {
     }
 
     void start(List<List<String>> lines) {
-      watch = new Watch(id, port, "", random, nowMs);
+      watch = new Watch(new Self(id, port, "", LogLevel.NOTICE, _ -> true), random, nowMs);
       watch.load(
           lines,
           (line, reason) -> {
@@ -141,13 +142,13 @@ final class RedisWorld {
               link.send(send);
             }
           }
-          case Order.Publish(String channel, String message) -> {
+          case Order.Publish(String channel, String message, _) -> {
             events.add(nowMs + " " + channel + " " + message);
             if (channel.equals("+elected-leader")) {
               elections.merge(watch.station.epoch, 1, Integer::sum);
             }
           }
-          case Order.Run _, Order.Save _ -> {}
+          case Order.Run _, Order.Save _, Order.Log _, Order.LookUp _, Order.Crash _ -> {}
         }
       }
     }

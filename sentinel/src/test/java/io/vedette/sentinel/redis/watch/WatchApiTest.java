@@ -2,6 +2,7 @@ package io.vedette.sentinel.redis.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.logging.LogLevel;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class WatchApiTest {
   private static final String ID = "a".repeat(40);
 
-  private final Watch watch = new Watch(ID, 26379, "", new Random(1), 0);
+  private final Watch watch =
+      new Watch(new Self(ID, 26379, "", LogLevel.NOTICE, "/there"::equals), new Random(1), 0);
 
   private String ask(String command) {
     ReplyBuffer out = new ReplyBuffer();

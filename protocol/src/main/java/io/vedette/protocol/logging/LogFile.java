@@ -1,4 +1,4 @@
-package io.vedette.node.logging;
+package io.vedette.protocol.logging;
 
 import java.io.FileOutputStream;
 import java.io.IOException;

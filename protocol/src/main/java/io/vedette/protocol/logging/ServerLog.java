@@ -1,4 +1,4 @@
-package io.vedette.node.logging;
+package io.vedette.protocol.logging;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,9 +21,9 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * The log of {@code vedette server}, a line an event as redis-server writes it: {@code 4711:M 22
- * Nov 2026 02:09:47.123 * Ready to accept connections}. Besides being what tools for Redis read, it
- * starts in a fraction of the time that a full logging library takes.
+ * The log of a server or of a sentinel of Redis masters, a line an event as redis-server writes it:
+ * {@code 4711:M 22 Nov 2026 02:09:47.123 * Ready to accept connections}. Besides being what tools
+ * for Redis read, it starts in a fraction of the time that a full logging library takes.
  *
  * <p>Goes to standard output, or to a file that {@link #toFile} names. Any thread.
  */
@@ -36,7 +36,7 @@ public final class ServerLog implements SLF4JServiceProvider {
 
   private static volatile LogLevel level = LogLevel.NOTICE;
 
-  /** As Redis marks lines: M at a master, S at a replica. */
+  /** As Redis marks lines: M at a master, S at a replica, X at a sentinel. */
   private static volatile char role = 'M';
 
   /** Null unless {@code syslog-enabled}. */
@@ -63,6 +63,11 @@ public final class ServerLog implements SLF4JServiceProvider {
   /** Says whether the server follows a master. */
   public static void isReplica(boolean now) {
     role = now ? 'S' : 'M';
+  }
+
+  /** Says that the process is a sentinel. */
+  public static void isSentinel() {
+    role = 'X';
   }
 
   /** Sets {@code loglevel}. */

@@ -1,4 +1,4 @@
-package io.vedette.node.machine;
+package io.vedette.protocol.service;
 
 import io.vedette.protocol.process.ProcessSignals;
 import io.vedette.protocol.process.Systemd;

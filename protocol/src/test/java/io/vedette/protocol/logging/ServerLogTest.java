@@ -1,4 +1,4 @@
-package io.vedette.node.logging;
+package io.vedette.protocol.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,2 +1,2 @@
 /** The log that people read, which is not the replication log. */
-package io.vedette.node.logging;
+package io.vedette.protocol.logging;

@@ -1,4 +1,4 @@
-package io.vedette.node.logging;
+package io.vedette.protocol.logging;
 
 import io.vedette.protocol.process.UnixDatagrams;
 import java.time.LocalDateTime;

@@ -1,4 +1,4 @@
-package io.vedette.node.machine;
+package io.vedette.protocol.service;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -17,14 +17,14 @@ import java.util.List;
  * in a session without a terminal, and stays until the other serves or has failed: who started it
  * then knows which.
  */
-public final class Daemon {
+final class Daemon {
   /** Set in the environment of the process that is the daemon. */
   private static final String MARK = "VEDETTE_DAEMON";
 
   private Daemon() {}
 
   /** Whether this process is the one that was started again. */
-  public static boolean isThis() {
+  static boolean isThis() {
     return System.getenv(MARK) != null;
   }
 
@@ -35,7 +35,7 @@ public final class Daemon {
    * @return this process's exit status
    * @throws IOException if it cannot be started
    */
-  public static int start(byte[] input) throws IOException {
+  static int start(byte[] input) throws IOException {
     ProcessBuilder again = new ProcessBuilder(commandLine());
     again.environment().put(MARK, "1");
     again.redirectOutput(ProcessBuilder.Redirect.DISCARD);
@@ -67,7 +67,7 @@ public final class Daemon {
 
   /** Leaves the terminal; to be called first of all. */
   @SuppressWarnings("restricted") // Calls into the C library.
-  public static void leaveSession() {
+  static void leaveSession() {
     Linker linker = Linker.nativeLinker();
     try {
       int _ =
@@ -83,7 +83,7 @@ public final class Daemon {
   }
 
   /** Lets the process go that waits for this one. */
-  public static void detach() throws IOException {
+  static void detach() throws IOException {
     // The JVM puts /dev/null in the place of a standard stream that is closed.
     new FileOutputStream(FileDescriptor.err).close();
   }
