@@ -42,6 +42,7 @@ final class ForeignDirectives {
           "commandlog-reply-larger-than",
           "commandlog-request-larger-than",
           "dual-channel-replication-enabled",
+          "enable-debug-assert",
           "events-per-io-thread",
           "extended-redis-compatibility",
           "hide-user-data-from-log",

@@ -53,6 +53,12 @@ final class IdleDirectives {
         yesNo("lazyfree-lazy-user-del", false, COLLECTED),
         yesNo("lazyfree-lazy-user-flush", false, COLLECTED),
         yesNo("replica-lazy-flush", false, COLLECTED).alias("slave-lazy-flush"),
+        memory(
+                "loading-process-events-interval-bytes",
+                2 << 20,
+                1024,
+                "data are loaded beside the thread that answers")
+            .unlisted(),
         yesNo("activerehashing", true, STEADY),
         yesNo("dynamic-hz", true, STEADY),
         number("hz", 10, 0, Integer.MAX_VALUE, STEADY),

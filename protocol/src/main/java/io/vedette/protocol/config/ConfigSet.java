@@ -216,6 +216,9 @@ public final class ConfigSet {
     Map<String, String> found = new LinkedHashMap<>();
     Set<String> names = new LinkedHashSet<>();
     for (String pattern : patterns) {
+      if (directives.find(pattern.toLowerCase(Locale.ROOT)) != null) {
+        names.add(pattern.toLowerCase(Locale.ROOT));
+      }
       byte[] bytes = latin1(pattern);
       for (String name : directives.byName().keySet()) {
         byte[] text = latin1(name);

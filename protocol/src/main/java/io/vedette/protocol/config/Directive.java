@@ -21,6 +21,7 @@ public final class Directive<T> {
     GUARDED,
     REREAD,
     ONLY_IN_FILES,
+    UNLISTED,
     HIDDEN
   }
 
@@ -124,6 +125,15 @@ public final class Directive<T> {
   /** The same, unknown to CONFIG GET and SET, but written by CONFIG REWRITE. */
   public Directive<T> hidden() {
     return with(Trait.HIDDEN);
+  }
+
+  /** The same, shown by CONFIG GET only to who asks by its very name. */
+  public Directive<T> unlisted() {
+    return with(Trait.UNLISTED);
+  }
+
+  boolean isUnlisted() {
+    return traits.contains(Trait.UNLISTED);
   }
 
   private Directive<T> with(Trait trait) {

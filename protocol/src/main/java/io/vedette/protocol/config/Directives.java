@@ -10,13 +10,17 @@ public final class Directives {
   private final List<Directive<?>> all;
   private final Map<String, Directive<?>> byName = new LinkedHashMap<>();
 
-  /** What only files say: directives of their own, and other names. */
+  /** Names that no pattern finds. */
+  private final Map<String, Directive<?>> unlisted = new HashMap<>();
+
+  /** What only files say. */
   private final Map<String, Directive<?>> inFiles = new HashMap<>();
 
   private Directives(List<Directive<?>> all) {
     this.all = List.copyOf(all);
     for (Directive<?> directive : all) {
-      Map<String, Directive<?>> names = directive.isHidden() ? inFiles : byName;
+      Map<String, Directive<?>> names =
+          directive.isHidden() ? inFiles : directive.isUnlisted() ? unlisted : byName;
       add(names, directive.name(), directive);
       directive.aliases().forEach(alias -> add(names, alias, directive));
     }
@@ -33,13 +37,13 @@ public final class Directives {
   }
 
   /**
-   * The same, where files may use other names too, which CONFIG GET does not show.
+   * The same, with other names too, which no pattern of CONFIG GET finds.
    *
    * @param names each with the name that it stands for
    */
   public Directives alsoNamed(Map<String, String> names) {
     Directives more = new Directives(all);
-    names.forEach((name, own) -> add(more.inFiles, name, byName.get(own)));
+    names.forEach((name, own) -> add(more.unlisted, name, byName.get(own)));
     return more;
   }
 
@@ -54,18 +58,18 @@ public final class Directives {
     return all;
   }
 
-  /** All names and aliases, with what they stand for. */
+  /** The names and aliases that are listed, with what they stand for. */
   Map<String, Directive<?>> byName() {
     return byName;
   }
 
   /** What this name, in lower case, means in a file; null if nothing. */
   public Directive<?> inFile(String name) {
-    return byName.getOrDefault(name, inFiles.get(name));
+    return inFiles.getOrDefault(name, find(name));
   }
 
   /** The directive of this name or alias, in lower case; null if there is none. */
   public Directive<?> find(String name) {
-    return byName.get(name);
+    return byName.getOrDefault(name, unlisted.get(name));
   }
 }

@@ -183,4 +183,14 @@ class ConfigSetTest {
     files.change(List.of("certificate", "a.crt"), false);
     assertThat(applied).containsExactly("a.crt", "a.crt");
   }
+
+  @Test
+  void unlistedNamesAreFoundByNoPattern() throws InvalidValueException {
+    ConfigSet set =
+        new ConfigSet(
+            Directives.of(MAXMEMORY.unlisted(), PASSWORD).alsoNamed(Map.of("pass", "requirepass")));
+    set.change(List.of("maxmemory", "5", "pass", "word"), false);
+    assertThat(set.matching(List.of("*"))).isEqualTo(Map.of("requirepass", "word"));
+    assertThat(set.matching(List.of("maxmemory"))).isEqualTo(Map.of("maxmemory", "5"));
+  }
 }

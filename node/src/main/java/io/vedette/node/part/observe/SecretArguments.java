@@ -11,7 +11,8 @@ final class SecretArguments {
   /** What stands in their place. */
   static final String REDACTED = "(redacted)";
 
-  private static final Set<String> SETTINGS = Set.of("requirepass", "masterauth", "masteruser");
+  private static final Set<String> SETTINGS =
+      Set.of("requirepass", "masterauth", "masteruser", "primaryauth", "primaryuser");
 
   private SecretArguments() {}
 

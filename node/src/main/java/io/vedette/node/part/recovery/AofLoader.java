@@ -228,6 +228,11 @@ final class AofLoader {
     }
 
     @Override
+    public void keyLoaded() {
+      observer.keyLoaded();
+    }
+
+    @Override
     public void writerMemory(long memory) {
       observer.writerMemory(memory);
     }

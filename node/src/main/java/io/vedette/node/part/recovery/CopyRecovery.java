@@ -71,7 +71,11 @@ public final class CopyRecovery {
   /** A load of these files into a key space of its own. */
   public static LoadRequest request(DataFiles files, ConfigSet config) {
     return new LoadRequest(
-        files, () -> CopyKeyspace.empty(config), CopyRecovery::executor, ShardClock.SYSTEM::wallMs);
+        files,
+        () -> CopyKeyspace.empty(config),
+        CopyRecovery::executor,
+        ShardClock.SYSTEM::wallMs,
+        () -> config.get(RecoveryPart.KEY_LOAD_DELAY));
   }
 
   /** Handlers of its own: those of the copy belong to the shard's thread. */

@@ -32,6 +32,9 @@ public interface LoadObserver {
   /** So many bytes of all the files have been taken in. */
   void loaded(long bytes);
 
+  /** A key of a snapshot has been taken in. */
+  default void keyLoaded() {}
+
   /** The process that wrote the data used so much memory. */
   void writerMemory(long bytes);
 

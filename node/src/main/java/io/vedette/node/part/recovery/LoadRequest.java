@@ -12,9 +12,11 @@ import java.util.function.Supplier;
  * @param keyspaces gives an empty key space
  * @param executors gives what executes commands against such a key space
  * @param wallMs Unix time in milliseconds
+ * @param keyDelayMicros the pause after each key of a snapshot, which may change meanwhile
  */
 public record LoadRequest(
     DataFiles files,
     Supplier<Keyspace> keyspaces,
     Function<Keyspace, IncrementExecutor> executors,
-    LongSupplier wallMs) {}
+    LongSupplier wallMs,
+    LongSupplier keyDelayMicros) {}

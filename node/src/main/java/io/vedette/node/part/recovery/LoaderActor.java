@@ -5,7 +5,10 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardPorts;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Does one load and ends. Spawn it on a dispatcher for blocking work: the shard's thread answers
@@ -40,7 +43,8 @@ public final class LoaderActor {
 
   private static LoadEvent load(LoadRequest request, Consumer<LoadEvent> shard) {
     try {
-      return new LoadEvent.Done(new DataLoader(request, new Teller(shard)).load());
+      return new LoadEvent.Done(
+          new DataLoader(request, new Teller(shard, request.keyDelayMicros())).load());
     } catch (LoadException e) {
       return new LoadEvent.Failed(e.getMessage());
     } catch (OutOfMemoryError e) {
@@ -53,10 +57,13 @@ public final class LoaderActor {
 
   private static final class Teller implements LoadObserver {
     private final Consumer<LoadEvent> shard;
+    private final LongSupplier keyDelayMicros;
+    private boolean isDelayed = true;
     private long toldNs = System.nanoTime();
     private long writerMemoryBytes;
 
-    Teller(Consumer<LoadEvent> shard) {
+    Teller(Consumer<LoadEvent> shard, LongSupplier keyDelayMicros) {
+      this.keyDelayMicros = keyDelayMicros;
       this.shard = shard;
     }
 
@@ -71,6 +78,16 @@ public final class LoaderActor {
       if (nowNs - toldNs >= TELL_EVERY_NS) {
         toldNs = nowNs;
         shard.accept(new LoadEvent.Progress(bytes, writerMemoryBytes));
+      }
+    }
+
+    @Override
+    public void keyLoaded() {
+      // A load at full speed does not ask again for every key.
+      if (isDelayed) {
+        long micros = keyDelayMicros.getAsLong();
+        isDelayed = micros > 0;
+        LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(micros));
       }
     }
 

@@ -65,6 +65,7 @@ final class RdbFileVisitor implements RdbVisitor {
   public void string(Slice key, Slice value, long expireAtMs) {
     entries++;
     loader.string(key, value, expireAtMs);
+    observer.keyLoaded();
   }
 
   @Override
@@ -76,6 +77,7 @@ final class RdbFileVisitor implements RdbVisitor {
   public void value(Slice key, Object value, long expireAtMs) {
     entries++;
     loader.value(key, value, expireAtMs);
+    observer.keyLoaded();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.vedette.node.engine.Recovered;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
+import io.vedette.protocol.config.Directive;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,7 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /** What a copy loads before it serves: what its files hold, if there are any. */
 public final class RecoveryPart implements Part, CopyStart, Loading.Listener {
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), RecoveryPart::new);
+  /** Microseconds; for trying how clients and sentinels bear a long load. */
+  static final Directive<Integer> KEY_LOAD_DELAY =
+      Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
+
+  public static final Subsystem SUBSYSTEM =
+      new Subsystem(List.of(KEY_LOAD_DELAY), RecoveryPart::new);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

@@ -88,7 +88,8 @@ class AofLoaderTest {
           }
         };
     return new DataLoader(
-            new LoadRequest(files, AofLoaderTest::keyspace, AofLoaderTest::executor, () -> 1_000),
+            new LoadRequest(
+                files, AofLoaderTest::keyspace, AofLoaderTest::executor, () -> 1_000, () -> 0),
             observer)
         .load();
   }

@@ -37,6 +37,7 @@ class LoaderActorTest {
             keyspace -> {
               throw new IllegalStateException("no commands");
             },
+            () -> 0,
             () -> 0);
     kit.spawn(LoaderActor.create(request, shard.getRef()::tell));
     return shard.expectMessageClass(LoadEvent.Failed.class).reason();

@@ -20,7 +20,7 @@ class LoadingTest implements Loading.Listener {
   private final Keyspace keyspace = new Keyspace(1, new Random(1), (database, key) -> {});
   private final LoadRequest request =
       new LoadRequest(
-          DataFiles.snapshot(Path.of("dump.rdb")), () -> keyspace, data -> null, () -> 0);
+          DataFiles.snapshot(Path.of("dump.rdb")), () -> keyspace, data -> null, () -> 0, () -> 0);
 
   @Override
   public void loaded(Recovered recovered) {
