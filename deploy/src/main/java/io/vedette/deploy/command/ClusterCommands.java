@@ -86,6 +86,7 @@ public final class ClusterCommands {
     @Override
     public Integer call() {
       LocalCluster cluster = folder.cluster();
+      cluster.awaitDown(Up::tell);
       if (deleteData) {
         cluster.deleteData(Up::tell);
       }

@@ -2,6 +2,7 @@ package io.vedette.deploy.process;
 
 import static io.vedette.deploy.process.Servers.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
@@ -10,6 +11,7 @@ import io.vedette.cluster.local.ClusterState;
 import io.vedette.cluster.local.ClusterState.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.process.Program;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,7 +62,7 @@ class KeptClusterIT {
 
   private void nothingIsLeftWithoutTheListOfProcesses() throws IOException {
     List<Running> processes = ClusterState.load(dir).orElseThrow().processes();
-    Files.delete(dir.resolve("cluster.state"));
+    Files.move(dir.resolve("cluster.state"), dir.resolve("former.state"));
     assertThat(succeed("down")).contains("ended 4 processes");
     assertThat(processes).noneMatch(one -> one.id().isAlive());
   }
@@ -72,12 +74,14 @@ class KeptClusterIT {
   }
 
   private void portsThatAreTakenAreReplaced() throws IOException {
+    ProcessId saving = interruptDownWhileANodeSaves();
     int port = portOf("node-1", "port-base");
     int control = portOf("sentinel-1", "control-port");
     try (ServerSocket one = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
         ServerSocket two = new ServerSocket(control, 1, InetAddress.getLoopbackAddress())) {
       assertThat(one.isBound() && two.isBound()).isTrue();
-      assertThat(succeed("up")).contains("data of last time");
+      assertThat(succeed("up")).contains("data of last time").doesNotContain("already");
+      assertThat(saving.isAlive()).isFalse();
     }
     assertThat(portOf("node-1", "port-base")).isNotEqualTo(port);
     assertThat(Servers.call(proxy(), "GET", "kept")).isEqualTo(new Reply.Text("1"));
@@ -85,6 +89,25 @@ class KeptClusterIT {
         .contains(new Reply.Text("77"));
     assertThat(Servers.call(proxy(), "CONFIG", "GET", "busy-reply-threshold").items())
         .contains(new Reply.Text("770"));
+  }
+
+  /** In the node's place stands a script that goes on when it is told to end for the first time. */
+  private ProcessId interruptDownWhileANodeSaves() throws IOException {
+    Files.move(dir.resolve("former.state"), dir.resolve("cluster.state"));
+    Path log = dir.resolve("saving.log");
+    String script =
+        "trap 'trap - TERM; echo saving' TERM; echo running; while :; do sleep 0.1; done";
+    Process node =
+        new ProcessBuilder("sh", "-c", script, "node", "--config", dir + "/config/node-1.conf")
+            .redirectOutput(log.toFile())
+            .start();
+    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("running"));
+    ProcessId down =
+        Launcher.ofCheckout()
+            .start(dir.resolve("down.log"), List.of("down", "--dir", dir.toString()));
+    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("saving"));
+    down.signal("KILL");
+    return ProcessId.of(node.pid());
   }
 
   private void onlyAnOptionDeletes() throws IOException {

@@ -298,8 +298,16 @@ public final class LocalCluster {
    * @return how many there were
    */
   public int down(Consumer<String> progress) {
-    ClusterState.load(dir).ifPresent(SaveAtEnd::ask);
-    return end(Ending.saving(dir, progress));
+    return end(
+        Ending.saving(dir, progress), () -> ClusterState.load(dir).ifPresent(SaveAtEnd::ask));
+  }
+
+  /** Returns when no {@link #down} is under way; one that was interrupted is completed. */
+  public void awaitDown(Consumer<String> progress) {
+    Runnable tell = () -> progress.accept("waiting for the processes that 'down' has told to end");
+    if (Files.isDirectory(dir) && alone(() -> EndingMark.isAbandoned(dir, tell))) {
+      down(progress);
+    }
   }
 
   /** Ends every process; one that has not gone within 10 s is killed, whatever it holds. */
@@ -309,18 +317,19 @@ public final class LocalCluster {
 
   /** The same with another bound for going by itself. */
   int destroy(Duration grace) {
-    return end(Ending.forced(dir, grace));
+    return end(Ending.forced(dir, grace), () -> {});
   }
 
-  private int end(Ending ending) {
-    List<Found> found = ClusterProcesses.of(dir);
-    ending.end(found);
-    try {
+  private int end(Ending ending, Runnable preparation) {
+    try (EndingMark _ = new EndingMark(dir)) {
+      preparation.run();
+      List<Found> found = ClusterProcesses.of(dir);
+      ending.end(found);
       ClusterState.delete(dir);
+      return found.size();
     } catch (IOException e) {
       throw new ClusterException("cannot clean " + dir + ": " + e.getMessage(), e);
     }
-    return found.size();
   }
 
   private ClusterState stateOf(ClusterOptions options, ClusterLayout layout) {
