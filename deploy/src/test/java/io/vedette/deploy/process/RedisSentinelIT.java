@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -226,5 +228,37 @@ class RedisSentinelIT {
     awaitAcquaintance();
     assertThat(mastersToldOf()).containsExactly(Integer.toString(successor));
     awaitTrue(() -> follows(firstPort, successor));
+  }
+
+  @Test
+  void aDaemonKeepsItsUsersAndOutlastsAFileThatCannotBeWritten() throws Exception {
+    folder = TestFolder.of("redis-sentinel-daemon");
+    firstPort = Servers.ports(SERVERS + 1);
+    Path file = sentinelFile(0);
+    Files.write(
+        file,
+        List.of("daemonize yes", "protected-mode yes", "pidfile pid", "logfile log"),
+        StandardOpenOption.APPEND);
+    Program.Output start =
+        Launcher.ofCheckout().run(PATIENCE, List.of("sentinel", file.toString()));
+    assertThat(start.status()).as(start.text()).isZero();
+    ProcessId daemon =
+        ProcessId.of(Long.parseLong(Files.readString(folder.resolve("pid")).strip()));
+    running.add(() -> daemon.signal("KILL"));
+    Address at = sentinels.getFirst();
+
+    Servers.call(at, "ACL", "SETUSER", "reader", "on", "+ping");
+    Servers.call(
+        at, "SENTINEL", "CONFIG", "SET", "resolve-hostnames", "yes", "loglevel", "warning");
+    Servers.call(at, "SENTINEL", "MONITOR", "named", "localhost", "" + firstPort, "1");
+    assertThat(Servers.call(at, "SENTINEL", "PRIMARIES").items()).hasSize(2);
+    assertThat(Files.readString(file)).contains("user reader on", "loglevel warning");
+    assertThat(Files.readString(folder.resolve("log"))).contains(":X ", "# +monitor master named");
+
+    Path aside = Files.move(file, folder.resolve("aside"));
+    assertThat(Servers.call(at, "SENTINEL", "REMOVE", "named").toString())
+        .contains("Failed to save");
+    Files.move(aside, file);
+    awaitTrue(() -> !Files.readString(file).contains("monitor named"));
   }
 }

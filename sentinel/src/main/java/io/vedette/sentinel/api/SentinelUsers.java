@@ -42,8 +42,8 @@ final class SentinelUsers {
   }
 
   void keepRefusals(long most) {
- refusals.maxEntries(most);
-}
+    refusals.maxEntries(most);
+  }
 
   Users all() {
     return users;

@@ -9,6 +9,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,7 +33,11 @@ final class Programs {
     final List<String> command;
     int attempts;
     long atMs;
-    Process process;
+
+    /** Null until it has started. */
+    volatile Process process;
+
+    volatile boolean hasFailed;
 
     Job(List<String> command) {
       this.command = command;
@@ -40,6 +46,11 @@ final class Programs {
 
   private final File folder;
   private final ToLongFunction<Period> periodsMs;
+
+  /** A start takes tens of milliseconds on a busy machine, and a failover has a dozen of them. */
+  private final Executor starter =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("programs").daemon().factory());
+
   private final Deque<Job> queued = new ArrayDeque<>();
   private final List<Job> running = new ArrayList<>();
 
@@ -86,7 +97,8 @@ final class Programs {
   }
 
   void tick(long nowMs) {
-    for (Job job : List.copyOf(running)) {
+    running.removeIf(job -> job.hasFailed);
+    for (Job job : running.stream().filter(each -> each.process != null).toList()) {
       if (!job.process.isAlive()) {
         running.remove(job);
         ended(job, nowMs);
@@ -104,6 +116,14 @@ final class Programs {
   }
 
   private void start(Job job, long nowMs) {
+    job.process = null;
+    job.atMs = nowMs;
+    job.attempts++;
+    running.add(job);
+    starter.execute(() -> spawn(job));
+  }
+
+  private void spawn(Job job) {
     try {
       job.process =
           new ProcessBuilder(job.command)
@@ -112,11 +132,9 @@ final class Programs {
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
       job.process.getOutputStream().close();
-      job.atMs = nowMs;
-      job.attempts++;
-      running.add(job);
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       LOG.warn("{} cannot be run: {}", job.command, e.getMessage());
+      job.hasFailed = true;
     }
   }
 
@@ -142,7 +160,7 @@ final class Programs {
       out.bulk("flags");
       out.bulk(runs ? "running" : "scheduled");
       out.bulk("pid");
-      out.bulkLong(runs ? job.process.pid() : 0);
+      out.bulkLong(runs && job.process != null ? job.process.pid() : 0);
       out.bulk(runs ? "run-time" : "run-delay");
       out.bulkLong(runs ? nowMs - job.atMs : Math.max(0, job.atMs - nowMs));
       out.bulk("retry-num");

@@ -1,6 +1,5 @@
 package io.vedette.sentinel.redis;
 
-import io.vedette.sentinel.redis.watch.Rehearsal;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.netty.channel.EventLoop;
@@ -23,6 +22,7 @@ import io.vedette.protocol.transport.tls.Tls;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
+import io.vedette.sentinel.redis.watch.Rehearsal;
 import io.vedette.sentinel.redis.watch.Self;
 import io.vedette.sentinel.redis.watch.Watch;
 import java.io.IOException;

@@ -55,4 +55,11 @@ class StateFileTest {
     String once = StateFile.rewrite("", state);
     assertThat(StateFile.rewrite(once, state)).isEqualTo(once);
   }
+
+  @Test
+  void replacesAllLinesOfADirective() {
+    String present = "USER a on\nport 1\n# user c\nuser b on\n";
+    assertThat(StateFile.replace(present, "user", List.of("user b off")))
+        .isEqualTo("user b off\nport 1\n# user c\n");
+  }
 }

@@ -27,6 +27,9 @@ final class Ballot {
   /** How soon a vote is asked for again that has not come. */
   private static final long VOTE_AGAIN_MS = 200;
 
+  /** Nobody waits for a sentinel that is silent for so long to decide between rivals. */
+  private static final long ABSENT_MS = 2_000;
+
   /** Whose vote or opinion is not asked for. */
   private static final String NOBODY = "*";
 
@@ -115,7 +118,7 @@ final class Ballot {
       }
       if (peer.answeredEpoch == epoch && peer.leaderEpoch <= epoch) {
         answered++;
-      } else if (!peer.isDown()) {
+      } else if (!peer.isDown() && peer.link.silentMs(station.nowMs) < ABSENT_MS) {
         awaited++;
       }
     }

@@ -35,7 +35,7 @@ final class Link {
 
   Link(long id, long nowMs) {
     this.id = id;
- madeMs = nowMs;
+    madeMs = nowMs;
     answeredMs = nowMs;
     wellMs = nowMs;
   }

@@ -1,17 +1,18 @@
 package io.vedette.sentinel.redis.watch;
 
-import io.vedette.protocol.topology.Endpoint;
-import java.util.stream.Stream;
 import io.vedette.protocol.logging.LogLevel;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * A failover among imagined servers, without sockets or files. Code that runs for the first time is
- * loaded and linked, which takes longer than all the rest; and most failovers are a process's first.
+ * loaded and linked, which takes longer than all the rest; and most failovers are a process's
+ * first.
  */
 public final class Rehearsal {
   private static final String NAME = "rehearsal";
@@ -55,11 +56,13 @@ public final class Rehearsal {
   }
 
   private void ask(String... words) {
-    watch.answer(Stream.concat(Stream.of("sentinel"), Stream.of(words)).toList(), nowMs, new ReplyBuffer());
+    watch.answer(
+        Stream.concat(Stream.of("sentinel"), Stream.of(words)).toList(), nowMs, new ReplyBuffer());
   }
 
   private void hear(int master, long epoch) {
-    Hello hello = new Hello(new Endpoint(HOST, 4), PEER_ID, epoch, NAME, new Endpoint(HOST, master), epoch);
+    Hello hello =
+        new Hello(new Endpoint(HOST, 4), PEER_ID, epoch, NAME, new Endpoint(HOST, master), epoch);
     watch.heard(hello.toString(), nowMs);
   }
 
@@ -83,7 +86,8 @@ public final class Rehearsal {
     return switch (words.getFirst()) {
       case "PING" -> line("PONG");
       case "INFO" -> line(info(port));
-      case "SENTINEL" -> new Reply('*', null, List.of(line("1"), line(words.get(5)), line(words.get(4))));
+      case "SENTINEL" ->
+          new Reply('*', null, List.of(line("1"), line(words.get(5)), line(words.get(4))));
       case "SLAVEOF" -> {
         leaders.compute(port, (_, _) -> words.get(1).equals(HOST) ? words.get(2) : null);
         yield line("QUEUED");
@@ -94,7 +98,10 @@ public final class Rehearsal {
 
   private String info(int port) {
     return leaders.containsKey(port)
-        ? "role:slave\nmaster_link_status:up\nmaster_host:" + HOST + "\nmaster_port:" + leaders.get(port)
+        ? "role:slave\nmaster_link_status:up\nmaster_host:"
+            + HOST
+            + "\nmaster_port:"
+            + leaders.get(port)
         : "role:master\nslave0:port=2,ip=" + HOST + "\nslave1:port=3,ip=" + HOST;
   }
 

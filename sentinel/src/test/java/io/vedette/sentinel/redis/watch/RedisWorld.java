@@ -78,7 +78,8 @@ final class RedisWorld {
         int i = 0;
         for (Node node : nodes.values()) {
           if (node.isAlive && node.leader != null && node.leader.port() == port) {
-            text.append("slave" + i++ + ":ip=::1,port=" + node.port + ",state=online\r\n");
+            text.append(
+                "slave" + i++ + ":ip=" + replicasHost + ",port=" + node.port + ",state=online\r\n");
           }
         }
       } else {
@@ -100,6 +101,7 @@ final class RedisWorld {
     List<StateLine> saved = new ArrayList<>();
     final Map<Long, Conversation> links = new HashMap<>();
     boolean isCutOff;
+    boolean isDiskFull;
     final List<String> events = new ArrayList<>();
 
     Process(int port) {
@@ -148,9 +150,19 @@ final class RedisWorld {
               elections.merge(watch.station.epoch, 1, Integer::sum);
             }
           }
-          case Order.Run _, Order.Save _, Order.Log _, Order.LookUp _, Order.Crash _ -> {}
+          case Order.LookUp(String host) -> after(delay(), () -> watch.found(host, "::1", nowMs));
+          case Order.Crash _ -> isCutOff = true;
+          case Order.Save _ -> watch.saved(!isDiskFull);
+          case Order.Run _, Order.Log _ -> {}
         }
       }
+    }
+
+    String ask(String command) {
+      ReplyBuffer out = new ReplyBuffer();
+      watch.answer(List.of(("SENTINEL " + command).split(" ")), nowMs, out);
+      obey();
+      return new String(out.toByteArray(), StandardCharsets.ISO_8859_1);
     }
 
     String master() {
@@ -301,6 +313,10 @@ final class RedisWorld {
   /** How many sentinels won each epoch. */
   final Map<Long, Integer> elections = new TreeMap<>();
 
+  /** What replicas announce. */
+  String replicasHost = "::1";
+
+  int maxDelayMs = 5;
   double lossRate;
   long nowMs = 1_000_000;
   private final PriorityQueue<Event> events = new PriorityQueue<>();
@@ -344,7 +360,7 @@ final class RedisWorld {
   }
 
   private long delay() {
-    return 1 + random.nextInt(5);
+    return 1 + random.nextInt(maxDelayMs);
   }
 
   void after(long ms, Runnable task) {
@@ -355,10 +371,19 @@ final class RedisWorld {
     long end = nowMs + ms;
     while (events.peek().atMs <= end) {
       Event next = events.poll();
-      nowMs = next.atMs;
+      nowMs = Math.max(nowMs, next.atMs);
       next.task.run();
     }
     nowMs = end;
+  }
+
+  void tellAll(String command) {
+    sentinels.values().forEach(each -> each.ask(command));
+  }
+
+  /** Nothing gets to run for a while. */
+  void stall(long ms) {
+    nowMs += ms;
   }
 
   /** The process ends; the kernel closes its connections. */

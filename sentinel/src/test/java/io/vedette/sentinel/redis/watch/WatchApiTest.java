@@ -72,12 +72,80 @@ class WatchApiTest {
         List.of(
             List.of("quorum-of", "m", "1"),
             List.of("down-after-milliseconds", "other", "1"),
-            List.of("resolve-hostnames", "yes"),
+            List.of("known-replica", "m", "replica.test", "1"),
             List.of("monitor", "m", "127.0.0.1", "6379", "2")),
         (line, reason) -> refused.add(line + " " + reason));
     assertThat(refused).hasSize(3);
     assertThat(refused.get(0)).startsWith("0 this option of sentinel is not supported");
     assertThat(refused.get(1)).startsWith("1 No such master");
-    assertThat(refused.get(2)).startsWith("2 names of hosts are not supported");
+    assertThat(refused.get(2)).startsWith("2 the name of a host needs");
+  }
+
+  private List<String> sentUntil(long endMs) {
+    for (long nowMs = 1; nowMs <= endMs; nowMs++) {
+      watch.tick(nowMs);
+    }
+    return watch.takeOrders().stream()
+        .map(order -> order instanceof Order.Send send ? send.words().getFirst() : "")
+        .toList();
+  }
+
+  @Test
+  void periodsTakeEffect() {
+    assertThat(ask("debug info-period 7 ping-period 0")).startsWith("-ERR Invalid argument '0'");
+    assertThat(ask("debug")).startsWith("*26 $11 INFO-PERIOD $4 2000");
+    assertThat(ask("debug info-period 100 default-down-after 7777")).isEqualTo("+OK");
+    ask("monitor m 127.0.0.1 6379 1");
+    assertThat(ask("master m")).contains("7777");
+    watch.opened(1, "127.0.0.1", 0);
+    assertThat(sentUntil(450)).filteredOn("INFO"::equals).hasSize(5);
+  }
+
+  @Test
+  void settingsChangeTogetherOrNotAtAll() {
+    assertThat(ask("config set announce-port 7 loglevel loud")).startsWith("-ERR Invalid value");
+    assertThat(ask("config set announce-port 7 announce-port 8")).startsWith("-ERR Duplicate");
+    assertThat(ask("config set announce-port 7 loglevel")).startsWith("-ERR Missing");
+    assertThat(ask("config set loglevel WARNING sentinel-pass no")).isEqualTo("+OK");
+    assertThat(ask("config get log* *port")).endsWith("$7 warning $13 announce-port $1 0");
+    assertThat(watch.takeOrders())
+        .containsExactly(new Order.Log(LogLevel.WARNING), new Order.Save());
+    assertThat(watch.lines()).contains(new StateLine(List.of("sentinel-pass", "no"), false));
+  }
+
+  @Test
+  void aNameKeepsItsAddressWhileNoNameServerAnswers() {
+    ask("config set resolve-hostnames yes");
+    assertThat(ask("monitor m redis.test 6379 1")).startsWith("-ERR Invalid IP address");
+    watch.found("redis.test", "127.0.0.9", 0);
+    assertThat(ask("monitor m redis.test 6379 1")).isEqualTo("+OK");
+    watch.found("redis.test", null, 0);
+    assertThat(ask("get-master-addr-by-name m")).contains("127.0.0.9");
+  }
+
+  @Test
+  void aServerThatWantsAPasswordIsGreetedAnew() {
+    ask("monitor m 127.0.0.1 6379 1");
+    watch.opened(1, "127.0.0.1", 0);
+    watch.replied(1, new Reply('-', "NOAUTH Authentication required.", List.of()), 0);
+    assertThat(ask("master m")).contains("master,disconnected");
+    watch.tick(1_000);
+    assertThat(watch.takeOrders()).contains(new Order.Renew(1));
+  }
+
+  @Test
+  void linesMayStandInAnyOrderAndInValkeysWords() {
+    watch.load(
+        List.of(
+            List.of("primary-reboot-down-after-period", "m", "5"),
+            List.of("monitor", "m", "redis.test", "6379", "2"),
+            List.of("deny-scripts-reconfig", "no"),
+            List.of("resolve-hostnames", "yes")),
+        (line, reason) -> {
+          throw new AssertionError(reason);
+        });
+    assertThat(watch.takeOrders()).contains(new Order.LookUp("redis.test"));
+    assertThat(ask("set m notification-script /absent")).contains("non existing");
+    assertThat(ask("set m notification-script /there")).isEqualTo("+OK");
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.sentinel.redis.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Sentinels of plain Redis masters under everything that can happen to them. */
@@ -75,5 +76,100 @@ class WatchSimTest {
       awaitSettled(world, seed, 60_000);
       assertOneLeaderAnEpoch(world, seed);
     }
+  }
+
+  @Test
+  void machinesThatTurnSlowNeedNoTimeoutToElect() {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      RedisWorld world = ready(seed, 3);
+      world.tellAll("set mymaster down-after-milliseconds 30000");
+      world.maxDelayMs = 400;
+      world.kill(6000);
+      world.runFor(4_500);
+      assertThat(world.promotions).as("seed %d%s", seed, world.history()).hasSize(1);
+      assertOneLeaderAnEpoch(world, seed);
+    }
+  }
+
+  @Test
+  void whoVotedInOneFailoverLeadsTheNextAtOnce() {
+    RedisWorld world = ready(FIRST_SEED, 3);
+    world.kill(6000);
+    world.runFor(1_000);
+    world
+        .sentinels
+        .values()
+        .forEach(each -> each.isCutOff = each.events.toString().contains("+elected-leader"));
+    world.kill(world.settledMaster());
+    world.runFor(600);
+    assertThat(world.promotions).hasSize(2);
+  }
+
+  @Test
+  void aRefusalCountsAlsoAfterTheSentinelsStalled() {
+    RedisWorld world = ready(FIRST_SEED, 3);
+    world.stall(2_500);
+    world.runFor(500);
+    world.kill(6000);
+    awaitSettled(world, FIRST_SEED, 500);
+    assertThat(world.history()).contains("+tilt");
+  }
+
+  @Test
+  void aShortStallIsNotHeldAgainstTheServers() {
+    RedisWorld world = ready(FIRST_SEED, 3);
+    for (int i = 0; i < 50; i++) {
+      world.stall(1_500);
+      world.runFor(i % 2 == 0 ? 1 : 100);
+    }
+    assertThat(world.history()).doesNotContain("+sdown");
+  }
+
+  @Test
+  void noVoteCountsUntilItIsOnTheDisk() {
+    RedisWorld world = ready(FIRST_SEED, 3);
+    world.sentinels.values().stream().skip(1).forEach(each -> each.isDiskFull = true);
+    world.tellAll("flushconfig");
+    world.kill(6000);
+    world.runFor(5_000);
+    assertThat(world.promotions).isEmpty();
+    world.sentinels.values().forEach(each -> each.isDiskFull = false);
+    awaitSettled(world, FIRST_SEED, 15_000);
+  }
+
+  @Test
+  void namesAndAddressesMeanTheSameServers() {
+    RedisWorld world = new RedisWorld(FIRST_SEED, 3, 3, 2);
+    world.replicasHost = "replica.test";
+    world.tellAll("config set resolve-hostnames yes");
+    world.sentinels.get(26_000).ask("config set announce-hostnames yes");
+    world.runFor(5_000);
+    world.kill(6000);
+    awaitSettled(world, FIRST_SEED, 500);
+    world.runFor(10_000);
+    for (RedisWorld.Process each : world.sentinels.values()) {
+      assertThat(each.watch.infoLines().getFirst())
+          .contains(each.port == 26_000 ? "address=replica.test:" : "address=::1:", "slaves=2");
+    }
+    assertThat(world.history()).doesNotContain("+fix-slave-config");
+  }
+
+  @Test
+  void aSimulatedCrashComesAtItsPoint() {
+    for (CrashPoint point : CrashPoint.values()) {
+      RedisWorld world = ready(FIRST_SEED, 3);
+      RedisWorld.Process leader = world.sentinels.get(26_000);
+      leader.ask("simulate-failure " + point.text);
+      assertThat(leader.ask("failover mymaster")).startsWith("+OK");
+      world.runFor(500);
+      assertThat(leader.isCutOff).isTrue();
+      assertThat(world.promotions).hasSize(point == CrashPoint.AFTER_ELECTION ? 0 : 1);
+      assertThat(world.history()).doesNotContain("+config-update-from");
+    }
+  }
+
+  @Test
+  void theRehearsalGoesThroughAWholeFailover() {
+    assertThat(new Rehearsal(new Random(1)).play()).isTrue();
   }
 }
