@@ -52,6 +52,8 @@ final class SelectorRules {
       case "resetkeys" -> keys(false);
       case "allchannels", "&*" -> channels(true);
       case "resetchannels" -> channels(false);
+      // Valkey 9.1 writes it into its files; here it holds for everybody.
+      case "alldbs" -> {}
       default -> applyPattern(rule);
     }
   }

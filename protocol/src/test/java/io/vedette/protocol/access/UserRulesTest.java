@@ -143,4 +143,10 @@ class UserRulesTest {
   private static User user(String rules) throws AccessRuleException {
     return UserRules.apply(NOBODY, List.of(rules.split(" ")), false);
   }
+
+  @Test
+  void ofValkeysRulesForDatabasesOnlyThatWhichAllowsAllIsTaken() {
+    assertThat(new Users().replace(List.of("user a on alldbs +@all"))).isEmpty();
+    assertThat(new Users().replace(List.of("user a on db=1 +@all"))).hasSize(1);
+  }
 }

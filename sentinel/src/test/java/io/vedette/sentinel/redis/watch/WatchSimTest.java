@@ -79,16 +79,13 @@ class WatchSimTest {
   }
 
   @Test
-  void machinesThatTurnSlowNeedNoTimeoutToElect() {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-      RedisWorld world = ready(seed, 3);
-      world.tellAll("set mymaster down-after-milliseconds 30000");
-      world.maxDelayMs = 400;
-      world.kill(6000);
-      world.runFor(4_500);
-      assertThat(world.promotions).as("seed %d%s", seed, world.history()).hasSize(1);
-      assertOneLeaderAnEpoch(world, seed);
-    }
+  void aSplitVoteIsRepeatedAtOnce() {
+    RedisWorld world = ready(FIRST_SEED, 3);
+    world.sentinels.get(26_001).ask("is-master-down-by-addr ::1 6000 1 one");
+    world.sentinels.get(26_002).ask("is-master-down-by-addr ::1 6000 1 another");
+    world.kill(6000);
+    awaitSettled(world, FIRST_SEED, 600);
+    assertThat(world.history()).contains("-failover-abort-not-elected");
   }
 
   @Test
