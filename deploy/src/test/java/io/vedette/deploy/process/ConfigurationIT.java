@@ -138,9 +138,9 @@ class ConfigurationIT {
             "--daemonize",
             "yes",
             "--pidfile",
-            pidFile.toString(),
+            "redis.pid",
             "--logfile",
-            folder.resolve("redis.log").toString());
+            "redis.log");
     ProcessId first = Launcher.ofCheckout().start(folder.resolve("start.log"), arguments);
     assertThat(Await.until(PATIENCE, () -> !first.isAlive())).isTrue();
     ProcessId served = ProcessId.of(Long.parseLong(Files.readString(pidFile).strip()));
@@ -159,5 +159,6 @@ class ConfigurationIT {
       served.signal("KILL");
     }
     assertThat(pidFile).doesNotExist();
+    assertThat(folder.resolve("redis.log")).content().contains("Ready to accept");
   }
 }

@@ -21,7 +21,7 @@ final class ServerSurroundings {
 
   ServerSurroundings(ConfigSet config) {
     this.config = config;
-    this.service = new Service(config, Path.of(""));
+    this.service = new Service(config, config.get(ServerDirectives.DIR));
   }
 
   /** Tells the log from now on. */
