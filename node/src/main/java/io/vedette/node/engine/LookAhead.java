@@ -37,10 +37,10 @@ final class LookAhead {
   void touch(CommandBatch batch, int from, int until, Database data) {
     for (int i = from; i < until; i++) {
       if (batch.argumentCount(i) > 1) {
-        touchPlace(batch, i, 1, data);
+        add(batch, i, 1, data);
       }
     }
-    touchEntries(data);
+    touchAll(data);
   }
 
   /** Of one command that takes as many keys as are given. */
@@ -54,23 +54,26 @@ final class LookAhead {
     if (places >= step * FEWEST_KEYS_OF_A_COMMAND) {
       int end = first + Math.min(places, step * MOST_KEYS_OF_A_COMMAND);
       for (int i = first; i < end; i += step) {
-        touchPlace(batch, command, i, data);
+        add(batch, command, i, data);
       }
-      touchEntries(data);
+      touchAll(data);
     }
   }
 
-  private void touchPlace(CommandBatch batch, int command, int argument, Database data) {
+  private void add(CommandBatch batch, int command, int argument, Database data) {
     long hash =
         data.hash(batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
-    touched += data.touchPlace(hash);
     hashes[count++] = hash;
     if (count == KEYS) {
-      touchEntries(data);
+      touchAll(data);
     }
   }
 
-  private void touchEntries(Database data) {
+  /** The shorter a loop is, the more of its waits the processor has under way at once. */
+  private void touchAll(Database data) {
+    for (int i = 0; i < count; i++) {
+      touched += data.touchPlace(hashes[i]);
+    }
     for (int i = 0; i < count; i++) {
       touched += data.touchEntry(hashes[i]);
     }

@@ -125,6 +125,16 @@ public final class RequestParser {
   private static int endOfLine(CommandBatch batch, String tooBig) throws ProtocolException {
     byte[] bytes = batch.bytes;
     int limit = batch.limit;
+    int at = batch.position;
+    // Nearly all lengths have one digit or two, for which a loop takes longer to begin than to run.
+    if (limit - at > 4 && bytes[at] != '\r' && bytes[at + 1] != '\r') {
+      if (bytes[at + 2] == '\r') {
+        return at + 2;
+      }
+      if (bytes[at + 3] == '\r') {
+        return at + 3;
+      }
+    }
     for (int i = batch.position; i < limit; i++) {
       if (bytes[i] == '\r') {
         return i + 1 < limit ? i : -1;

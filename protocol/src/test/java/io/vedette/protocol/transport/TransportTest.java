@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +84,42 @@ class TransportTest {
     }
   }
 
+  /** Together they send several times what the ring of buffers holds, before anything is read. */
+  @Test
+  void aRingThatRunsEmptyLosesAndMixesNothing() throws Exception {
+    Transport transport = Transport.best();
+    var loops = transport.newEventLoops(1, "test");
+    try {
+      Channel server =
+          transport.listener(loops).childHandler(new Echo()).bind("127.0.0.1", 0).sync().channel();
+      Map<Channel, byte[]> sent = new HashMap<>();
+      Map<Channel, CompletableFuture<byte[]>> answers = new HashMap<>();
+      for (int i = 0; i < 200; i++) {
+        byte[] bytes = new byte[100_000 + i];
+        new Random(i).nextBytes(bytes);
+        var answer = new CompletableFuture<byte[]>();
+        Channel client =
+            transport
+                .connector(loops)
+                .handler(new Receiver(bytes.length, answer))
+                .connect(server.localAddress())
+                .sync()
+                .channel();
+        sent.put(client, bytes);
+        answers.put(client, answer);
+      }
+      loops.execute(
+          () ->
+              sent.forEach((client, bytes) -> client.writeAndFlush(Unpooled.wrappedBuffer(bytes))));
+      for (Channel client : sent.keySet()) {
+        assertThat(answers.get(client).get(60, TimeUnit.SECONDS)).isEqualTo(sent.get(client));
+      }
+    } finally {
+      loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+  }
+
+  @ChannelHandler.Sharable
   private static final class Echo extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {

@@ -27,6 +27,10 @@ import java.util.concurrent.Executor;
 public final class MemoryLimit implements Room {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
+
+  /** More clients than this are measured less often, unless they have a limit of their own. */
+  private static final int CLIENTS_A_TICK = 500;
+
   private static final long MICROS_NS = 1000;
 
   private static final int LONG_COMMAND_BYTES = 64 * 1024;
@@ -54,6 +58,7 @@ public final class MemoryLimit implements Room {
 
   private long limitBytes = Long.MAX_VALUE;
   private long clientBytes;
+  private int ticksUnmeasured;
 
   /** What the process was told that the copy holds. */
   private long toldBytes;
@@ -120,7 +125,10 @@ public final class MemoryLimit implements Room {
 
   /** Does what time asks for; to be called about ten times a second. */
   public void tick() {
-    clientBytes = measureClients();
+    if (++ticksUnmeasured * CLIENTS_A_TICK >= clients.count() || settings.maxClientBytes > 0) {
+      ticksUnmeasured = 0;
+      clientBytes = measureClients();
+    }
     long heldBytes = countedBytes();
     share.changed(heldBytes - toldBytes);
     toldBytes = heldBytes;
