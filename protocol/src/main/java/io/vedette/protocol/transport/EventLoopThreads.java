@@ -7,6 +7,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Event loops that wait for requests without a time limit. Netty's own always have one, if only a
@@ -36,12 +37,42 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     return new Loop(this, thread, handlers);
   }
 
+  /** That of one of these loops; of any other loop one that has no effect. */
+  static Coalescing coalescing(Executor loop) {
+    return loop instanceof Loop own ? own.coalescing : new Coalescing();
+  }
+
   private static final class Loop extends SingleThreadIoEventLoop {
     private final Alarm alarm = new Alarm(this);
+    private final Coalescing coalescing = new Coalescing();
+
+    /** Whether the sockets are only looked at, and not waited for. */
+    private boolean isLooking;
 
     Loop(EventLoopThreads group, Executor thread, IoHandlerFactory handlers) {
       super(group, thread, handlers);
       terminationFuture().addListener(_ -> alarm.end());
+    }
+
+    @Override
+    protected int runIo() {
+      long pauseNs = coalescing.pauseNs(System.nanoTime());
+      if (pauseNs > 0 && !hasTasks()) {
+        // With io_uring replies leave only now.
+        isLooking = true;
+        int done = super.runIo();
+        isLooking = false;
+        if (hasTasks() || hasScheduledTasks()) {
+          return done;
+        }
+        LockSupport.parkNanos(Math.max(1, pauseNs - Coalescing.SHORTEST_NS));
+      }
+      return super.runIo();
+    }
+
+    @Override
+    protected boolean hasTasks() {
+      return isLooking || super.hasTasks();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyVisitor;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.protocol.transport.Coalescing;
 import io.vedette.protocol.transport.PagesBuf;
 import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.SocketNames;
@@ -48,6 +49,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   private final ShardInbox shard;
   private final UntakenReplies.Share untaken = UntakenReplies.ofProcess().share();
   private Channel channel;
+  private Coalescing coalescing;
+  private long heardNs;
   private Client client;
   private ShardMessage.Input input;
   private CommandBatch receiving;
@@ -74,6 +77,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   @Override
   public void channelActive(ChannelHandlerContext context) {
     channel = context.channel();
+    coalescing = Coalescing.of(channel.eventLoop());
     Session session =
         new Session(
             SocketNames.newId(),
@@ -182,6 +186,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       receiving = port.batches().take();
       batch.movePartialTo(receiving);
     }
+    heardNs = coalescing.heard(heardNs);
     client.offer(batch);
     shard.tell(input);
     if (client.pendingBytes() > MAX_PENDING_BYTES) {

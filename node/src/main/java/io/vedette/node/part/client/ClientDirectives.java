@@ -35,6 +35,9 @@ public final class ClientDirectives {
           MIN_LIMIT_BYTES,
           RespLimits.AUTHENTICATED.maxBulkBytes());
 
+  public static final Directive<Integer> COALESCE_REQUESTS_US =
+      Directive.integer("coalesce-requests-us", 100, 0, 1000);
+
   private ClientDirectives() {}
 
   public static List<Directive<?>> all() {
@@ -44,6 +47,7 @@ public final class ClientDirectives {
         TCP_KEEPALIVE,
         LoginDirectives.MAXCLIENTS,
         TIMEOUT,
+        COALESCE_REQUESTS_US,
         PROTECTED_MODE,
         OUTPUT_LIMITS,
         QUERY_BUFFER_LIMIT,

@@ -15,7 +15,9 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.resp.RespLimits;
+import io.vedette.protocol.transport.Coalescing;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Connections of clients: how many, how long, and what each may take. */
 public final class ClientPart implements Part {
@@ -38,6 +40,11 @@ public final class ClientPart implements Part {
               port.limits = new RespLimits(value.intValue(), Integer.MAX_VALUE);
               copy.keyspace().maxStringBytes(value);
             });
+    Coalescing coalescing = Coalescing.of(copy.ports().loop());
+    copy.settings()
+        .follow(
+            ClientDirectives.COALESCE_REQUESTS_US,
+            us -> coalescing.atMost(TimeUnit.MICROSECONDS.toNanos(us)));
     ClientPause pause = new ClientPause(copy.clock(), copy.ports().resumeAll());
     copy.offer(ClientPause.class, pause);
     ConnectionCommands.register(
