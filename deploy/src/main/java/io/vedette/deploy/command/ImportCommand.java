@@ -4,18 +4,15 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.CertificateFiles;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.Roster;
 import io.vedette.deploy.migration.Migration;
 import io.vedette.deploy.migration.Migration.End;
 import io.vedette.deploy.migration.Migration.Wish;
 import io.vedette.deploy.migration.SourceUrl;
-import io.vedette.protocol.transport.tls.ClientIdentity;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +102,12 @@ final class ImportCommand implements Callable<Integer> {
   public Integer call() {
     SourceUrl source = SourceUrl.parse(from);
     ClientAccess sourceAccess =
-        new ClientAccess(source.login().stream().toList(), encryption(source.encrypted()));
+        new ClientAccess(
+            source.login().stream().toList(),
+            new CertificateFiles(fromAuthorities, fromCertificate, fromKey)
+                .encryption(
+                    source.encrypted(),
+                    "--from-cacert, --from-cert and --from-key are for rediss://"));
     End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_STEP : End.NEVER;
     Wish wish = new Wish(end, scans, skipsModules, replaces, spool);
     Address target;
@@ -132,27 +134,6 @@ final class ImportCommand implements Callable<Integer> {
       return Address.parse(text);
     } catch (IllegalArgumentException e) {
       throw new ClusterException("--to wants HOST:PORT: " + e.getMessage(), e);
-    }
-  }
-
-  private Optional<SSLSocketFactory> encryption(boolean isWanted) {
-    if (!isWanted) {
-      if (fromAuthorities != null || fromCertificate != null || fromKey != null) {
-        throw new ClusterException("--from-cacert, --from-cert and --from-key are for rediss://");
-      }
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          new ClientIdentity(
-                  Optional.ofNullable(fromAuthorities),
-                  Optional.ofNullable(fromCertificate),
-                  Optional.ofNullable(fromKey),
-                  "")
-              .context()
-              .getSocketFactory());
-    } catch (IOException e) {
-      throw new ClusterException(e.getMessage(), e);
     }
   }
 }

@@ -3,13 +3,9 @@ package io.vedette.cluster.option;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.ClientAccess.Login;
-import io.vedette.protocol.transport.tls.ClientIdentity;
 import java.io.Console;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 
 /** How a command gets in at servers, by the names that {@code redis-cli} has for it. */
@@ -66,34 +62,14 @@ final class Entrance {
     }
     return new ClientAccess(
         given == null || given.isEmpty() ? List.of() : List.of(new Login(user, given)),
-        encryption());
+        new CertificateFiles(authorities, certificate, key)
+            .encryption(tls, "--cacert, --cert and --key are for --tls"));
   }
 
   /** The same, but what is not said is as there. */
   ClientAccess orElse(ClientAccess otherwise) {
     ClientAccess said = askpass || password != null ? access() : otherwise;
     return new ClientAccess(said.logins(), tls ? access().encryption() : otherwise.encryption());
-  }
-
-  private Optional<SSLSocketFactory> encryption() {
-    if (!tls) {
-      if (authorities != null || certificate != null || key != null) {
-        throw new ClusterException("--cacert, --cert and --key are for --tls");
-      }
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          new ClientIdentity(
-                  Optional.ofNullable(authorities),
-                  Optional.ofNullable(certificate),
-                  Optional.ofNullable(key),
-                  "")
-              .context()
-              .getSocketFactory());
-    } catch (IOException e) {
-      throw new ClusterException(e.getMessage(), e);
-    }
   }
 
   private static String ask() {

@@ -2,6 +2,7 @@ package io.vedette.store.keys;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
@@ -14,7 +15,6 @@ final class ExpireCommands {
   private static final int KEY = 1;
   private static final int TIME = 2;
   private static final int FIRST_OPTION = 3;
-  private static final int MS_PER_SECOND = 1000;
 
   /** On what the change depends. */
   private record Condition(boolean nx, boolean xx, boolean gt, boolean lt) {
@@ -29,25 +29,9 @@ final class ExpireCommands {
 
   private ExpireCommands() {}
 
-  static void expire(Execution x) {
-    expire(x, MS_PER_SECOND, x.nowMs());
-  }
-
-  static void pExpire(Execution x) {
-    expire(x, 1, x.nowMs());
-  }
-
-  static void expireAt(Execution x) {
-    expire(x, MS_PER_SECOND, 0);
-  }
-
-  static void pExpireAt(Execution x) {
-    expire(x, 1, 0);
-  }
-
-  private static void expire(Execution x, int msPerUnit, long baseMs) {
+  static void expire(Execution x, ExpiryUnit unit) {
     Condition condition = condition(x);
-    long atMs = absoluteMs(x, msPerUnit, baseMs);
+    long atMs = unit.atMs(x, x.integer(TIME));
     Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
     if (entry == null || !condition.allows(Entry.expiresAtMs(entry), atMs)) {
       x.reply().integer(0);
@@ -68,18 +52,6 @@ final class ExpireCommands {
     }
     x.changed();
     x.reply().integer(1);
-  }
-
-  private static long absoluteMs(Execution x, int msPerUnit, long baseMs) {
-    long number = x.integer(TIME);
-    boolean fits =
-        number <= Long.MAX_VALUE / msPerUnit
-            && number >= Long.MIN_VALUE / msPerUnit
-            && number * msPerUnit <= Long.MAX_VALUE - baseMs;
-    if (!fits) {
-      throw new CommandError("ERR invalid expire time in '" + x.spec().name() + "' command");
-    }
-    return number * msPerUnit + baseMs;
   }
 
   private static Condition condition(Execution x) {

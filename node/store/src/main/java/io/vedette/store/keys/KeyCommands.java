@@ -2,6 +2,7 @@ package io.vedette.store.keys;
 
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Entry;
 
@@ -10,6 +11,7 @@ public final class KeyCommands {
   private KeyCommands() {}
 
   public static void register(Commands commands) {
+    ExpiryUnit.register(commands, "", ExpireCommands::expire, TtlCommands::ttl);
     commands
         .register("exists", KeyCommands::exists)
         .register("touch", KeyCommands::touch)
@@ -36,16 +38,7 @@ public final class KeyCommands {
   }
 
   private static void registerExpiry(Commands commands) {
-    commands
-        .register("expire", ExpireCommands::expire)
-        .register("pexpire", ExpireCommands::pExpire)
-        .register("expireat", ExpireCommands::expireAt)
-        .register("pexpireat", ExpireCommands::pExpireAt)
-        .register("ttl", TtlCommands::ttl)
-        .register("pttl", TtlCommands::pTtl)
-        .register("expiretime", TtlCommands::expireTime)
-        .register("pexpiretime", TtlCommands::pExpireTime)
-        .register("persist", TtlCommands::persist);
+    commands.register("persist", TtlCommands::persist);
   }
 
   /** The entry of the key in an argument, counted as a read but not as an access; or null. */

@@ -1,6 +1,7 @@
 package io.vedette.store.keys;
 
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
@@ -13,23 +14,7 @@ final class TtlCommands {
 
   private TtlCommands() {}
 
-  static void ttl(Execution x) {
-    reply(x, x.nowMs(), true);
-  }
-
-  static void pTtl(Execution x) {
-    reply(x, x.nowMs(), false);
-  }
-
-  static void expireTime(Execution x) {
-    reply(x, 0, true);
-  }
-
-  static void pExpireTime(Execution x) {
-    reply(x, 0, false);
-  }
-
-  private static void reply(Execution x, long baseMs, boolean seconds) {
+  static void ttl(Execution x, ExpiryUnit unit) {
     Object entry = KeyCommands.look(x, KEY);
     if (entry == null) {
       x.reply().integer(NO_KEY);
@@ -40,8 +25,7 @@ final class TtlCommands {
       x.reply().integer(NO_EXPIRY);
       return;
     }
-    long ms = Math.max(0, expiresAtMs - baseMs);
-    x.reply().integer(seconds ? ms / 1000 + (ms % 1000 >= 500 ? 1 : 0) : ms);
+    x.reply().integer(unit.nearest(x, expiresAtMs));
   }
 
   static void persist(Execution x) {

@@ -3,6 +3,7 @@ package io.vedette.store.type.hash;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 
 /** HEXPIRE and its like: setting the time at which fields expire. */
 final class FieldExpireCommands {
@@ -40,25 +41,9 @@ final class FieldExpireCommands {
 
   private FieldExpireCommands() {}
 
-  static void expire(Execution x) {
-    expire(x, FieldTime.MS_PER_SECOND, x.nowMs());
-  }
-
-  static void pExpire(Execution x) {
-    expire(x, 1, x.nowMs());
-  }
-
-  static void expireAt(Execution x) {
-    expire(x, FieldTime.MS_PER_SECOND, 0);
-  }
-
-  static void pExpireAt(Execution x) {
-    expire(x, 1, 0);
-  }
-
-  private static void expire(Execution x, int msPerUnit, long baseMs) {
+  static void expire(Execution x, ExpiryUnit unit) {
     HashValue hash = x.findForWrite(KEY, HashValue.KIND);
-    long atMs = FieldTime.of(x, TIME, msPerUnit, baseMs);
+    long atMs = FieldTime.of(x, TIME, unit);
     Options options = options(x);
     ReplyBuffer reply = x.reply();
     reply.array(options.fields);

@@ -2,6 +2,7 @@ package io.vedette.store.type.hash;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 
 /**
  * What HGETEX and HSETEX are told, in any order: the fields, what becomes of their times, and on
@@ -83,10 +84,7 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
   }
 
   private static Expiry expiry(Execution x, int argument, boolean sets) {
-    if (x.is(argument, "EX")
-        || x.is(argument, "PX")
-        || x.is(argument, "EXAT")
-        || x.is(argument, "PXAT")) {
+    if (ExpiryUnit.named(x, argument) != null) {
       return Expiry.AT;
     }
     Expiry other = sets ? Expiry.KEEPTTL : Expiry.PERSIST;
@@ -98,9 +96,7 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
     if (word + 1 == x.argumentCount()) {
       throw new CommandError("ERR missing expire time");
     }
-    int msPerUnit = x.is(word, "EX") || x.is(word, "EXAT") ? FieldTime.MS_PER_SECOND : 1;
-    long baseMs = x.is(word, "EX") || x.is(word, "PX") ? x.nowMs() : 0;
-    return FieldTime.of(x, word + 1, msPerUnit, baseMs);
+    return FieldTime.of(x, word + 1, ExpiryUnit.named(x, word));
   }
 
   /** The number of fields that follow an argument, each with so many arguments. */

@@ -3,6 +3,7 @@ package io.vedette.store.type.hash;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 
 /** Commands whose fields stand at the end: asking for times, taking them away, taking fields. */
@@ -17,30 +18,12 @@ final class FieldTtlCommands {
 
   private FieldTtlCommands() {}
 
-  static void ttl(Execution x) {
-    reply(x, x.nowMs(), true);
-  }
-
-  static void pTtl(Execution x) {
-    reply(x, x.nowMs(), false);
-  }
-
-  static void expireTime(Execution x) {
-    reply(x, 0, true);
-  }
-
-  static void pExpireTime(Execution x) {
-    reply(x, 0, false);
-  }
-
-  private static void reply(Execution x, long baseMs, boolean seconds) {
+  static void ttl(Execution x, ExpiryUnit unit) {
     HashValue hash = HashCommands.find(x);
     beginReply(x);
     for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {
       long atMs = timeMs(x, hash, i);
-      long leftMs = atMs - baseMs;
-      // Rounded up, so that who has time left is not told 0.
-      x.reply().integer(atMs < 0 ? atMs : seconds ? (leftMs + 999) / 1000 : leftMs);
+      x.reply().integer(atMs < 0 ? atMs : unit.roundedUp(x, atMs));
     }
   }
 

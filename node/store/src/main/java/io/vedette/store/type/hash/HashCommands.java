@@ -3,6 +3,7 @@ package io.vedette.store.type.hash;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 
 /** The commands on hashes and their handlers; here those that read fields by name. */
 public final class HashCommands {
@@ -12,6 +13,7 @@ public final class HashCommands {
   private HashCommands() {}
 
   public static void register(Commands commands) {
+    ExpiryUnit.register(commands, "h", FieldExpireCommands::expire, FieldTtlCommands::ttl);
     commands
         .register("hget", HashCommands::get)
         .register("hmget", HashCommands::mGet)
@@ -29,14 +31,6 @@ public final class HashCommands {
         .register("hvals", HashIterationCommands::values)
         .register("hscan", HashIterationCommands::scan)
         .register("hrandfield", HashRandomCommand::randField)
-        .register("hexpire", FieldExpireCommands::expire)
-        .register("hpexpire", FieldExpireCommands::pExpire)
-        .register("hexpireat", FieldExpireCommands::expireAt)
-        .register("hpexpireat", FieldExpireCommands::pExpireAt)
-        .register("httl", FieldTtlCommands::ttl)
-        .register("hpttl", FieldTtlCommands::pTtl)
-        .register("hexpiretime", FieldTtlCommands::expireTime)
-        .register("hpexpiretime", FieldTtlCommands::pExpireTime)
         .register("hpersist", FieldTtlCommands::persist)
         .register("hgetdel", FieldTtlCommands::getDelete)
         .register("hgetex", FieldGetSetCommands::getEx)

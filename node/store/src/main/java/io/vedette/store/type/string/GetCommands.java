@@ -2,6 +2,7 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
@@ -91,10 +92,10 @@ final class GetCommands {
 
   static void getEx(Execution x) {
     boolean persist = false;
-    ExpiryOption.Unit unit = null;
+    ExpiryUnit unit = null;
     int expiry = 0;
     for (int i = 2; i < x.argumentCount(); i++) {
-      ExpiryOption.Unit named = ExpiryOption.unit(x, i);
+      ExpiryUnit named = ExpiryUnit.named(x, i);
       if (x.is(i, "PERSIST") && unit == null) {
         persist = true;
       } else if (named != null
@@ -125,7 +126,7 @@ final class GetCommands {
     }
   }
 
-  private static void expire(Execution x, long expiresAtMs, ExpiryOption.Unit unit) {
+  private static void expire(Execution x, long expiresAtMs, ExpiryUnit unit) {
     boolean over = unit.isAbsolute() && expiresAtMs <= x.nowMs();
     if (over && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE) {
       deleteKey(x, x.keyspace().lazyFree().expired);

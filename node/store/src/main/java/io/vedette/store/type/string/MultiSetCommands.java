@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 
@@ -41,10 +42,10 @@ final class MultiSetCommands {
     boolean ifAbsent = false;
     boolean ifPresent = false;
     boolean keepExpiry = false;
-    ExpiryOption.Unit unit = null;
+    ExpiryUnit unit = null;
     int expiry = 0;
     for (int i = end; i < x.argumentCount(); i++) {
-      ExpiryOption.Unit named = ExpiryOption.unit(x, i);
+      ExpiryUnit named = ExpiryUnit.named(x, i);
       if (x.is(i, "NX") && !ifPresent) {
         ifAbsent = true;
       } else if (x.is(i, "XX") && !ifAbsent) {

@@ -3,6 +3,7 @@ package io.vedette.store.type.string;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.StringValue;
@@ -29,12 +30,12 @@ final class SetCommand {
     boolean ifPresent = false;
     boolean get = false;
     boolean keepExpiry = false;
-    ExpiryOption.Unit unit = null;
+    ExpiryUnit unit = null;
     int expiry = 0;
     StringCondition condition = null;
     int expected = 0;
     for (int i = FIRST_OPTION; i < x.argumentCount(); i++) {
-      ExpiryOption.Unit named = ExpiryOption.unit(x, i);
+      ExpiryUnit named = ExpiryUnit.named(x, i);
       boolean isFree = !ifAbsent && !ifPresent && condition == null;
       StringCondition asked = isFree ? StringCondition.named(x, i) : null;
       if (x.is(i, "NX") && (isFree || ifAbsent)) {
@@ -133,14 +134,14 @@ final class SetCommand {
   }
 
   static void setEx(Execution x) {
-    setExpiring(x, ExpiryOption.Unit.EX);
+    setExpiring(x, ExpiryUnit.EX);
   }
 
   static void pSetEx(Execution x) {
-    setExpiring(x, ExpiryOption.Unit.PX);
+    setExpiring(x, ExpiryUnit.PX);
   }
 
-  private static void setExpiring(Execution x, ExpiryOption.Unit unit) {
+  private static void setExpiring(Execution x, ExpiryUnit unit) {
     long expiresAtMs = ExpiryOption.atMs(x, VALUE, unit);
     store(x, VALUE + 1, expiresAtMs);
     effectWithExpiry(x, VALUE + 1, expiresAtMs);

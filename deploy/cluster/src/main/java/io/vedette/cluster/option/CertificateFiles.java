@@ -1,0 +1,36 @@
+package io.vedette.cluster.option;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.transport.tls.ClientIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
+
+/** What options name for encrypted connections; each is null if its option was left out. */
+public record CertificateFiles(Path authorities, Path certificate, Path key) {
+  /**
+   * How connections are encrypted; empty if that is not wanted.
+   *
+   * @param unwanted the error if files are named all the same
+   */
+  public Optional<SSLSocketFactory> encryption(boolean isWanted, String unwanted) {
+    if (!isWanted) {
+      if (authorities != null || certificate != null || key != null) {
+        throw new ClusterException(unwanted);
+      }
+      return Optional.empty();
+    }
+    try {
+      ClientIdentity identity =
+          new ClientIdentity(
+              Optional.ofNullable(authorities),
+              Optional.ofNullable(certificate),
+              Optional.ofNullable(key),
+              "");
+      return Optional.of(identity.context().getSocketFactory());
+    } catch (IOException e) {
+      throw new ClusterException(e.getMessage(), e);
+    }
+  }
+}
