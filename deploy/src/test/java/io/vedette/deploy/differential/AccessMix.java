@@ -29,6 +29,7 @@ final class AccessMix implements CommandMix {
           "cluster|myshardid",
           "command|getkeys",
           "command|getkeysandflags",
+          "clusterscan",
           "delex",
           "delifeq",
           "digest",
@@ -46,6 +47,11 @@ final class AccessMix implements CommandMix {
           "httl",
           "msetex",
           "waitaof",
+          "xackdel",
+          "xcfgset",
+          "xdelex",
+          "xidmprecord",
+          "xnack",
           "zrank",
           "zrevrank");
 

@@ -22,7 +22,17 @@ class CommandDocsIT {
   private static final List<String> OWN_WORDS = List.of("summary", "complexity", "subcommands");
 
   /** Have an argument that 7.0 does not know. */
-  private static final List<String> NEWER = List.of("set", "zrank", "zrevrank");
+  private static final List<String> NEWER =
+      List.of(
+          "set",
+          "xadd",
+          "xtrim",
+          "zinter",
+          "zinterstore",
+          "zrank",
+          "zrevrank",
+          "zunion",
+          "zunionstore");
 
   @AutoClose private static RealRedis redis;
   @AutoClose private static TestServer vedette;

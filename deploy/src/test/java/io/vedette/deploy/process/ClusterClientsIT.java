@@ -9,15 +9,20 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.Program;
 import io.vedette.cluster.view.ClusterView;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +43,7 @@ class ClusterClientsIT {
   private static TestDeployment cluster;
   private static JedisCluster jedis;
   private static RedisClusterClient lettuce;
+  private static StatefulRedisClusterConnection<String, String> connection;
   private static RedisAdvancedClusterCommands<String, String> commands;
 
   @BeforeAll
@@ -59,7 +65,8 @@ class ClusterClientsIT {
                     .enablePeriodicRefresh(Duration.ofMillis(500))
                     .build())
             .build());
-    commands = lettuce.connect().sync();
+    connection = lettuce.connect();
+    commands = connection.sync();
   }
 
   @AfterAll
@@ -134,9 +141,12 @@ class ClusterClientsIT {
     String sentinel = cluster.sentinels().getFirst().toString();
     Writer one = new Writer("jedis:", jedis::set);
     Writer other = new Writer("lettuce:", commands::set);
+    List<String> heard = new CopyOnWriteArrayList<>();
+    connection.addListener((node, push) -> heard.add(push.getType()));
     try (one;
         other) {
       one.awaitMore(100);
+      other.awaitMore(100);
       run("handover", "--sentinel", sentinel, cluster.nodeOfMaster(0).member().name());
       one.awaitMore(100);
       other.awaitMore(100);
@@ -145,6 +155,31 @@ class ClusterClientsIT {
       other.awaitMore(100);
     }
     assertThatAllIsThere(one, other);
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(heard)
+                    .containsSubsequence("FAILING_OVER", "FAILED_OVER")
+                    .containsSubsequence("MIGRATING", "MIGRATED"));
+    assertThat(scanned("jedis:*")).hasSize(Math.min(KEYS, one.written)).doesNotHaveDuplicates();
+  }
+
+  /** Every step begins at the same copy, and goes where that says. */
+  private static List<String> scanned(String pattern) throws IOException {
+    Address any = ClusterView.look(cluster.state().roster()).shards().getLast().master().address();
+    List<String> keys = new ArrayList<>();
+    String cursor = "0";
+    do {
+      String[] words = {"CLUSTERSCAN", cursor, "MATCH", pattern, "COUNT", "100"};
+      Reply reply = Servers.call(any, words);
+      if (reply instanceof Reply.Failure(String moved)) {
+        reply = Servers.call(Address.parse(moved.split(" ")[2]), words);
+      }
+      cursor = reply.items().getFirst().text();
+      reply.items().getLast().items().forEach(key -> keys.add(key.text()));
+    } while (!cursor.equals("0"));
+    return keys;
   }
 
   @Test
@@ -164,6 +199,14 @@ class ClusterClientsIT {
         assertThat(hearer.read().items().get(2).text()).isEqualTo("2");
       }
     }
+  }
+
+  /** redis-cli asks for them when it starts. */
+  @Test
+  @Order(0)
+  void theirCommandsAreDocumented() throws IOException {
+    assertThat(Servers.call(cluster.masterOf(0), "COMMAND", "DOCS").items())
+        .contains(new Reply.Text("cluster"), new Reply.Text("clusterscan"));
   }
 
   @Test

@@ -155,7 +155,7 @@ public final class Copy {
   }
 
   /** What clients are sent without having asked. */
-  Pushes pushes() {
+  public Pushes pushes() {
     return pushes;
   }
 

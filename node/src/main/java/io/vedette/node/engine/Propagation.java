@@ -23,7 +23,12 @@ final class Propagation {
   void append(Execution execution) {
     Session session = execution.session();
     if (execution.hasOwnEffects()) {
+      boolean binds = execution.effects().needTransaction() && stream.isMaster();
+      boolean began = binds && stream.log().beginSeveral();
       append(session.db(), execution.effects().written());
+      if (began) {
+        stream.log().endTransaction();
+      }
       if (leaving.areRead()) {
         leaving.explain(execution, execution.effects().written());
       }

@@ -1,6 +1,7 @@
 package io.vedette.node.engine;
 
 import io.vedette.node.figures.CopyStats;
+import io.vedette.protocol.command.AbsentCommands;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -93,7 +94,10 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
   }
 
   private CommandHandler handler(CommandSpec spec) {
-    return spec == null || spec.has(CommandFlag.ABSENT) ? null : commands.handler(spec);
+    if (spec != null && spec.has(CommandFlag.ABSENT)) {
+      return AbsentCommands.isPassedOver(spec.name()) ? x -> {} : null;
+    }
+    return spec == null ? null : commands.handler(spec);
   }
 
   @Override

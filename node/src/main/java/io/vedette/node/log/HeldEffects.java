@@ -73,6 +73,11 @@ public final class HeldEffects {
     }
   }
 
+  /** Counts a command that is not begun by itself. */
+  void countAnother() {
+    commands++;
+  }
+
   int commands() {
     return commands;
   }

@@ -208,6 +208,18 @@ public final class ReplicationLog {
     inTransaction = true;
   }
 
+  /**
+   * The next write consists of several commands that belong together.
+   *
+   * @return whether a transaction begins for it, which the caller is to end
+   */
+  public boolean beginSeveral() {
+    boolean begins = !inTransaction;
+    inTransaction = true;
+    held.countAnother();
+    return begins;
+  }
+
   /** A place in the present transaction. */
   public HeldEffects.Mark mark() {
     return held.mark();

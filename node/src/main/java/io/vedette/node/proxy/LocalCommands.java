@@ -244,6 +244,7 @@ final class LocalCommands {
     session.info().protocol(2);
     session.info().name("");
     session.info().evictable(true);
+    session.info().hearsOfMaintenance(false);
     session.info().confirmedBy(null);
     session.replyMode(ReplyMode.ON);
     users.opened(session.info());

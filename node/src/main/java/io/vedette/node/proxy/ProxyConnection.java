@@ -341,6 +341,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
    * again until it is gone. What the client sends meanwhile waits in the kernel.
    */
   void move(SocketPassage way) throws IOException {
+    loop.core().maintenance().close();
     long nowMs = loop.core().nowMs();
     if (batch != null || !session.isAtRest()) {
       readAgain();

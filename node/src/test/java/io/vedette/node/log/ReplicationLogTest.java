@@ -215,4 +215,15 @@ class ReplicationLogTest {
     assertThat(counting.firstOffset()).isEqualTo(3 * PING.length);
     assertThat(counting.offset()).isEqualTo(4 * PING.length);
   }
+
+  @Test
+  void oneWriteOfSeveralCommandsIsATransaction() {
+    LogReader reader = log.read(0);
+    assertThat(log.beginSeveral()).isTrue();
+    write(0, "ab");
+    log.endTransaction();
+    assertThat(readAll(reader)).containsSubsequence("MULTI", "ab", "EXEC");
+    log.beginTransaction();
+    assertThat(log.beginSeveral()).isFalse();
+  }
 }

@@ -11,10 +11,23 @@ import java.util.function.Consumer;
 public final class ClientAnswers {
   /** The subcommands that are answered here. */
   public static final List<String> NAMES =
-      List.of("getname", "id", "info", "kill", "list", "no-evict", "setinfo", "setname");
+      List.of(
+          "getname",
+          "id",
+          "info",
+          "kill",
+          "list",
+          "maint_notifications",
+          "no-evict",
+          "setinfo",
+          "setname");
 
   /** What a client says, or is told, that leaves it to its user and the database. */
   private static final String OTHERS_CHOICE = "default";
+
+  /** How clients want a new address to be written. Ports keep theirs, so any will do. */
+  private static final List<String> ENDPOINT_TYPES =
+      List.of("INTERNAL-IP", "INTERNAL-FQDN", "EXTERNAL-IP", "EXTERNAL-FQDN", "NONE");
 
   /** The connections of a port. */
   public interface Port {
@@ -48,6 +61,7 @@ public final class ClientAnswers {
       case "info" -> x.reply().verbatim(ClientLine.of(me, nowMs));
       case "kill" -> kill(x, me, port);
       case "list" -> list(x, port, nowMs);
+      case "maint_notifications" -> maintenance(x, me);
       case "no-evict" -> noEvict(x, me);
       case "setinfo" -> setInfo(x, me);
       case "setname" -> {
@@ -122,11 +136,27 @@ public final class ClientAnswers {
     x.reply().ok();
   }
 
-  private static void noEvict(Request x, ClientState me) {
+  private static boolean isOn(Request x) {
     if (!x.is(2, "ON") && !x.is(2, "OFF")) {
       throw Request.SYNTAX;
     }
-    me.evictable(x.is(2, "OFF"));
+    return x.is(2, "ON");
+  }
+
+  private static void noEvict(Request x, ClientState me) {
+    me.evictable(!isOn(x));
+    x.reply().ok();
+  }
+
+  private static void maintenance(Request x, ClientState me) {
+    boolean hasType =
+        x.argumentCount() == 5
+            && x.is(3, "MOVING-ENDPOINT-TYPE")
+            && ENDPOINT_TYPES.stream().anyMatch(type -> x.is(4, type));
+    if (x.argumentCount() > 3 && !hasType) {
+      throw Request.SYNTAX;
+    }
+    me.hearsOfMaintenance(isOn(x));
     x.reply().ok();
   }
 

@@ -31,6 +31,7 @@ public abstract class ClientState {
   private String libraryVersion = "";
   private boolean evictable = true;
   private ConfirmPolicy confirmedBy;
+  private boolean hearsOfMaintenance;
 
   /**
    * A new connection.
@@ -174,6 +175,15 @@ public abstract class ClientState {
 
   public final void confirmedBy(ConfirmPolicy chosen) {
     confirmedBy = chosen;
+  }
+
+  /** Whether it asked for {@link MaintenanceNotices}. */
+  public final boolean hearsOfMaintenance() {
+    return hearsOfMaintenance;
+  }
+
+  public final void hearsOfMaintenance(boolean now) {
+    hearsOfMaintenance = now;
   }
 
   final AccessLog.Context context() {

@@ -14,6 +14,9 @@ public sealed interface Replconf {
   /** {@code ip-address}: the address under which the replica wants to be known. */
   record IpAddress(String address) implements Replconf {}
 
+  /** {@code version}: the release of Valkey whose snapshots the replica reads. */
+  record ValkeyVersion(int major) implements Replconf {}
+
   /** {@code capa}: something the replica can do, in lower case; unknown ones are ignored. */
   record Capability(String name) implements Replconf {}
 
@@ -85,6 +88,14 @@ public sealed interface Replconf {
         : CommandText.of("REPLCONF", "ACK", applied, "FACK", Long.toString(fsyncedBytes));
   }
 
+  /**
+   * The command by which a replica tells Valkey that it reads its newest snapshots: without that,
+   * one whose fields expire sends none. Redis answers an error.
+   */
+  static byte[] valkeyVersion() {
+    return CommandText.of("REPLCONF", "version", "9.0.0");
+  }
+
   /** Reads the arguments after the command's name. */
   static List<Replconf> parse(List<String> arguments) {
     if (arguments.size() % 2 != 0) {
@@ -112,6 +123,7 @@ public sealed interface Replconf {
       return switch (name) {
         case "listening-port" -> new ListeningPort(Integer.parseInt(value));
         case "ip-address" -> address(value);
+        case "version" -> new ValkeyVersion(Integer.parseInt(value.split("\\.", 2)[0]));
         case "capa" -> new Capability(value.toLowerCase(Locale.ROOT));
         case "ack" -> new Acknowledge(Long.parseLong(value), -1);
         case "fack" -> new Acknowledge(-1, Long.parseLong(value));

@@ -22,8 +22,13 @@ public final class DumpPayload {
    * @param value writes the value
    */
   public static byte[] of(int type, Consumer<RdbWriter> value) {
+    return of(type, true, value);
+  }
+
+  /** The same, with long strings compressed or not. */
+  public static byte[] of(int type, boolean compresses, Consumer<RdbWriter> value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), true);
+    RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), compresses);
     out.byte1(type);
     value.accept(out);
     out.flush();
@@ -61,9 +66,14 @@ public final class DumpPayload {
     }
     int footer = offset + length - FOOTER_BYTES;
     long checksum = Crc64.update(0, bytes, offset, length - Long.BYTES);
-    int version = (int) get(bytes, footer, VERSION_BYTES);
+    int version = version(bytes, offset, length);
     return RdbDialect.of(version).reads(version)
         && get(bytes, footer + VERSION_BYTES, Long.BYTES) == checksum;
+  }
+
+  /** The RDB version of an {@linkplain #isIntact intact} payload. */
+  public static int version(byte[] bytes, int offset, int length) {
+    return (int) get(bytes, offset + length - FOOTER_BYTES, VERSION_BYTES);
   }
 
   /**
@@ -76,7 +86,7 @@ public final class DumpPayload {
       throws RdbException {
     RdbInput in = new RdbInput(bytes, offset, length - FOOTER_BYTES);
     try {
-      int version = (int) get(bytes, offset + length - FOOTER_BYTES, VERSION_BYTES);
+      int version = version(bytes, offset, length);
       int type = RdbDialect.of(version).type(in.byte1());
       RdbDecoder decoder = decoders.apply(type);
       if (decoder == null) {

@@ -1,5 +1,7 @@
 package io.vedette.protocol.rdb;
 
+import java.util.Locale;
+
 /**
  * Whose numbers an RDB has. Up to version 11 there is one format; since then Redis and Valkey give
  * the same numbers to different types. Files say it by their first bytes, payloads by their
@@ -40,5 +42,15 @@ public enum RdbDialect {
   /** The type that a type byte means; those that only Valkey has are {@code 0x100} higher. */
   public int type(int typeByte) {
     return this == VALKEY && typeByte >= FIRST_TYPE_APART ? VALKEY_TYPE | typeByte : typeByte;
+  }
+
+  /** The type byte of a value that Redis would write with this one. */
+  int writtenByte(int type) {
+    return this == VALKEY && RdbFormat.hasExpiringFields(type) ? VALKEY_HASH - VALKEY_TYPE : type;
+  }
+
+  /** How a file of this version begins. */
+  String header(int version) {
+    return String.format(Locale.ROOT, this == VALKEY ? "VALKEY%03d" : "REDIS%04d", version);
   }
 }

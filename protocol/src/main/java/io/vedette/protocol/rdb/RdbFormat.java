@@ -17,7 +17,7 @@ public final class RdbFormat {
   static final int VALKEY_VERSION = 80;
 
   /** Value type of what a module keeps. */
-  static final int TYPE_MODULE = 7;
+  public static final int TYPE_MODULE = 7;
 
   /** Value type of strings, the only one whose value has no structure of its own. */
   public static final int TYPE_STRING = 0;
@@ -90,7 +90,7 @@ public final class RdbFormat {
   }
 
   /** The version of a file or payload that has a value of this type; the least that says so. */
-  static int writtenVersion(int type) {
+  public static int writtenVersion(int type) {
     return hasExpiringFields(type) ? WRITTEN_VERSION_FIELD_EXPIRY : WRITTEN_VERSION;
   }
 

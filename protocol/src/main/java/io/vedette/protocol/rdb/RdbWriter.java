@@ -1,7 +1,6 @@
 package io.vedette.protocol.rdb;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /**
  * Writes an RDB in the order of its format: {@link #header}, {@link #aux} fields, for each database
@@ -24,6 +23,7 @@ public final class RdbWriter {
 
   private final RdbDraftSink drafts;
   private final boolean compress;
+  private RdbDialect dialect = RdbDialect.REDIS;
   private RdbDraft draft;
   private byte[] buffer;
   private int position;
@@ -53,14 +53,20 @@ public final class RdbWriter {
 
   /** Starts the RDB. */
   public void header() {
-    header(RdbFormat.WRITTEN_VERSION);
+    raw(ascii(RdbDialect.REDIS.header(RdbFormat.WRITTEN_VERSION)), 0, RdbFormat.HEADER_BYTES);
   }
 
-  /** Starts an RDB of this version, which says what may be in it. */
-  public void header(int version) {
-    raw(RdbFormat.MAGIC, 0, RdbFormat.MAGIC.length);
-    byte[] digits = ascii(String.format(Locale.ROOT, "%04d", version));
-    raw(digits, 0, digits.length);
+  /** Starts an RDB in which fields of hashes may expire, which each dialect says in its own way. */
+  public void headerWithFieldExpiry(RdbDialect of) {
+    dialect = of;
+    int version =
+        of == RdbDialect.VALKEY ? RdbFormat.VALKEY_VERSION : RdbFormat.WRITTEN_VERSION_FIELD_EXPIRY;
+    raw(ascii(of.header(version)), 0, RdbFormat.HEADER_BYTES);
+  }
+
+  /** In whose form values are to be written. */
+  public RdbDialect dialect() {
+    return dialect;
   }
 
   /** An auxiliary field, such as {@code redis-ver}; readers skip the ones they do not know. */
@@ -130,7 +136,7 @@ public final class RdbWriter {
       byte1(RdbFormat.OPCODE_EXPIRE_MS);
       littleEndian(expireAtMs, 8);
     }
-    byte1(type);
+    byte1(dialect.writtenByte(type));
     stringValue(key, offset, length);
   }
 

@@ -25,13 +25,18 @@ public final class CommandText {
     return ofBytes(bytes);
   }
 
-  /** A command of words that are bytes already. */
-  public static byte[] ofBytes(byte[]... bytes) {
+  /** How long the command of these words is. */
+  public static int length(byte[]... bytes) {
     int size = headerLength(bytes.length);
     for (byte[] word : bytes) {
       size += headerLength(word.length) + word.length + 2;
     }
-    byte[] out = new byte[size];
+    return size;
+  }
+
+  /** A command of words that are bytes already. */
+  public static byte[] ofBytes(byte[]... bytes) {
+    byte[] out = new byte[length(bytes)];
     int at = header('*', bytes.length, out, 0);
     for (byte[] word : bytes) {
       at = header('$', word.length, out, at);

@@ -119,6 +119,8 @@ public final class ClientCommands {
     "    * SKIPME (YES|NO): whether to spare this connection (default: yes)",
     "LIST [TYPE (NORMAL|MASTER|REPLICA|PUBSUB) | ID <client-id> [<client-id> ...]]",
     "    The connections, one a line.",
+    "MAINT_NOTIFICATIONS (ON|OFF) [MOVING-ENDPOINT-TYPE <type>]",
+    "    Be told in RESP3 while commands wait for a new master, or for slots that move.",
     "NO-EVICT (ON|OFF)",
     "    Spare this connection when connections are closed to save memory.",
     "NO-TOUCH (ON|OFF)",

@@ -90,6 +90,7 @@ public final class ConnectionCommands {
     session.select(0);
     session.name("");
     session.evictable(true);
+    session.hearsOfMaintenance(false);
     session.touchesKeys(true);
     session.readsReplicas(false);
     x.keyspace().notesAccess(true);

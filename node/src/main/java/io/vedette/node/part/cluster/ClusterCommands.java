@@ -5,7 +5,9 @@ import io.vedette.node.part.control.CopyControl;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.slots.MovingSlots;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.CommandHandler;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** CLUSTER and its subcommands, READONLY, READWRITE, ASKING. */
+/** CLUSTER and its subcommands, CLUSTERSCAN, READONLY, READWRITE, ASKING. */
 final class ClusterCommands {
   private final Copy copy;
   private final Membership membership;
@@ -59,6 +61,7 @@ final class ClusterCommands {
     all.put("cluster|getkeysinslot", this::getKeys);
     all.put("cluster|slot-stats", new SlotStats(slots, keys)::tell);
     all.put("cluster|help", HelpText.handler(HELP));
+    all.put("clusterscan", this::scan);
     all.put("readonly", x -> readReplicas(x, true));
     all.put("readwrite", x -> readReplicas(x, false));
     // Slots change hands at one moment: nobody is ever told to ask so.
@@ -138,6 +141,12 @@ final class ClusterCommands {
           x.reply().bulk("send-buffer-used");
           x.reply().integer(bytes);
         });
+  }
+
+  private void scan(Execution x) {
+    SlotSet own = slots.shard().map(Shard::slots).orElse(SlotSet.NONE);
+    String table = ownId() + ":" + membership.node().incarnation() + ":" + x.keyspace().exchanges();
+    new ClusterScan(x).step(own, table);
   }
 
   private void countKeys(Execution x) {

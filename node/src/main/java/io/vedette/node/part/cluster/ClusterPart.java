@@ -3,6 +3,7 @@ package io.vedette.node.part.cluster;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.part.control.ControlPart;
 import io.vedette.node.part.slots.SlotsPart;
 import java.util.List;
 
@@ -20,6 +21,7 @@ public final class ClusterPart implements Part {
 
   @Override
   public void joined() {
+    copy.the(ControlPart.class).onSealed(new CopyMaintenance(copy)::onSealed);
     copy.settings().follow(SlotsPart.CLUSTER_CLIENTS, isOn -> Broadcasts.follow(copy, isOn));
     copy.settings()
         .follow(

@@ -51,6 +51,7 @@ public final class ControlPart implements Part {
 
   private SlotDuties slots = SlotDuties.NONE;
   private Consumer<Published> listener = published -> {};
+  private Runnable sealed = () -> {};
 
   /** The newest topology that came too early; null if none did. */
   private TopologyUpdate deferred;
@@ -142,6 +143,11 @@ public final class ControlPart implements Part {
     listener = delivers;
   }
 
+  /** Says what to do after each seal. */
+  public void onSealed(Runnable action) {
+    sealed = action;
+  }
+
   /** Answers a sentinel. */
   public void send(Endpoint sentinel, ToSentinel message) {
     outbox.send(sentinel, message);
@@ -173,6 +179,7 @@ public final class ControlPart implements Part {
         // It is repeated.
         if (!seal.handover() || slots.mayHandOver()) {
           outbox.send(seal.from(), control.onSeal(seal));
+          sealed.run();
         }
       }
       case CatchUp asked -> slots.onCatchUp(asked);

@@ -4,6 +4,7 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.psync.PsyncReply;
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
@@ -102,14 +103,19 @@ final class FullResyncs {
     }
     // Who wants some slots only gets a snapshot of its own.
     SlotSet slots = waiting.getFirst().progress.slots();
+    RdbDialect dialect = waiting.getFirst().progress.dialect();
     List<Member> together =
         slots.isEmpty()
-            ? waiting.stream().filter(member -> member.progress.slots().isEmpty()).toList()
+            ? waiting.stream()
+                .filter(
+                    member ->
+                        member.progress.slots().isEmpty() && member.progress.dialect() == dialect)
+                .toList()
             : waiting.subList(0, 1);
     List<SnapshotTransfer.Recipient> recipients = together.stream().map(Member::recipient).toList();
     Optional<SnapshotTransfer> next =
         SnapshotTransfer.begin(
-            recipients, ReplicationHistory.newId(random), snapshots, identity, slots);
+            recipients, ReplicationHistory.newId(random), snapshots, identity, slots, dialect);
     if (next.isEmpty()) {
       // Another snapshot is under way; the next tick tries again.
       return;

@@ -14,9 +14,9 @@ import java.util.Optional;
  * The replica's view of becoming one: from a fresh connection to the stream or the snapshot.
  *
  * <pre>
- * PONG --answered--> AUTH --accepted--> PORT -> HOST -> CAPABILITIES -> HISTORY -> UPSTREAM
- *                                                                          -> EPOCH -> PSYNC
- *                (AUTH, HOST, HISTORY and EPOCH only where there is something to say)
+ * PONG --answered--> AUTH --accepted--> PORT -> HOST -> CAPABILITIES -> VERSION -> HISTORY
+ *                                                              -> UPSTREAM -> EPOCH -> PSYNC
+ *                (AUTH, HOST, VERSION, HISTORY and EPOCH only where there is something to say)
  * PSYNC --CONTINUE--> DONE            PSYNC --FULLRESYNC--> PAYLOAD --length or mark--> DONE
  * any --refusal--> DONE with {@link Effect.Failed}
  * </pre>
@@ -51,6 +51,7 @@ public final class MasterHandshake {
     PORT,
     HOST,
     CAPABILITIES,
+    VERSION,
     HISTORY,
     UPSTREAM,
     EPOCH,
@@ -117,7 +118,8 @@ public final class MasterHandshake {
       case AUTH -> onAuth(line);
       case PORT -> next(settings.announcedHost().isEmpty() ? Step.CAPABILITIES : Step.HOST);
       case HOST -> next(Step.CAPABILITIES);
-      case CAPABILITIES -> next(hasHistory() ? Step.HISTORY : Step.UPSTREAM);
+      case CAPABILITIES -> next(mayMeetValkey() ? Step.VERSION : behindVersion());
+      case VERSION -> next(behindVersion());
       case HISTORY -> onShared(line);
       case UPSTREAM -> onUpstream(line);
       case EPOCH -> onEpoch(line);
@@ -149,6 +151,9 @@ public final class MasterHandshake {
       out.writeBytes(CommandText.of("REPLCONF", "ip-address", settings.announcedHost()));
     }
     out.writeBytes(capabilities());
+    if (mayMeetValkey()) {
+      out.writeBytes(Replconf.valkeyVersion());
+    }
     if (hasHistory()) {
       out.writeBytes(CommandText.of("REPLCONF", Replconf.HISTORY_OPTION, settings.historyPath()));
     }
@@ -176,6 +181,15 @@ public final class MasterHandshake {
 
   private List<Effect> onAuth(String line) {
     return line.startsWith("-") ? failed("Unable to AUTH to MASTER: " + line) : next(Step.PORT);
+  }
+
+  /** A copy that knows epochs follows only masters of its own kind. */
+  private boolean mayMeetValkey() {
+    return settings.knownEpoch() == 0;
+  }
+
+  private Step behindVersion() {
+    return hasHistory() ? Step.HISTORY : Step.UPSTREAM;
   }
 
   private boolean hasHistory() {

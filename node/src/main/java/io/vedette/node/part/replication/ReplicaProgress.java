@@ -3,6 +3,7 @@ package io.vedette.node.part.replication;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
@@ -51,6 +52,7 @@ public final class ReplicaProgress {
   private boolean understandsMark;
   private boolean understandsPsync2;
   private boolean tellsEach;
+  private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
   private Replconf.RdbFilter filter;
@@ -79,6 +81,7 @@ public final class ReplicaProgress {
         understandsPsync2 |= c.name().equals("psync2");
         tellsEach |= c.name().equals(Replconf.TELLS_EACH);
       }
+      case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
       case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
       case Replconf.RdbFilter f -> filter = f;
       case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
@@ -90,6 +93,13 @@ public final class ReplicaProgress {
       case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
           throw new IllegalArgumentException(option + " announces nothing");
     }
+  }
+
+  /** What it reads. Our own copies, and our tools, which have no port, read both. */
+  RdbDialect dialect() {
+    return readsValkey9 && runId.isEmpty() && listeningPort != 0
+        ? RdbDialect.VALKEY
+        : RdbDialect.REDIS;
   }
 
   /** It must be sent a snapshot. */

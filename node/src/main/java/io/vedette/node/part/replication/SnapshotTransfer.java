@@ -1,6 +1,7 @@
 package io.vedette.node.part.replication;
 
 import io.vedette.protocol.psync.PayloadHeader;
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
@@ -59,9 +60,10 @@ public final class SnapshotTransfer {
       String mark,
       SnapshotSource source,
       SnapshotIdentity identity,
-      SlotSet slots) {
+      SlotSet slots,
+      RdbDialect dialect) {
     SnapshotTransfer transfer = new SnapshotTransfer(recipients, mark);
-    Optional<SnapshotSource.Walk> walk = source.begin(identity, transfer::chunk, slots);
+    Optional<SnapshotSource.Walk> walk = source.begin(identity, transfer::chunk, slots, dialect);
     walk.ifPresent(w -> transfer.walk = w);
     return walk.map(_ -> transfer);
   }

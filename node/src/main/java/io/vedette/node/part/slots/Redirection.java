@@ -100,7 +100,7 @@ final class Redirection {
 
   /** The slot of all keys so far; {@link #NO_KEY}, {@link #SEVERAL}. */
   private static int slotOf(CommandSpec spec, CommandBatch batch, int command, int before) {
-    if (spec.keySpecs().isEmpty()) {
+    if (spec.keySpecs().isEmpty() || beginsScan(spec, batch, command)) {
       return before;
     }
     if (spec.firstKey() > 0 && spec.firstKey() == spec.lastKey() && spec.keySpecs().size() == 1) {
@@ -116,6 +116,13 @@ final class Redirection {
   private static int slotOf(CommandBatch batch, int command, int argument) {
     return Slots.slotOf(
         batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
+  }
+
+  /** Any copy answers the cursor 0, which is the only one that is so short. */
+  private static boolean beginsScan(CommandSpec spec, CommandBatch batch, int command) {
+    return spec.has(CommandFlag.ABSENT)
+        && spec.name().equals("clusterscan")
+        && batch.length(command, 1) == 1;
   }
 
   private static int joined(int before, int slot) {

@@ -29,7 +29,8 @@ public record Belongings(
     List<String> shards,
     List<String> lost,
     long ageMs,
-    ConfirmPolicy confirmedBy) {
+    ConfirmPolicy confirmedBy,
+    boolean hearsOfMaintenance) {
   /** Reads what {@link #toBytes} has written. */
   public static Belongings of(byte[] bytes) {
     WireReader in = new WireReader(bytes);
@@ -46,7 +47,8 @@ public record Belongings(
         in.readList(WireReader::readString),
         in.readList(WireReader::readString),
         in.readLong(),
-        in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null);
+        in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
+        in.hasMore() && in.readBoolean());
   }
 
   /** For another process. */
@@ -65,6 +67,7 @@ public record Belongings(
     out.writeList(lost, WireWriter::writeString);
     out.writeLong(ageMs);
     out.writeString(confirmedBy == null ? "" : confirmedBy.word());
+    out.writeBoolean(hearsOfMaintenance);
     return out.toByteArray();
   }
 
@@ -83,6 +86,7 @@ public record Belongings(
     info.libraryVersion(libraryVersion);
     info.evictable(evictable);
     info.confirmedBy(confirmedBy);
+    info.hearsOfMaintenance(hearsOfMaintenance);
     session.select(db);
     session.wroteBefore(shards, lost);
   }

@@ -160,6 +160,8 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
         "    Return information about client connections. Options:",
         "    * TYPE (NORMAL|MASTER|REPLICA|PUBSUB)",
         "    * ID <client-id> [<client-id> ...]",
+        "MAINT_NOTIFICATIONS (ON|OFF) [MOVING-ENDPOINT-TYPE <type>]",
+        "    Be told in RESP3 while commands wait for a new master, or for slots that move.",
         "NO-EVICT (ON|OFF)",
         "    Protect current client connection from eviction.",
         "REPLY (ON|OFF|SKIP)",

@@ -77,6 +77,7 @@ public final class ProxyCore implements LaneHost {
   private final LoopTrackers trackers = new LoopTrackers(this);
 
   private final PublishOrder publishOrder;
+  private final LoopMaintenance maintenance;
 
   private Routing routing = new Routing(Topology.none());
   private ShardState[] shards = {};
@@ -105,6 +106,7 @@ public final class ProxyCore implements LaneHost {
     this.parking = parking;
     this.shell = shell;
     this.publishOrder = new PublishOrder(this, shell);
+    this.maintenance = new LoopMaintenance(this, shell);
   }
 
   @Override
@@ -130,6 +132,10 @@ public final class ProxyCore implements LaneHost {
   /** The subscribers among the clients. */
   public LoopSubscribers subscribers() {
     return subscribers;
+  }
+
+  public LoopMaintenance maintenance() {
+    return maintenance;
   }
 
   /** When clients may publish. */
@@ -246,6 +252,7 @@ public final class ProxyCore implements LaneHost {
     if (!topology.version().isNewerThan(routing.topology().version())) {
       return;
     }
+    maintenance.onTopology(routing.topology(), topology);
     Routing now = new Routing(topology);
     BitSet[] heirs = routing.heirs(now);
     routing = now;
@@ -433,7 +440,7 @@ public final class ProxyCore implements LaneHost {
 
   /** Time passed: lanes connect, and give up what waited too long. */
   public void tick() {
-    boolean again = subscribers.tick() | across.tick();
+    boolean again = subscribers.tick() | across.tick() | maintenance.tick();
     for (ShardState shard : shards) {
       again |= shard.tick();
     }

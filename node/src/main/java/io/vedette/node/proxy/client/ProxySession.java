@@ -452,7 +452,8 @@ public final class ProxySession implements Asker {
         core.shards().filter(written::hasUnconfirmed).map(ShardState::name).toList(),
         core.shards().filter(written::hasLost).map(ShardState::name).toList(),
         core.nowMs() - info.connectedAtMs(),
-        info.confirmedBy());
+        info.confirmedBy(),
+        info.hearsOfMaintenance());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What one event loop knows of one shard: its master, and the lanes towards it. */
 public final class ShardState {
@@ -209,6 +210,12 @@ public final class ShardState {
       load += lane.awaited() + lane.unsent();
     }
     return load;
+  }
+
+  /** Whether commands wait because no master takes them. */
+  public boolean awaitsMaster() {
+    return Stream.concat(Arrays.stream(shared), watchLanes.stream())
+        .anyMatch(lane -> lane.state() != ShardLane.State.READY && lane.needsTick());
   }
 
   /** Says something on every connection that there is. */

@@ -32,6 +32,9 @@ class MasterHandshakeTest {
     handshake.onLine("+PONG");
     handshake.onLine("+OK");
     handshake.onLine("+OK");
+    if (epoch == 0) {
+      handshake.onLine("+OK");
+    }
     handshake.onLine("+SHARED 9");
     handshake.onLine("+UPSTREAM other");
     if (epoch > 0) {
@@ -75,9 +78,10 @@ class MasterHandshakeTest {
   @Test
   void toleratesMastersThatKnowOnlyRedis() {
     MasterHandshake handshake = handshake("", 0, false);
-    handshake.onLine("+PONG");
+    assertThat(sent(handshake.onLine("+PONG"))).contains("version $5 9.0.0 ");
     assertThat(handshake.onLine("-ERR Unrecognized REPLCONF option: listening-port")).isEmpty();
     assertThat(handshake.onLine("+OK")).isEmpty();
+    assertThat(handshake.onLine("-ERR Unrecognized REPLCONF option: version")).isEmpty();
     assertThat(handshake.onLine("-ERR Unrecognized REPLCONF option: vedette-history")).isEmpty();
     assertThat(handshake.sharedBytes()).isEqualTo(-1);
     assertThat(sent(handshake.onLine("-ERR Unrecognized REPLCONF option: vedette-copy")))
@@ -102,6 +106,7 @@ class MasterHandshakeTest {
   void refusesALoop() {
     MasterHandshake handshake = handshake("", 0, false);
     handshake.onLine("+PONG");
+    handshake.onLine("+OK");
     handshake.onLine("+OK");
     handshake.onLine("+OK");
     handshake.onLine("+SHARED 9");
@@ -133,6 +138,7 @@ class MasterHandshakeTest {
   void asksAReplicaToTakeOver() {
     MasterHandshake handshake = handshake("", 0, true);
     handshake.onLine("+PONG");
+    handshake.onLine("+OK");
     handshake.onLine("+OK");
     handshake.onLine("+OK");
     handshake.onLine("+SHARED 9");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** A link that fails where nobody expected it says so, whatever it was doing. */
 class MasterLinkTest {
-  private static final String HANDSHAKE = "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n";
+  private static final String HANDSHAKE = "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n";
   private static final String SNAPSHOT = "+FULLRESYNC " + "1".repeat(40) + " 0\r\n$100\r\n";
   private static final int NUMBER = 7;
 

@@ -3,6 +3,7 @@ package io.vedette.node.part.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.topology.SlotSet;
@@ -47,7 +48,8 @@ class SnapshotTransferTest {
             MARK,
             new KeyspaceSnapshots(keyspace, () -> false, () -> 0),
             new SnapshotIdentity("a".repeat(40), 7, 0, 2),
-            SlotSet.NONE)
+            SlotSet.NONE,
+            RdbDialect.REDIS)
         .orElseThrow();
   }
 

@@ -9,9 +9,23 @@ import java.nio.charset.StandardCharsets;
  */
 public final class Effects {
   private final ReplyBuffer out = new ReplyBuffer().sharing();
+  private int commands;
+  private boolean together;
+
+  /** Has replicas and files get all commands or none. */
+  public Effects together() {
+    together = true;
+    return this;
+  }
+
+  /** Whether they must stand between MULTI and EXEC. */
+  public boolean needTransaction() {
+    return together && commands > 1;
+  }
 
   /** Starts a command of the given number of arguments, its name included. */
   public Effects command(int arguments) {
+    commands++;
     out.array(arguments);
     return this;
   }
@@ -58,5 +72,7 @@ public final class Effects {
 
   public void clear() {
     out.clear();
+    commands = 0;
+    together = false;
   }
 }

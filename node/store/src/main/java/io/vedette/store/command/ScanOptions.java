@@ -3,6 +3,7 @@ package io.vedette.store.command;
 import io.vedette.protocol.glob.Glob;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /**
  * Cursor and options of the SCAN family.
@@ -42,15 +43,21 @@ public record ScanOptions(long count, byte[] pattern, String type) {
 
   /** COUNT and MATCH, from an argument on. */
   public static ScanOptions parse(Execution x, int first) {
-    return parse(x, first, false);
+    return parse(x, first, false, _ -> false);
   }
 
   /** COUNT, MATCH and TYPE, from an argument on. */
   public static ScanOptions parseWithType(Execution x, int first) {
-    return parse(x, first, true);
+    return parseWithType(x, first, _ -> false);
   }
 
-  private static ScanOptions parse(Execution x, int first, boolean typeAllowed) {
+  /** The same, where the caller takes other options that have a value, and says whether it did. */
+  public static ScanOptions parseWithType(Execution x, int first, IntPredicate takes) {
+    return parse(x, first, true, takes);
+  }
+
+  private static ScanOptions parse(
+      Execution x, int first, boolean typeAllowed, IntPredicate takes) {
     long count = DEFAULT_COUNT;
     byte[] pattern = null;
     String type = null;
@@ -67,7 +74,7 @@ public record ScanOptions(long count, byte[] pattern, String type) {
         pattern = x.copy(i + 1);
       } else if (typeAllowed && x.is(i, "TYPE")) {
         type = x.text(i + 1).toLowerCase(Locale.ROOT);
-      } else {
+      } else if (!takes.test(i)) {
         throw CommandError.SYNTAX;
       }
     }

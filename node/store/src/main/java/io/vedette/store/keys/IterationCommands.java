@@ -7,10 +7,11 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /** KEYS and SCAN. */
-final class IterationCommands {
+public final class IterationCommands {
   private IterationCommands() {}
 
   static void keys(Execution x) {
@@ -28,7 +29,21 @@ final class IterationCommands {
 
   static void scan(Execution x) {
     long cursor = ScanOptions.cursor(x, 1);
-    ScanOptions options = ScanOptions.parseWithType(x, 2);
+    scan(x, cursor, ScanOptions.parseWithType(x, 2), _ -> true, x.reply()::bulkLong);
+  }
+
+  /**
+   * Answers one step of a scan.
+   *
+   * @param wanted which entries may be shown
+   * @param replyCursor writes where to go on; it gets 0 at the end
+   */
+  public static void scan(
+      Execution x,
+      long cursor,
+      ScanOptions options,
+      Predicate<Object> wanted,
+      LongConsumer replyCursor) {
     Database db = x.db();
     List<Object> visited = new ArrayList<>();
     long next = db.scan(cursor, options.count(), visited::add);
@@ -36,6 +51,7 @@ final class IterationCommands {
     for (Object entry : visited) {
       // Looking an entry up deletes it if it has expired, as any access does, whatever its type.
       if (matches(options, entry)
+          && wanted.test(entry)
           && !x.keyspace().hides(entry)
           && (Entry.expiresAtMs(entry) < 0 || isLiving(db, entry))
           && (options.type() == null || Entry.type(entry).wireName().equals(options.type()))) {
@@ -43,7 +59,7 @@ final class IterationCommands {
       }
     }
     x.reply().array(2);
-    x.reply().bulkLong(next);
+    replyCursor.accept(next);
     replyKeys(x, found);
   }
 

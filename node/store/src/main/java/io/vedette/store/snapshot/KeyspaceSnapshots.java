@@ -1,7 +1,7 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbDraftSink;
-import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbSink;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.slot.Slots;
@@ -42,9 +42,10 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   }
 
   @Override
-  public Optional<Walk> begin(SnapshotIdentity identity, RdbSink sink, SlotSet slots) {
+  public Optional<Walk> begin(
+      SnapshotIdentity identity, RdbSink sink, SlotSet slots, RdbDialect dialect) {
     RdbWriter out = new RdbWriter(sink, compress.getAsBoolean());
-    return begin(identity, out, Use.RESYNC, slots).map(w -> w);
+    return begin(identity, out, Use.RESYNC, slots, dialect).map(w -> w);
   }
 
   @Override
@@ -83,7 +84,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   public Optional<FileWalk> beginDrafts(
       SnapshotIdentity identity, RdbDraftSink drafts, boolean aofBase) {
     RdbWriter out = new RdbWriter(drafts, compress.getAsBoolean());
-    return begin(identity, out, aofBase ? Use.AOF_BASE : Use.FILE, SlotSet.NONE).map(w -> w);
+    return begin(identity, out, aofBase ? Use.AOF_BASE : Use.FILE, SlotSet.NONE, RdbDialect.REDIS)
+        .map(w -> w);
   }
 
   /** Whether a snapshot is being taken, so that none can begin. */
@@ -92,7 +94,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   }
 
   private Optional<RdbWalk> begin(
-      SnapshotIdentity identity, RdbWriter out, Use use, SlotSet slots) {
+      SnapshotIdentity identity, RdbWriter out, Use use, SlotSet slots, RdbDialect dialect) {
     if (held.getAsBoolean()) {
       return Optional.empty();
     }
@@ -102,7 +104,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       return Optional.empty();
     }
     try {
-      walk.begin(cursor.get(), identity);
+      walk.begin(cursor.get(), identity, dialect);
     } catch (RuntimeException | Error e) {
       cursor.get().close();
       throw e;
@@ -175,13 +177,14 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       this.entries = new SnapshotEntries(keyspace, out);
     }
 
-    void begin(SnapshotCursor of, SnapshotIdentity identity) {
+    void begin(SnapshotCursor of, SnapshotIdentity identity, RdbDialect dialect) {
       cursor = of;
       // Older servers refuse the newer version, and should read all that they can.
-      out.header(
-          keyspace.isPartlyExpiring()
-              ? RdbFormat.WRITTEN_VERSION_FIELD_EXPIRY
-              : RdbFormat.WRITTEN_VERSION);
+      if (keyspace.isPartlyExpiring()) {
+        out.headerWithFieldExpiry(dialect);
+      } else {
+        out.header();
+      }
       out.aux("redis-ver", REDIS_VERSION);
       out.aux("redis-bits", "64");
       out.aux("ctime", Long.toString(wallMs.getAsLong() / 1000));

@@ -1,5 +1,6 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbSink;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.Optional;
@@ -25,9 +26,10 @@ public interface SnapshotSource {
    *
    * @param identity the history and the offset that the snapshot stands for
    * @param slots whose keys it is to hold; empty: all
+   * @param dialect of its readers, which matters once fields of hashes expire
    * @return empty while another snapshot is being taken
    */
-  Optional<Walk> begin(SnapshotIdentity identity, RdbSink sink, SlotSet slots);
+  Optional<Walk> begin(SnapshotIdentity identity, RdbSink sink, SlotSet slots, RdbDialect dialect);
 
   /** A whole RDB that holds no keys, but perhaps the libraries of functions. */
   byte[] withoutKeys(SnapshotIdentity identity, boolean functions);

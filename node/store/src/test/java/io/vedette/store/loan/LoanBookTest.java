@@ -3,6 +3,7 @@ package io.vedette.store.loan;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.SlotSet;
@@ -89,7 +90,11 @@ class LoanBookTest {
     KeyspaceSnapshots snapshots = new KeyspaceSnapshots(keyspace, () -> true, () -> 0);
     SnapshotSource.Walk walk =
         snapshots
-            .begin(new SnapshotIdentity("a".repeat(40), 1, 0), rdb::write, SlotSet.NONE)
+            .begin(
+                new SnapshotIdentity("a".repeat(40), 1, 0),
+                rdb::write,
+                SlotSet.NONE,
+                RdbDialect.REDIS)
             .orElseThrow();
     while (walk.walk(100, 1000)) {
       assertThat(rdb.size()).isLessThan(10_000);

@@ -2,6 +2,7 @@ package io.vedette.store.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.CommandRunner;
@@ -74,7 +75,11 @@ class SnapshotEntriesTest {
       byte[] then = keyspace.digest(Types::value);
       SnapshotSource.Walk walk =
           snapshots
-              .begin(new SnapshotIdentity("a".repeat(40), 0, 0, 0), out::write, SlotSet.NONE)
+              .begin(
+                  new SnapshotIdentity("a".repeat(40), 0, 0, 0),
+                  out::write,
+                  SlotSet.NONE,
+                  RdbDialect.REDIS)
               .orElseThrow();
       int slices = 1;
       while (walk.walk(1, 1 + random.nextInt(4_000))) {
@@ -104,7 +109,11 @@ class SnapshotEntriesTest {
     KeyspaceSnapshots.FileWalk walk =
         (KeyspaceSnapshots.FileWalk)
             snapshots
-                .begin(new SnapshotIdentity("a".repeat(40), 0, 0, 0), out::write, SlotSet.NONE)
+                .begin(
+                    new SnapshotIdentity("a".repeat(40), 0, 0, 0),
+                    out::write,
+                    SlotSet.NONE,
+                    RdbDialect.REDIS)
                 .orElseThrow();
     redis.run("HSET large f0 changed");
     walk.walk(1, 1);

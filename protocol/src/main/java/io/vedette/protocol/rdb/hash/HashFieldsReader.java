@@ -19,7 +19,7 @@ import io.vedette.protocol.resp.Decimal;
  * value and absolute time in eight bytes, -1 for none.
  */
 public final class HashFieldsReader implements RdbDecoder {
-  /** The only one of these types that we write. */
+  /** The only one of Redis's types that we write. */
   public static final int TABLE = 24;
 
   private static final int EARLY_TABLE = 22;

@@ -23,7 +23,24 @@ final class BitOpCommand {
     AND,
     OR,
     XOR,
-    NOT
+    NOT,
+    /** Bits of the first that none of the others has. */
+    DIFF,
+    /** Bits of any of the others that the first has not. */
+    DIFF1,
+    /** Bits of the first that any of the others has. */
+    ANDOR,
+    /** Bits that exactly one has. */
+    ONE;
+
+    boolean setsFirstApart() {
+      return this == DIFF || this == DIFF1 || this == ANDOR;
+    }
+
+    /** Whether older replicas do not know it, and must be told the result. */
+    boolean isNewer() {
+      return setsFirstApart() || this == ONE;
+    }
   }
 
   private BitOpCommand() {}
@@ -33,6 +50,10 @@ final class BitOpCommand {
     if (operation == Operation.NOT && x.argumentCount() != FIRST_SOURCE + 1) {
       throw new CommandError("ERR BITOP NOT must be called with a single source key.");
     }
+    if (operation.setsFirstApart() && x.argumentCount() == FIRST_SOURCE + 1) {
+      throw new CommandError(
+          "ERR BITOP " + operation + " must be called with at least two source keys.");
+    }
     StringBytes[] sources = new StringBytes[x.argumentCount() - FIRST_SOURCE];
     int longest = 0;
     for (int i = 0; i < sources.length; i++) {
@@ -41,14 +62,23 @@ final class BitOpCommand {
       longest = Math.max(longest, sources[i].length());
     }
     if (longest > 0) {
-      byte[] result = combine(operation, sources, longest);
+      byte[] result =
+          operation.isNewer()
+              ? compare(operation, sources, longest)
+              : combine(operation, sources, longest);
       StringValue value = new StringValue(result, longest);
       x.db().putValue(x.bytes(), x.offset(TARGET), x.length(TARGET), value, Database.NO_EXPIRY);
       x.changed();
       x.notify(EventClass.STRING, "set", TARGET);
+      if (operation.isNewer()) {
+        x.effects().command(3).arg("SET").arg(x, TARGET).arg(result);
+      }
     } else if (x.db().delete(x.bytes(), x.offset(TARGET), x.length(TARGET))) {
       x.changed();
       x.notify(EventClass.GENERIC, "del", TARGET);
+      if (operation.isNewer()) {
+        x.effects().deletion(x, TARGET, false);
+      }
     }
     x.reply().integer(longest);
   }
@@ -77,10 +107,37 @@ final class BitOpCommand {
         }
         case OR -> or(result, source);
         case XOR -> xor(result, source);
-        case NOT -> throw new IllegalStateException("NOT has one source");
+        default -> throw new IllegalStateException(operation + " is not done source by source");
       }
     }
     return result;
+  }
+
+  private static byte[] compare(Operation operation, StringBytes[] sources, int longest) {
+    byte[] result = new byte[longest];
+    for (int at = 0; at < longest; at++) {
+      int first = byteAt(sources[0], at);
+      int others = 0;
+      int repeated = 0;
+      for (int i = 1; i < sources.length; i++) {
+        int bits = byteAt(sources[i], at);
+        repeated |= others & bits;
+        others |= bits;
+      }
+      result[at] =
+          (byte)
+              switch (operation) {
+                case DIFF -> first & ~others;
+                case DIFF1 -> ~first & others;
+                case ANDOR -> first & others;
+                default -> (first ^ others) & ~repeated;
+              };
+    }
+    return result;
+  }
+
+  private static int byteAt(StringBytes source, int at) {
+    return at < source.length() ? source.array()[source.offset() + at] : 0;
   }
 
   private static void invert(byte[] target) {

@@ -33,7 +33,7 @@ final class DumpCommand {
 
   static byte[] payload(Object entry, ValueViews values) {
     if (!StringBytes.isString(entry)) {
-      return payload(values.of(entry));
+      return payload(values.of(entry), true);
     }
     StringBytes bytes = StringBytes.of(entry);
     return DumpPayload.of(
@@ -41,9 +41,9 @@ final class DumpCommand {
         out -> out.stringValue(bytes.array(), bytes.offset(), bytes.length()));
   }
 
-  static byte[] payload(Value value) {
+  static byte[] payload(Value value, boolean compresses) {
     Frozen frozen = value.freeze();
-    return DumpPayload.of(frozen.rdbType(), out -> writeAll(frozen, out));
+    return DumpPayload.of(frozen.rdbType(), compresses, out -> writeAll(frozen, out));
   }
 
   private static void writeAll(Frozen value, RdbWriter out) {

@@ -38,6 +38,11 @@ public final class DumpCommands {
 
   /** What DUMP answers for a value. */
   public static byte[] payload(Value value) {
-    return DumpCommand.payload(value);
+    return DumpCommand.payload(value, true);
+  }
+
+  /** The same without compression. */
+  public static byte[] plainPayload(Value value) {
+    return DumpCommand.payload(value, false);
   }
 }

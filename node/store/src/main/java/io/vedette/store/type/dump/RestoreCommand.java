@@ -22,6 +22,10 @@ final class RestoreCommand {
   private static final int PAYLOAD = 3;
   private static final int FIRST_OPTION = 4;
   private static final int MAX_FREQUENCY = 255;
+
+  /** Up to here a payload is not worth compressing again. */
+  private static final int LONGEST_PLAIN_BYTES = 64 * 1024;
+
   private static final String BAD_DATA = "ERR Bad data format";
 
   /** What reads a type of RDB values. */
@@ -60,9 +64,10 @@ final class RestoreCommand {
         x.notify(EventClass.GENERIC, "del", KEY);
       }
     } else {
+      byte[] older = inOlderVersion(x, value);
       put(x, value, ttl > 0 ? expiresAtMs : Database.NO_EXPIRY, options);
-      if (ttl > 0 && !options.absolute) {
-        replicateAbsolute(x, expiresAtMs);
+      if (older != null || ttl > 0 && !options.absolute) {
+        replicate(x, expiresAtMs, older);
       }
       x.notify(EventClass.GENERIC, "restore", KEY);
     }
@@ -142,12 +147,33 @@ final class RestoreCommand {
     x.changed();
   }
 
-  /** The command with the time at which the key expires instead of how long it lives. */
-  private static void replicateAbsolute(Execution x, long expiresAtMs) {
+  /** The payload as we write it, if it is a newer server's that replicas may refuse; else null. */
+  private static byte[] inOlderVersion(Execution x, Object value) {
+    int offset = x.offset(PAYLOAD);
+    int version = DumpPayload.version(x.bytes(), offset, x.length(PAYLOAD));
+    if (version == RdbFormat.writtenVersion(x.bytes()[offset])
+        || version < RdbFormat.WRITTEN_VERSION) {
+      return null;
+    }
+    if (value instanceof byte[] text) {
+      return DumpPayload.of(
+          RdbFormat.TYPE_STRING, false, out -> out.stringValue(text, 0, text.length));
+    }
+    return DumpCommand.payload((Value) value, x.length(PAYLOAD) > LONGEST_PLAIN_BYTES);
+  }
+
+  /**
+   * The command with the time at which the key expires instead of how long it lives.
+   *
+   * @param payload null: the one that it came with
+   */
+  private static void replicate(Execution x, long expiresAtMs, byte[] payload) {
     Effects effects = x.effects().command(x.argumentCount() + 1);
     for (int i = 0; i < x.argumentCount(); i++) {
       if (i == TTL) {
         effects.arg(expiresAtMs);
+      } else if (i == PAYLOAD && payload != null) {
+        effects.arg(payload);
       } else {
         effects.arg(x.bytes(), x.offset(i), x.length(i));
       }

@@ -9,7 +9,7 @@ import io.vedette.store.command.ExpiryUnit;
 final class FieldTime {
 
   /** Redis keeps two bits of its 48 for later. */
-  private static final long LATEST_MS = (1L << 46) - 1;
+  static final long LATEST_MS = (1L << 46) - 1;
 
   private FieldTime() {}
 

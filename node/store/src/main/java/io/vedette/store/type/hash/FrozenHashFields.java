@@ -1,5 +1,6 @@
 package io.vedette.store.type.hash;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.Frozen;
 
@@ -21,7 +22,7 @@ final class FrozenHashFields implements Frozen {
 
   @Override
   public boolean writeSome(RdbWriter out, int budgetBytes) {
-    if (!begun) {
+    if (!begun && out.dialect() == RdbDialect.REDIS) {
       begun = true;
       out.littleEndian(earliestMs, Long.BYTES);
     }

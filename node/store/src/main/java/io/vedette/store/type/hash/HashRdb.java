@@ -1,6 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.protocol.rdb.RdbDecoder;
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbInput;
@@ -54,7 +55,8 @@ public final class HashRdb {
       add(hash, limits, name, value);
       if (expiresAtMs != RdbFormat.NO_EXPIRY) {
         ExpiringHash expiring = ExpiringHash.of(hash);
-        expiring.expireAt(name.bytes(), name.offset(), name.length(), expiresAtMs);
+        expiring.expireAt(
+            name.bytes(), name.offset(), name.length(), Math.min(expiresAtMs, FieldTime.LATEST_MS));
         hash = expiring;
       }
     }
@@ -87,8 +89,13 @@ public final class HashRdb {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int length = MemberLayout.BEFORE_VALUE.memberLength(entry);
     long timeMs = times.get(entry, at, length);
-    out.length(timeMs == FieldTimes.NONE ? 0 : timeMs - earliestMs + 1);
-    write(out, entry);
+    if (out.dialect() == RdbDialect.VALKEY) {
+      write(out, entry);
+      out.littleEndian(timeMs, Long.BYTES);
+    } else {
+      out.length(timeMs == FieldTimes.NONE ? 0 : timeMs - earliestMs + 1);
+      write(out, entry);
+    }
   }
 
   private static void write(RdbWriter out, byte[] entry) {

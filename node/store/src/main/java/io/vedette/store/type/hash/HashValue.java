@@ -1,5 +1,6 @@
 package io.vedette.store.type.hash;
 
+import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.Frozen;
@@ -320,5 +321,14 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   @Override
   public Frozen freeze() {
     return isPacked() ? new FrozenBytes(HashRdb.LISTPACK, bytes(), from()) : HashRdb.freeze(table);
+  }
+
+  /** Tells hashes of the same fields apart by when these expire, which digests leave out. */
+  public long checksumOfTimes() {
+    long[] sum = new long[1];
+    forEach(
+        (field, at, length, value, valueAt, valueLength) ->
+            sum[0] += (Crc64.update(-1, field, at, length) | 1) * expiresAtMs(field, at, length));
+    return sum[0];
   }
 }

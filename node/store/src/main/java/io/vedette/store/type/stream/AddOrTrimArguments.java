@@ -1,5 +1,6 @@
 package io.vedette.store.type.stream;
 
+import io.vedette.protocol.command.AbsentCommands;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
@@ -36,6 +37,9 @@ final class AddOrTrimArguments {
   private int thresholdArgument;
   private long limit;
   private int limitArgument;
+  private ReferencePolicy policy = ReferencePolicy.KEEPREF;
+  private int policyArgument;
+  private boolean namesProducer;
 
   /** Where the id is that XADD is given; the fields follow. */
   private int idArgument;
@@ -59,6 +63,9 @@ final class AddOrTrimArguments {
       if (next == i && x.is(i, "NOMKSTREAM")) {
         arguments.createsNothing = true;
         next++;
+      }
+      if (next == i) {
+        next = arguments.producer(i);
       }
       if (next == i) {
         break;
@@ -108,7 +115,36 @@ final class AddOrTrimArguments {
       limitArgument = at;
       return at + 2;
     }
+    ReferencePolicy named = policyArgument == 0 ? ReferencePolicy.named(x, at) : null;
+    if (named != null) {
+      policy = named;
+      policyArgument = at;
+      return at + 1;
+    }
     return at;
+  }
+
+  /** Passes over what a master has recognized repeated entries by; answers as {@link #option}. */
+  private int producer(int at) {
+    int words = x.is(at, "IDMP") ? 3 : x.is(at, "IDMPAUTO") ? 2 : 0;
+    if (words > 0 && x.session().kind() != ClientKind.MASTER) {
+      throw new CommandError(
+          "ERR IDMP and IDMPAUTO are not supported: " + AbsentCommands.NO_PRODUCERS);
+    }
+    namesProducer |= words > 0;
+    return at + words;
+  }
+
+  /** Whether a master had this entry already: it passes such a command on without an id. */
+  boolean isRepeated() {
+    return namesProducer && id == null;
+  }
+
+  /** What trims the stream under the policy; null if the groups do not matter. */
+  EntryRemoval removal(StreamValue stream) {
+    return policy == ReferencePolicy.KEEPREF || thresholdArgument == 0
+        ? null
+        : new EntryRemoval(stream, policy);
   }
 
   private int threshold(int at, boolean byId) {
@@ -182,14 +218,15 @@ final class AddOrTrimArguments {
     return choosesSequence;
   }
 
-  /** How many arguments effects leave out: LIMIT and its number. */
-  int limitArguments() {
-    return limitArgument == 0 ? 0 : 2;
+  /** How many arguments effects leave out: LIMIT, its number, and the policy. */
+  int omitted() {
+    return (limitArgument == 0 ? 0 : 2) + (policyArgument == 0 ? 0 : 1);
   }
 
   /** Adds an argument to the command's effect, as it is there. */
   void effectArgument(Effects effects, int argument, TrimRequest trim, StreamValue stream) {
-    if (limitArgument != 0 && (argument == limitArgument || argument == limitArgument + 1)) {
+    if (policyArgument != 0 && argument == policyArgument
+        || limitArgument != 0 && (argument == limitArgument || argument == limitArgument + 1)) {
       return;
     }
     if (trim != null && trim.rewrites(argument)) {

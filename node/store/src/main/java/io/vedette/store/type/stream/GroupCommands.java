@@ -27,6 +27,7 @@ final class GroupCommands {
         .register("xreadgroup", GroupReadCommand::read)
         .register("xack", GroupCommands::acknowledge)
         .register("xpending", PendingCommand::pending)
+        .register("xnack", GiveBackCommand::giveBack)
         .register("xclaim", ClaimCommand::claim)
         .register("xautoclaim", AutoClaimCommand::claim)
         .register("xinfo|groups", GroupInfo::groups)

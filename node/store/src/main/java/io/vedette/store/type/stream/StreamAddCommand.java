@@ -52,7 +52,7 @@ final class StreamAddCommand {
       throw ZERO_ID;
     }
     StreamValue stream = x.findForWrite(KEY, StreamValue.KIND);
-    if (stream == null && arguments.createsNothing()) {
+    if (stream == null && arguments.createsNothing() || arguments.isRepeated()) {
       x.reply().nullBulk();
       return;
     }
@@ -66,7 +66,9 @@ final class StreamAddCommand {
     }
     stream.append(id, fields, x.limits());
     TrimRequest trim = arguments.trim();
-    long trimmed = trim == null ? 0 : trim.apply(stream);
+    EntryRemoval removal = arguments.removal(stream);
+    long trimmed =
+        trim == null ? 0 : removal == null ? trim.apply(stream) : trim.apply(stream, removal);
     x.putBack(KEY, stream);
     x.changed();
     x.notify(EventClass.STREAM, "xadd", KEY);
@@ -75,7 +77,10 @@ final class StreamAddCommand {
     }
     id.reply(x.reply());
     boolean chosen = given == null || arguments.choosesSequence();
-    if (chosen || trim != null && trim.approximate()) {
+    if (removal != null) {
+      untrimmedEffect(x, id, first);
+      removal.replicate(x);
+    } else if (chosen || arguments.omitted() > 0 || trim != null && trim.approximate()) {
       effect(x, arguments, trim, stream, id);
     }
   }
@@ -107,13 +112,21 @@ final class StreamAddCommand {
       TrimRequest trim,
       StreamValue stream,
       StreamId id) {
-    Effects effects = x.effects().command(x.argumentCount() - arguments.limitArguments());
+    Effects effects = x.effects().command(x.argumentCount() - arguments.omitted());
     for (int i = 0; i < x.argumentCount(); i++) {
       if (i == arguments.idArgument()) {
         effects.arg(id.text());
       } else {
         arguments.effectArgument(effects, i, trim, stream);
       }
+    }
+  }
+
+  private static void untrimmedEffect(Execution x, StreamId id, int firstField) {
+    Effects effects = x.effects().command(3 + x.argumentCount() - firstField);
+    effects.arg("XADD").arg(x, KEY).arg(id.text());
+    for (int i = firstField; i < x.argumentCount(); i++) {
+      effects.arg(x, i);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.keyspace.PackedEntry;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +13,7 @@ final class StreamGroup implements SortedNames.Named {
   /** As a number of entries read: not known. */
   static final long UNKNOWN = -1;
 
+  private static final byte[] GIVEN_BACK = "given-back".getBytes(StandardCharsets.US_ASCII);
   private static final int OBJECT_BYTES = 144;
 
   private final byte[] name;
@@ -153,5 +155,16 @@ final class StreamGroup implements SortedNames.Named {
       consumer.pending.remove(id);
     }
     return had != PendingTree.ABSENT;
+  }
+
+  /** Whether it has yet to read or to acknowledge an entry. */
+  boolean needs(StreamId id) {
+    return id.compareTo(lastDeliveredId) > 0 || pending.consumer(id) != PendingTree.ABSENT;
+  }
+
+  /** Who holds what consumers gave back, since every pending entry is somebody's here. */
+  StreamConsumer holderOfGivenBack() {
+    StreamConsumer holder = consumer(GIVEN_BACK, 0, GIVEN_BACK.length);
+    return holder != null ? holder : create(GIVEN_BACK, 0);
   }
 }

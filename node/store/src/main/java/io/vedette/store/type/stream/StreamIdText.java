@@ -46,6 +46,15 @@ public final class StreamIdText {
     return new StreamIdText(x.bytes(), x.offset(argument), x.length(argument)).id(0);
   }
 
+  /** The ids in so many arguments, so that nothing is changed if one of them is wrong. */
+  static StreamId[] parseAll(Execution x, int first, int count) {
+    StreamId[] ids = new StreamId[count];
+    for (int i = 0; i < count; i++) {
+      ids[i] = parse(x, first + i);
+    }
+    return ids;
+  }
+
   /** The id in an argument, or null if it is none. */
   static StreamId parseOrNull(Execution x, int argument) {
     try {

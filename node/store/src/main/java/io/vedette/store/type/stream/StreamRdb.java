@@ -5,20 +5,15 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.rdb.stream.StreamVisitor;
-import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 
 /** Makes a stream of its parts in an RDB. */
 public final class StreamRdb implements StreamVisitor {
-  private static final byte[] GIVEN_BACK = "given-back".getBytes(StandardCharsets.US_ASCII);
 
   private final StreamValue stream = new StreamValue();
   private long ownerless;
   private StreamGroup group;
   private StreamConsumer consumer;
-
-  /** Who gets what others have given back in the group; null until there is something. */
-  private StreamConsumer holder;
 
   private StreamRdb() {}
 
@@ -54,7 +49,6 @@ public final class StreamRdb implements StreamVisitor {
       throw new RdbException("Duplicated consumer group name");
     }
     ownerless = 0;
-    holder = null;
   }
 
   @Override
@@ -88,14 +82,10 @@ public final class StreamRdb implements StreamVisitor {
     ownerless--;
   }
 
-  /** Here every pending entry is somebody's: who asks for idle ones with XAUTOCLAIM gets these. */
+  /** Who asks for idle ones with XAUTOCLAIM gets these. */
   @Override
   public void givenBack(Id id) throws RdbException {
-    if (holder == null) {
-      holder = group.consumer(GIVEN_BACK, 0, GIVEN_BACK.length);
-      holder = holder != null ? holder : group.create(GIVEN_BACK, 0);
-    }
-    consumer = holder;
+    consumer = group.holderOfGivenBack();
     pendingForConsumer(id);
   }
 

@@ -212,6 +212,15 @@ public final class StreamValue implements Value {
 
   /** Deletes an entry; false if there is none of this id. */
   boolean delete(StreamId id) {
+    boolean removed = remove(id);
+    if (removed && id.compareTo(maxDeletedId) > 0) {
+      maxDeletedId = id;
+    }
+    return removed;
+  }
+
+  /** The same as trimming does it, which leaves {@link #maxDeletedId} alone. */
+  boolean remove(StreamId id) {
     StreamCursor entry = find(id);
     if (entry == null) {
       return false;
@@ -226,9 +235,6 @@ public final class StreamValue implements Value {
       nodes.changed(own);
     }
     length--;
-    if (id.compareTo(maxDeletedId) > 0) {
-      maxDeletedId = id;
-    }
     if (id.equals(firstId)) {
       findFirstId();
     }

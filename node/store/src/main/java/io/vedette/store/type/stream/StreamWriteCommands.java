@@ -32,6 +32,8 @@ final class StreamWriteCommands {
     commands
         .register("xadd", StreamAddCommand::add)
         .register("xdel", StreamWriteCommands::delete)
+        .register("xdelex", StreamDeleteCommands::delete)
+        .register("xackdel", StreamDeleteCommands::acknowledgeAndDelete)
         .register("xtrim", StreamWriteCommands::trim)
         .register("xsetid", StreamWriteCommands::setId);
   }
@@ -42,10 +44,7 @@ final class StreamWriteCommands {
       x.reply().integer(0);
       return;
     }
-    StreamId[] ids = new StreamId[x.argumentCount() - FIRST_ID];
-    for (int i = 0; i < ids.length; i++) {
-      ids[i] = StreamIdText.parse(x, FIRST_ID + i);
-    }
+    StreamId[] ids = StreamIdText.parseAll(x, FIRST_ID, x.argumentCount() - FIRST_ID);
     int deleted = 0;
     for (StreamId id : ids) {
       deleted += stream.delete(id) ? 1 : 0;
@@ -66,12 +65,15 @@ final class StreamWriteCommands {
       return;
     }
     TrimRequest trim = arguments.trim();
-    long trimmed = trim.apply(stream);
+    EntryRemoval removal = arguments.removal(stream);
+    long trimmed = removal == null ? trim.apply(stream) : trim.apply(stream, removal);
     if (trimmed > 0) {
       x.putBack(KEY, stream);
       x.changed(trimmed);
       x.notify(EventClass.STREAM, "xtrim", KEY);
-      if (trim.approximate()) {
+      if (removal != null) {
+        removal.replicate(x);
+      } else if (trim.approximate() || arguments.omitted() > 0) {
         trimEffect(x, arguments, trim, stream);
       }
     }
@@ -80,7 +82,7 @@ final class StreamWriteCommands {
 
   private static void trimEffect(
       Execution x, AddOrTrimArguments arguments, TrimRequest trim, StreamValue stream) {
-    Effects effects = x.effects().command(x.argumentCount() - arguments.limitArguments());
+    Effects effects = x.effects().command(x.argumentCount() - arguments.omitted());
     for (int i = 0; i < x.argumentCount(); i++) {
       arguments.effectArgument(effects, i, trim, stream);
     }

@@ -1,6 +1,8 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.command.Effects;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Down to what a stream is to be trimmed.
@@ -21,6 +23,39 @@ record TrimRequest(
       stream.findFirstId();
     }
     return trimmed;
+  }
+
+  /** The same entry by entry, for a policy that looks at the groups. */
+  long apply(StreamValue stream, EntryRemoval removal) {
+    int index = 0;
+    while (index < stream.nodes().size()) {
+      StreamNode node = stream.nodes().get(index);
+      if (limit > 0 && removal.removed() + node.entries() > limit) {
+        break;
+      }
+      boolean isWhole = isWhole(stream, node);
+      int nodes = stream.nodes().size();
+      for (StreamId id : idsOf(stream, node)) {
+        boolean isBeyond = minId == null ? stream.length() > maxLength : id.compareTo(minId) < 0;
+        if (isBeyond && removal.release(id)) {
+          removal.trim(id);
+        }
+      }
+      if (!isWhole) {
+        break;
+      }
+      index += stream.nodes().size() == nodes ? 1 : 0;
+    }
+    return removal.removed();
+  }
+
+  private static List<StreamId> idsOf(StreamValue stream, StreamNode node) {
+    List<StreamId> ids = new ArrayList<>();
+    StreamCursor entries = stream.range(new StreamId(node.ms, node.seq), node.lastId());
+    while (entries.next()) {
+      ids.add(entries.id());
+    }
+    return ids;
   }
 
   private long takeAway(StreamValue stream) {

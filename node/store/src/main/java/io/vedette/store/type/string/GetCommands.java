@@ -57,15 +57,18 @@ final class GetCommands {
   static void delIf(Execution x) {
     Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
     boolean deletes = entry != null;
-    if (x.argumentCount() > 2) {
-      StringCondition condition = StringCondition.named(x, 2);
-      if (x.argumentCount() != 4) {
-        throw CommandError.wrongArity(x.spec().name());
+    if (x.argumentCount() != 2 && x.argumentCount() != 4) {
+      throw CommandError.wrongArity(x.spec().name());
+    }
+    if (deletes && x.argumentCount() > 2) {
+      if (!StringEntry.isString(entry)) {
+        throw new CommandError("ERR Key should be of string type if conditions are specified");
       }
+      StringCondition condition = StringCondition.named(x, 2);
       if (condition == null) {
         throw new CommandError("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
       }
-      deletes &= condition.holds(entry, x, 3);
+      deletes = condition.holds(entry, x, 3);
     }
     if (deletes) {
       deleteKey(x, false);

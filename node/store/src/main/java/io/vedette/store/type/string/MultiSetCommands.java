@@ -10,6 +10,7 @@ import io.vedette.store.keyspace.Database;
 /** Setting several strings at once. */
 final class MultiSetCommands {
   private static final int FIRST_PAIR = 2;
+  private static final String INVALID_COUNT = "ERR invalid numkeys value";
 
   private MultiSetCommands() {}
 
@@ -31,9 +32,9 @@ final class MultiSetCommands {
 
   /** MSETEX: a number of keys, these with their values, and options as those of SET. */
   static void mSetEx(Execution x) {
-    long keys = x.integer(1);
-    if (keys < 1 || keys > Integer.MAX_VALUE) {
-      throw new CommandError("ERR invalid numkeys value");
+    long keys = x.integerAtLeast(1, 1, INVALID_COUNT);
+    if (keys > Integer.MAX_VALUE) {
+      throw new CommandError(INVALID_COUNT);
     }
     if (keys > (x.argumentCount() - FIRST_PAIR) / 2) {
       throw new CommandError("ERR wrong number of key-value pairs");
@@ -52,7 +53,10 @@ final class MultiSetCommands {
         ifPresent = true;
       } else if (x.is(i, "KEEPTTL") && unit == null) {
         keepExpiry = true;
-      } else if (named != null && !keepExpiry && unit == null && i + 1 < x.argumentCount()) {
+      } else if (named != null
+          && !keepExpiry
+          && (unit == null || unit == named)
+          && i + 1 < x.argumentCount()) {
         unit = named;
         expiry = ++i;
       } else {
@@ -66,28 +70,25 @@ final class MultiSetCommands {
       return;
     }
     storeAll(x, FIRST_PAIR, end, keepExpiry ? Database.KEEP_EXPIRY : expiresAtMs);
-    if (unit != null) {
-      for (int i = FIRST_PAIR; i < end; i += 2) {
-        x.notify(EventClass.GENERIC, "expire", i);
-      }
-    }
     effect(x, end, keepExpiry, unit == null ? 0 : expiresAtMs);
     x.reply().integer(1);
   }
 
-  /** As MSET where that says all: older replicas know it. */
+  /** As MSET, or as a SET of each key: older replicas know these. */
   private static void effect(Execution x, int end, boolean keepsExpiry, long expiresAtMs) {
+    Effects effects = x.effects().together();
     boolean isPlain = !keepsExpiry && expiresAtMs == 0;
-    int options = isPlain ? 0 : keepsExpiry ? 1 : 2;
-    Effects effects = x.effects().command(end + options - (isPlain ? 1 : 0));
-    effects.arg(isPlain ? "MSET" : "MSETEX");
-    for (int i = isPlain ? FIRST_PAIR : 1; i < end; i++) {
-      effects.arg(x, i);
+    if (isPlain) {
+      effects.command(end - 1).arg("MSET");
     }
-    if (keepsExpiry) {
-      effects.arg("KEEPTTL");
-    } else if (!isPlain) {
-      effects.arg("PXAT").arg(expiresAtMs);
+    for (int i = FIRST_PAIR; i < end; i += 2) {
+      if (isPlain) {
+        effects.arg(x, i).arg(x, i + 1);
+      } else if (keepsExpiry) {
+        effects.command(4).arg("SET").arg(x, i).arg(x, i + 1).arg("KEEPTTL");
+      } else {
+        effects.command(5).arg("SET").arg(x, i).arg(x, i + 1).arg("PXAT").arg(expiresAtMs);
+      }
     }
   }
 
@@ -112,6 +113,9 @@ final class MultiSetCommands {
       db.putString(
           bytes, x.offset(i), x.length(i), bytes, x.offset(i + 1), x.length(i + 1), expiresAtMs);
       x.notify(EventClass.STRING, "set", i);
+      if (expiresAtMs > 0) {
+        x.notify(EventClass.GENERIC, "expire", i);
+      }
     }
     x.changed((to - from) / 2);
   }

@@ -37,12 +37,12 @@ final class SetCommand {
     for (int i = FIRST_OPTION; i < x.argumentCount(); i++) {
       ExpiryUnit named = ExpiryUnit.named(x, i);
       boolean isFree = !ifAbsent && !ifPresent && condition == null;
-      StringCondition asked = isFree ? StringCondition.named(x, i) : null;
+      StringCondition asked = StringCondition.named(x, i);
       if (x.is(i, "NX") && (isFree || ifAbsent)) {
         ifAbsent = true;
       } else if (x.is(i, "XX") && (isFree || ifPresent)) {
         ifPresent = true;
-      } else if (asked != null && i + 1 < x.argumentCount()) {
+      } else if (asked != null && (isFree || asked == condition) && i + 1 < x.argumentCount()) {
         condition = asked;
         expected = ++i;
       } else if (x.is(i, "GET")) {

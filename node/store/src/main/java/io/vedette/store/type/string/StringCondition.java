@@ -54,11 +54,10 @@ enum StringCondition {
   }
 
   private static boolean hasDigest(Object entry, String expected) {
-    if (expected.length() != DIGEST_CHARACTERS
-        || !expected.chars().allMatch(HexFormat::isHexDigit)) {
-      throw new CommandError("ERR digest must be exactly 16 hexadecimal characters");
-    }
     StringEntry.requireString(entry);
+    if (entry != null && expected.length() != DIGEST_CHARACTERS) {
+      throw new CommandError("ERR must be exactly 16 hexadecimal characters");
+    }
     return entry != null && digest(entry).equalsIgnoreCase(expected);
   }
 

@@ -10,6 +10,13 @@ enum ScoreMerge {
       return Double.isNaN(sum) ? 0 : sum;
     }
   },
+  /** Adds up as well, but every score is taken for 1. */
+  COUNT {
+    @Override
+    double of(double first, double second) {
+      return SUM.of(first, second);
+    }
+  },
   MIN {
     @Override
     double of(double first, double second) {
@@ -24,4 +31,9 @@ enum ScoreMerge {
   };
 
   abstract double of(double first, double second);
+
+  /** What a source's score is taken for, before it is weighted. */
+  double counted(double score) {
+    return this == COUNT ? 1 : score;
+  }
 }

@@ -76,13 +76,13 @@ final class ZCombination {
         .source()
         .forEach(
             (own, member, offset, length) -> {
-              double score = first.weighted(own);
+              double score = first.weighted(merge.counted(own));
               for (int i = 1; i < inputs.length; i++) {
                 double other = inputs[i].source().score(member, offset, length);
                 if (Double.isNaN(other)) {
                   return true;
                 }
-                score = merge.of(score, other * inputs[i].weight());
+                score = merge.of(score, merge.counted(other) * inputs[i].weight());
               }
               return visitor.element(score, member, offset, length);
             });
@@ -132,7 +132,7 @@ final class ZCombination {
           .source()
           .forEach(
               (own, member, offset, length) -> {
-                double score = input.weighted(own);
+                double score = input.weighted(merge.counted(own));
                 byte[] before = table.locate(member, offset, length);
                 if (before == null) {
                   table.putLocated(ScoredMember.of(score, member, offset, length));

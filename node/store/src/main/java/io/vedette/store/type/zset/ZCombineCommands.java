@@ -2,6 +2,7 @@ package io.vedette.store.type.zset;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZCombination.Operation;
@@ -34,7 +35,22 @@ final class ZCombineCommands {
     Request request = new Request(x, 2, operation, Request.Kind.STORE);
     ZSetValue result = ZSetValue.of(request.combination().result(), x.limits());
     x.store(TARGET, result, EventClass.ZSET, x.spec().name());
+    if (request.merge == ScoreMerge.COUNT && x.changes() > 0) {
+      replicateResult(x, result);
+    }
     x.reply().integer(result.elements());
+  }
+
+  /** For replicas that do not know how it came about. */
+  private static void replicateResult(Execution x, ZSetValue result) {
+    Effects effects = x.effects().together();
+    effects.deletion(x, TARGET, false);
+    if (result.elements() > 0) {
+      effects.command(2 + 2 * (int) result.elements()).arg("ZADD").arg(x, TARGET);
+      for (ZSetCursor at = result.all(); at.next(); ) {
+        effects.arg(Double.toString(at.score())).arg(at.bytes(), at.offset(), at.length());
+      }
+    }
   }
 
   private static void count(Execution x) {

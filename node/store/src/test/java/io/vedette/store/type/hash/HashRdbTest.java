@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.RdbWriter;
@@ -165,19 +166,21 @@ class HashRdbTest {
     }
   }
 
-  @Test
-  void loadsAFileOfRedis8AndWritesTheSame() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"REDIS, REDIS0012", "VALKEY, VALKEY080"})
+  void loadsAFileOfRedis8AndWritesTheSame(RdbDialect dialect, String header) throws Exception {
     try (var in = HashRdbTest.class.getResourceAsStream("/rdb/redis-8-hash-fields.rdb")) {
       byte[] file = in.readAllBytes();
       new RdbReader(new SnapshotLoader(keyspace)).feed(file, 0, file.length);
     }
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     KeyspaceSnapshots snapshots = new KeyspaceSnapshots(keyspace, () -> true, () -> 0);
-    var walk = snapshots.begin(new SnapshotIdentity("", 0, 0), written::write, SlotSet.NONE);
+    var walk =
+        snapshots.begin(new SnapshotIdentity("", 0, 0), written::write, SlotSet.NONE, dialect);
     while (walk.orElseThrow().walk(100, 1_000)) {
       assertThat(keyspace.hasSnapshot()).isTrue();
     }
-    assertThat(written.toString(ISO_8859_1)).startsWith("REDIS0012");
+    assertThat(written.toString(ISO_8859_1)).startsWith(header);
     Keyspace copy = new Keyspace(1, new Random(6), (database, key) -> {});
     new RdbReader(new SnapshotLoader(copy)).feed(written.toByteArray(), 0, written.size());
     for (Keyspace data : new Keyspace[] {keyspace, copy}) {

@@ -165,7 +165,7 @@ class SetCommandTest {
     assertThat(redis.run("SET k w IFDEQ 547C66dc604fd670")).isEqualTo("$-1");
     assertThat(redis.run("SET k w IFDNE 547c66dc604fd679")).isEqualTo("$-1");
     assertThat(redis.run("SET k w IFDEQ 547C66dc604fd679")).isEqualTo("+OK");
-    assertThat(redis.run("SET k w IFDEQ 547c")).startsWith("-ERR digest must be exactly 16");
+    assertThat(redis.run("SET k w IFDEQ 547c")).startsWith("-ERR must be exactly 16");
     assertThat(redis.run("SET k w IFEQ w NX")).isEqualTo("-ERR syntax error");
     assertThat(redis.run("DELEX k IFEQ v")).isEqualTo(":0");
     assertThat(redis.run("DELEX k IFNE v")).isEqualTo(":1");
@@ -195,11 +195,12 @@ class SetCommandTest {
   @Test
   void severalKeysAreSetTogetherWithTheirExpiry() {
     assertThat(redis.run("MSETEX 2 a 1 b 2 EX 10")).isEqualTo(":1");
-    assertThat(redis.effects()).isEqualTo("MSETEX 2 a 1 b 2 PXAT " + (START_MS + 10_000));
+    assertThat(redis.effects())
+        .isEqualTo("SET a 1 PXAT " + (START_MS + 10_000) + " SET b 2 PXAT " + (START_MS + 10_000));
     assertThat(redis.run("MSETEX 2 b 3 c 4 NX")).isEqualTo(":0");
     assertThat(redis.run("MSETEX 2 b 3 c 4 XX")).isEqualTo(":0");
     assertThat(redis.run("MSETEX 2 a 3 b 4 XX KEEPTTL")).isEqualTo(":1");
-    assertThat(redis.effects()).isEqualTo("MSETEX 2 a 3 b 4 KEEPTTL");
+    assertThat(redis.effects()).isEqualTo("SET a 3 KEEPTTL SET b 4 KEEPTTL");
     redis.passMs(10_000);
     assertThat(redis.run("MGET a b")).isEqualTo("*2 $-1 $-1");
     assertThat(redis.run("MSETEX 1 a 1 NX")).isEqualTo(":1");

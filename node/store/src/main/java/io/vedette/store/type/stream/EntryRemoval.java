@@ -1,0 +1,90 @@
+package io.vedette.store.type.stream;
+
+import io.vedette.store.command.Effects;
+import io.vedette.store.command.Execution;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One command's deletions under a {@link ReferencePolicy}. Its effects are XACK, XDEL and XTRIM
+ * without a policy, which every replica knows.
+ */
+final class EntryRemoval {
+  private static final int KEY = 1;
+
+  private final StreamValue stream;
+  private final ReferencePolicy policy;
+  private final Map<StreamGroup, List<StreamId>> acknowledged = new LinkedHashMap<>();
+  private final List<StreamId> deleted = new ArrayList<>();
+  private long trimmed;
+
+  EntryRemoval(StreamValue stream, ReferencePolicy policy) {
+    this.stream = stream;
+    this.policy = policy;
+  }
+
+  /** Says whether the entry was pending in the group, which it is no longer. */
+  boolean acknowledge(StreamGroup group, StreamId id) {
+    boolean wasPending = group.acknowledge(id);
+    if (wasPending) {
+      acknowledged.computeIfAbsent(group, _ -> new ArrayList<>()).add(id);
+    }
+    return wasPending;
+  }
+
+  /** Applies the policy to the groups; says whether the entry may go. */
+  boolean release(StreamId id) {
+    for (StreamGroup group : stream.groups().all()) {
+      if (policy == ReferencePolicy.DELREF) {
+        acknowledge(group, id);
+      } else if (policy == ReferencePolicy.ACKED && group.needs(id)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Deletes an entry that was released; false if there is none of this id. */
+  boolean delete(StreamId id) {
+    return stream.delete(id) && deleted.add(id);
+  }
+
+  /** Trims an entry that was released. One behind another that stays counts as deleted. */
+  void trim(StreamId id) {
+    if (id.equals(stream.firstId())) {
+      stream.remove(id);
+      trimmed++;
+    } else {
+      delete(id);
+    }
+  }
+
+  /** How many entries are gone. */
+  long removed() {
+    return trimmed + deleted.size();
+  }
+
+  /** Whether anything is pending no longer. */
+  boolean hasAcknowledged() {
+    return !acknowledged.isEmpty();
+  }
+
+  /** Adds all of it to the command's effects. */
+  void replicate(Execution x) {
+    Effects effects = x.effects().together();
+    acknowledged.forEach(
+        (group, ids) -> {
+          effects.command(3 + ids.size()).arg("XACK").arg(x, KEY).arg(group.name());
+          ids.forEach(id -> effects.arg(id.text()));
+        });
+    if (!deleted.isEmpty()) {
+      effects.command(2 + deleted.size()).arg("XDEL").arg(x, KEY);
+      deleted.forEach(id -> effects.arg(id.text()));
+    }
+    if (trimmed > 0) {
+      effects.command(4).arg("XTRIM").arg(x, KEY).arg("MAXLEN").arg(stream.length());
+    }
+  }
+}
