@@ -40,6 +40,9 @@ public final class ReplicaConnection implements Closeable {
   public PsyncReply askForAll(boolean snapshotOnly) throws IOException {
     // A server that knows neither answers an error and sends a snapshot of known length.
     client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+    client.send(Replconf.valkeyVersion());
+    client.flush();
+    client.read();
     if (snapshotOnly) {
       client.call("REPLCONF", "rdb-only", "1");
     }

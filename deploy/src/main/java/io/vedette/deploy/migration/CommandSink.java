@@ -2,12 +2,8 @@ package io.vedette.deploy.migration;
 
 /** Takes commands that are to be executed in their order. */
 interface CommandSink {
-  /**
-   * Takes one, which may wait until {@link #flush}.
-   *
-   * @param command the text of these words
-   */
-  void sendText(byte[] command, byte[]... words);
+  /** Takes one, which may wait until {@link #flush}. */
+  void send(byte[]... words);
 
   /** Has everything executed that was taken. */
   void flush();

@@ -15,6 +15,14 @@ final class KeyWalk {
 
   /** Shows keys, some at a time; one may come twice. */
   static void each(Conversation server, int database, Consumer<List<String>> keys) {
+    some(server, database, Long.MAX_VALUE, keys);
+  }
+
+  /**
+   * The same until at least so many were shown; says how many. Their order is as good as random.
+   */
+  static long some(Conversation server, int database, long enough, Consumer<List<String>> keys) {
+    long shown = 0;
     String cursor = "0";
     do {
       Reply reply =
@@ -26,7 +34,9 @@ final class KeyWalk {
       List<String> found = reply.items().get(1).items().stream().map(Reply::text).toList();
       if (!found.isEmpty()) {
         keys.accept(found);
+        shown += found.size();
       }
-    } while (!cursor.equals("0"));
+    } while (!cursor.equals("0") && shown < enough);
+    return shown;
   }
 }

@@ -17,7 +17,7 @@ final class MasterCopy implements AutoCloseable {
   private final Lanes lanes;
   private final Progress progress;
   private final boolean isAlone;
-  private final boolean skipsModules;
+  private final ModuleData modules;
   private long aliveAtMs = System.nanoTime() / 1_000_000;
   private volatile long reachedOffset = -1;
   private volatile ClusterException failure;
@@ -31,13 +31,13 @@ final class MasterCopy implements AutoCloseable {
       Lanes lanes,
       Progress progress,
       boolean isAlone,
-      boolean skipsModules) {
+      ModuleData modules) {
     this.master = master;
     this.feed = feed;
     this.lanes = lanes;
     this.progress = progress;
     this.isAlone = isAlone;
-    this.skipsModules = skipsModules;
+    this.modules = modules;
   }
 
   void start() {
@@ -66,8 +66,7 @@ final class MasterCopy implements AutoCloseable {
   }
 
   private void copy() throws IOException, InterruptedException {
-    SnapshotCopy snapshot =
-        new SnapshotCopy(lanes, progress, skipsModules, System.currentTimeMillis());
+    SnapshotCopy snapshot = new SnapshotCopy(lanes, progress, modules, System.currentTimeMillis());
     RdbReader reader = new RdbReader(snapshot);
     byte[] piece = new byte[PIECE_BYTES];
     int used = 0;
@@ -92,7 +91,8 @@ final class MasterCopy implements AutoCloseable {
     lanes.drain();
     reachedOffset = feed.snapshotOffset();
     StreamCopy stream =
-        new StreamCopy(lanes.first(), isAlone, feed.snapshotOffset(), snapshot.streamDatabase());
+        new StreamCopy(
+            lanes.first(), modules, isAlone, feed.snapshotOffset(), snapshot.streamDatabase());
     stream.take(piece, used, length - used);
     while (true) {
       length = next(piece);

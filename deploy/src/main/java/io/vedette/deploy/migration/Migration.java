@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Copies everything that another server has into a database, goes on with what is written there
@@ -60,6 +60,8 @@ public final class Migration implements AutoCloseable {
   private final ClientAccess access;
   private final Database target;
   private final Wish wish;
+  private final ModuleData modules;
+  private final List<Sample> samples = new ArrayList<>();
   private final Consumer<String> told;
   private final Progress progress = new Progress();
   private final List<MasterCopy> copies = new ArrayList<>();
@@ -83,6 +85,7 @@ public final class Migration implements AutoCloseable {
     this.told = told;
     this.target = Database.connect(to, toAccess);
     this.source = Source.find(from, fromAccess);
+    this.modules = ModuleData.of(source.masters().getFirst(), wish.skipsModules());
   }
 
   private static long nowMs() {
@@ -167,7 +170,7 @@ public final class Migration implements AutoCloseable {
               new Lanes(at, access),
               progress,
               source.isAlone(),
-              wish.skipsModules());
+              modules);
       copies.add(copy);
       copy.start();
     }
@@ -216,7 +219,7 @@ public final class Migration implements AutoCloseable {
 
   private long behindBytes(List<Long> ends) {
     long behind = 0;
-    for (int i = 0; i < ends.size(); i++) {
+    for (int i = 0; i < copies.size(); i++) {
       behind += Math.max(0, ends.get(i) - copies.get(i).reachedOffset());
     }
     return behind;
@@ -244,7 +247,7 @@ public final class Migration implements AutoCloseable {
     try (Lanes lanes = new Lanes(at, access)) {
       List<ScanCopy> scans =
           source.masters().stream()
-              .map(master -> new ScanCopy(master.database(), target, lanes, progress))
+              .map(master -> new ScanCopy(master.database(), target, lanes, progress, modules))
               .toList();
       Thread teller = Thread.ofVirtual().start(() -> tell(expected));
       scans.forEach(scan -> scan.copyAll(databases));
@@ -277,8 +280,11 @@ public final class Migration implements AutoCloseable {
     for (int i = 0; i < MOST_PASSES && changed > 0; i++) {
       long before = changed;
       long found = 0;
+      // One that the source has emptied meanwhile still has keys here.
+      Set<Integer> databases = source.databases();
+      databases.addAll(deletes ? targetKeys().keySet() : Set.of());
       for (ScanCopy scan : scans) {
-        found += scan.mend(source.databases(), deletes);
+        found += scan.mend(databases, deletes);
       }
       changed = found;
       told.accept(String.format(Locale.ROOT, "%,d keys had changed meanwhile", changed));
@@ -287,44 +293,58 @@ public final class Migration implements AutoCloseable {
         break;
       }
     }
+    scans.getFirst().copyFunctions();
     return changed;
   }
 
   // ---- both
 
-  /** Compares some keys, and how many there are. */
+  /** Compares some keys; says whether they are the same. */
   private boolean compare() {
-    long keys = Math.max(1, source.keys());
-    double part = Math.min(1, (double) KEYS_COMPARED / keys);
-    List<String> different = new ArrayList<>();
+    double part = (double) KEYS_COMPARED / Math.max(1, source.keys());
+    long compared = 0;
+    samples.clear();
     for (SourceServer master : source.masters()) {
-      Comparison comparison = new Comparison(master.database(), target);
-      for (int database : master.keys().keySet()) {
-        List<String> names =
-            comparison.differing(database, key -> ThreadLocalRandom.current().nextDouble() < part);
-        for (int i = 0; i < LOOKS && !names.isEmpty(); i++) {
-          // It may just have been written.
-          Pause.ms(LOOK_AGAIN_MS);
-          names = comparison.different(database, names).stream().map(KeyValue::key).toList();
-        }
-        different.addAll(names);
+      Comparison comparison =
+          new Comparison(master.database(), target, modules, new PayloadDigest(false));
+      for (Map.Entry<Integer, Long> keys : master.keys().entrySet()) {
+        Sample sample = new Sample(comparison, keys.getKey());
+        samples.add(sample);
+        compared +=
+            KeyWalk.some(
+                master.database(), keys.getKey(), (long) (keys.getValue() * part), sample::look);
       }
     }
+    for (int i = 0; i < LOOKS && !sampled(Sample::unequal).isEmpty(); i++) {
+      Pause.ms(LOOK_AGAIN_MS);
+      awaitStep(TELL_MS);
+      samples.forEach(Sample::lookAgain);
+    }
+    if (!areNone(sampled(Sample::different))) {
+      return false;
+    }
+    int busy = sampled(Sample::unequal).size();
+    told.accept(
+        String.format(
+            Locale.ROOT,
+            "compared: %,d keys are the same on both sides%s",
+            compared - busy,
+            busy == 0 ? "" : ", " + busy + " change too often to tell"));
+    return true;
+  }
+
+  private List<String> sampled(Function<Sample, List<String>> which) {
+    return samples.stream().map(which).flatMap(List::stream).toList();
+  }
+
+  private boolean areNone(List<String> different) {
     if (!different.isEmpty()) {
       told.accept(
           different.size()
               + " keys differ, such as "
               + String.join(", ", different.subList(0, Math.min(KEYS_SHOWN, different.size()))));
-      return false;
     }
-    told.accept(
-        String.format(
-            Locale.ROOT,
-            "compared: %s the same on both sides",
-            part == 1
-                ? "all keys are"
-                : String.format(Locale.ROOT, "%,d keys are", KEYS_COMPARED)));
-    return true;
+    return different.isEmpty();
   }
 
   /** Has the source take no more writes once the database has them all. */
@@ -334,8 +354,9 @@ public final class Migration implements AutoCloseable {
     boolean isDone = false;
     try {
       catchUp.run();
+      samples.forEach(Sample::lookAgain);
       // Keys that have expired may count on one side only.
-      isDone = haveSameKeys() || compare();
+      isDone = areNone(sampled(Sample::unequal)) && (haveSameKeys() || compare());
       if (isDone) {
         source.masters().forEach(SourceServer::refuseWrites);
       }
@@ -358,7 +379,7 @@ public final class Migration implements AutoCloseable {
   }
 
   private boolean haveSameKeys() {
-    if (wish.replaces() || progress.skipped() > 0) {
+    if (wish.replaces() || wish.skipsModules()) {
       return true;
     }
     long there = source.keys();

@@ -9,7 +9,11 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceDigest;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.type.Types;
+import io.vedette.store.type.dump.DumpCommands;
+import io.vedette.store.type.hash.HashValue;
+import io.vedette.store.type.stream.StreamValue;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Random;
 
 /** Tells whether two payloads of DUMP hold the same, whoever wrote them. For one thread. */
@@ -19,31 +23,58 @@ final class PayloadDigest {
   private final Keyspace keyspace = new Keyspace(1, new Random(0), (database, key) -> {});
   private final Database values = keyspace.database(0);
 
-  boolean areEqual(byte[] one, byte[] other) {
-    return Arrays.equals(one, other) || Arrays.equals(of(one), of(other));
+  private final boolean isExact;
+
+  /**
+   * @param isExact whether the groups of streams count, which digests leave out. They are the same
+   *     to the millisecond only where one value was restored from the other
+   */
+  PayloadDigest(boolean isExact) {
+    this.isExact = isExact;
   }
 
-  private byte[] of(byte[] payload) {
+  boolean areEqual(byte[] one, byte[] other) {
+    if (Arrays.equals(one, other)) {
+      return true;
+    }
     try {
-      Object value =
-          DumpPayload.read(
-              payload,
-              0,
-              payload.length,
-              type ->
-                  type == RdbFormat.TYPE_STRING
-                      ? RdbInput::string
-                      : Types.decoder(type, keyspace.limits()));
-      if (value instanceof Value collection) {
-        values.putValue(KEY, 0, KEY.length, collection, Database.NO_EXPIRY);
-      } else {
-        byte[] text = (byte[]) value;
-        values.putString(KEY, 0, KEY.length, text, 0, text.length, Database.NO_EXPIRY);
+      Object first = read(one);
+      Object second = read(other);
+      if (first instanceof Value a && second instanceof Value b) {
+        // Far cheaper than digests, and the same unless elements come in another order.
+        return Arrays.equals(plain(a), plain(b))
+            || !(isExact && a instanceof StreamValue)
+                && times(a) == times(b)
+                && Arrays.equals(digest(a), digest(b));
       }
-      return KeyspaceDigest.ofValue(values.peek(KEY, 0, KEY.length), Types::value);
+      return Objects.deepEquals(first, second);
     } catch (RdbException _) {
       // What can't be read is equal to itself alone.
-      return payload;
+      return false;
     }
+  }
+
+  private Object read(byte[] payload) throws RdbException {
+    return DumpPayload.read(
+        payload,
+        0,
+        payload.length,
+        type ->
+            type == RdbFormat.TYPE_STRING
+                ? RdbInput::string
+                : Types.decoder(type, keyspace.limits()));
+  }
+
+  private static byte[] plain(Value value) {
+    return DumpCommands.plainPayload(value);
+  }
+
+  private static long times(Value value) {
+    return value instanceof HashValue hash ? hash.checksumOfTimes() : 0;
+  }
+
+  private byte[] digest(Value value) {
+    values.putValue(KEY, 0, KEY.length, value, Database.NO_EXPIRY);
+    return KeyspaceDigest.ofValue(values.peek(KEY, 0, KEY.length), Types::value);
   }
 }

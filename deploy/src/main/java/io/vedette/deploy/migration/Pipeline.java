@@ -5,10 +5,12 @@ import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ReplyBuffer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -20,21 +22,23 @@ import java.util.concurrent.Semaphore;
 final class Pipeline implements CommandSink, Closeable {
   private static final int MOST_DUE_BYTES = 1 << 20;
 
-  /** What an answer costs that is due, beside the command's bytes. */
-  private static final int ANSWER_BYTES = 100;
+  /** Commands leave, and are handed to the thread that reads answers, in batches of this size. */
+  private static final int BATCH_BYTES = 64 * 1024;
 
   /** Longer than a failover takes, for which the proxy has commands wait. */
   private static final int TIMEOUT_MS = 60_000;
 
   private static final int LONGEST_SHOWN_KEY = 100;
 
-  private record Due(byte[] name, byte[] key, int bytes) {}
+  private record Due(List<byte[][]> commands, int bytes) {}
 
   private final Address database;
   private final RespClient client;
   private final Semaphore room = new Semaphore(MOST_DUE_BYTES);
   private final BlockingQueue<Due> due = new LinkedBlockingQueue<>();
   private final Thread reader;
+  private final ReplyBuffer text = new ReplyBuffer();
+  private List<byte[][]> unsent = new ArrayList<>();
   private volatile ClusterException failure;
 
   Pipeline(Address database, ClientAccess access) throws IOException {
@@ -43,37 +47,38 @@ final class Pipeline implements CommandSink, Closeable {
     this.reader = Thread.ofPlatform().daemon().name("answers").start(this::read);
   }
 
-  /** Sends a command, or buffers it until {@link #flush}. */
-  void send(byte[]... words) {
-    sendText(CommandText.ofBytes(words), words);
-  }
-
   @Override
-  public void sendText(byte[] command, byte[]... words) {
-    int bytes = Math.min(MOST_DUE_BYTES, command.length + ANSWER_BYTES);
-    try {
-      if (!room.tryAcquire(bytes)) {
-        client.flush();
-        room.acquire(bytes);
-      }
-      check();
-      due.add(new Due(words[0], words.length > 1 ? words[1] : new byte[0], bytes));
-      client.send(command);
-    } catch (IOException e) {
-      throw lost(e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
+  public void send(byte[]... words) {
+    text.array(words.length);
+    for (byte[] word : words) {
+      text.bulk(word);
+    }
+    unsent.add(words);
+    if (text.size() >= BATCH_BYTES) {
+      flush();
     }
   }
 
   @Override
   public void flush() {
+    check();
+    if (unsent.isEmpty()) {
+      return;
+    }
+    int bytes = Math.min(MOST_DUE_BYTES, text.size());
     try {
+      room.acquire(bytes);
+      check();
+      due.add(new Due(unsent, bytes));
+      client.send(text.bytes(), text.size());
       client.flush();
     } catch (IOException e) {
       throw lost(e);
+    } catch (InterruptedException e) {
+      throw interrupted(e);
     }
-    check();
+    unsent = new ArrayList<>();
+    text.clear();
   }
 
   /** Returns when everything was executed. */
@@ -92,7 +97,9 @@ final class Pipeline implements CommandSink, Closeable {
     try {
       while (true) {
         Due next = due.take();
-        refuse(client.read(), next);
+        for (byte[][] words : next.commands) {
+          refuse(client.read(), words);
+        }
         room.release(next.bytes);
       }
     } catch (IOException e) {
@@ -104,13 +111,20 @@ final class Pipeline implements CommandSink, Closeable {
     }
   }
 
-  private static void refuse(Reply reply, Due of) {
+  private static void refuse(Reply reply, byte[][] of) {
     if (reply instanceof Reply.Failure(String message)) {
       throw new ClusterException(
-          "the database refuses " + text(of.name) + " of '" + text(of.key) + "': " + message);
+          "the database refuses "
+              + text(of[0])
+              + " of '"
+              + (of.length > 1 ? text(of[1]) : "")
+              + "': "
+              + message);
     }
     // What a transaction answered.
-    reply.items().forEach(item -> refuse(item, of));
+    for (Reply item : reply.items()) {
+      refuse(item, of);
+    }
   }
 
   private static String text(byte[] word) {

@@ -12,6 +12,8 @@ import java.util.Set;
  * then again what has changed meanwhile. For one thread.
  */
 final class ScanCopy {
+  private static final byte[] SET = SnapshotCopy.word("SET");
+  private static final byte[] PX = SnapshotCopy.word("PX");
   private static final byte[] RESTORE = SnapshotCopy.word("RESTORE");
   private static final byte[] REPLACE = SnapshotCopy.word("REPLACE");
 
@@ -24,14 +26,21 @@ final class ScanCopy {
   private final Conversation target;
   private final Lanes lanes;
   private final Progress progress;
+  private final ModuleData modules;
   private final Comparison comparison;
 
-  ScanCopy(Conversation source, Conversation target, Lanes lanes, Progress progress) {
+  ScanCopy(
+      Conversation source,
+      Conversation target,
+      Lanes lanes,
+      Progress progress,
+      ModuleData modules) {
+    this.modules = modules;
     this.source = source;
     this.target = target;
     this.lanes = lanes;
     this.progress = progress;
-    this.comparison = new Comparison(source, target);
+    this.comparison = new Comparison(source, target, modules, new PayloadDigest(true));
   }
 
   /** Copies all keys. */
@@ -39,12 +48,27 @@ final class ScanCopy {
     for (int database : databases) {
       lanes.select(database);
       KeyWalk.each(
-          source,
-          database,
-          keys -> {
-            KeyValue.read(source, database, keys).forEach(this::write);
-            progress.copied(keys.size());
-          });
+          source, database, keys -> KeyValue.read(source, database, keys).forEach(this::copy));
+      lanes.drain();
+    }
+  }
+
+  private void copy(KeyValue value) {
+    if (value.without(modules).exists()) {
+      write(value);
+      progress.copied(1);
+    } else if (value.exists()) {
+      progress.skipped(1);
+    }
+  }
+
+  /** Copies the libraries of functions, unless the source has no such command or refuses it. */
+  void copyFunctions() {
+    if (source.ask(0, List.of(List.of("FUNCTION", "DUMP"))).getFirst()
+        instanceof Reply.Text(String payload)) {
+      lanes
+          .first()
+          .send(SnapshotCopy.word("FUNCTION"), RESTORE, SnapshotCopy.word(payload), REPLACE);
       lanes.drain();
     }
   }
@@ -83,6 +107,10 @@ final class ScanCopy {
   }
 
   private List<String> gone(int database, List<String> keys) {
+    if (KeyValue.askOfAll(source, database, "EXISTS", keys) instanceof Reply.Number(long count)
+        && count == keys.size()) {
+      return List.of();
+    }
     List<Reply> answers =
         source.ask(database, keys.stream().map(key -> List.of("EXISTS", key)).toList());
     List<String> gone = new ArrayList<>();
@@ -103,7 +131,13 @@ final class ScanCopy {
       // To RESTORE 0 is for ever.
       long leftMs = value.leftMs() < 0 ? 0 : Math.max(1, value.leftMs());
       byte[] left = SnapshotCopy.word(Long.toString(leftMs));
-      lanes.of(key).send(RESTORE, key, left, value.payload(), REPLACE);
+      if (value.isPayload()) {
+        lanes.of(key).send(RESTORE, key, left, value.bytes(), REPLACE);
+      } else if (leftMs > 0) {
+        lanes.of(key).send(SET, key, value.bytes(), PX, left);
+      } else {
+        lanes.of(key).send(SET, key, value.bytes());
+      }
     } else {
       delete(key);
     }

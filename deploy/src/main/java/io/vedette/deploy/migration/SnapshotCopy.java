@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 
 /** Writes what a snapshot holds into the database. */
 final class SnapshotCopy implements RdbPayloadVisitor {
-  private static final int MODULE_TYPE = 7;
 
   private static final byte[] SET = word("SET");
   private static final byte[] PXAT = word("PXAT");
@@ -24,18 +23,17 @@ final class SnapshotCopy implements RdbPayloadVisitor {
 
   private final Lanes lanes;
   private final Progress progress;
-  private final boolean skipsModules;
+  private final ModuleData modules;
   private final long nowMs;
   private int streamDatabase;
 
   /**
-   * @param skipsModules whether to leave out what modules keep, rather than to fail
    * @param nowMs Unix time in milliseconds: what expired before is not copied
    */
-  SnapshotCopy(Lanes lanes, Progress progress, boolean skipsModules, long nowMs) {
+  SnapshotCopy(Lanes lanes, Progress progress, ModuleData modules, long nowMs) {
     this.lanes = lanes;
     this.progress = progress;
-    this.skipsModules = skipsModules;
+    this.modules = modules;
     this.nowMs = nowMs;
   }
 
@@ -84,15 +82,15 @@ final class SnapshotCopy implements RdbPayloadVisitor {
   @Override
   public RdbDecoder decoder(int type) {
     RdbValueType known = RdbValueType.of(type);
-    return known == null || type == MODULE_TYPE && !skipsModules ? null : known.check();
+    return known == null ? null : known.check();
   }
 
   @Override
   public void payload(Slice key, byte[] payload, long expireAtMs) {
-    if (payload[0] == MODULE_TYPE) {
+    byte[] name = key.toByteArray();
+    if (modules.skipsValue(name, payload)) {
       progress.skipped(1);
     } else if (!isOver(expireAtMs)) {
-      byte[] name = key.toByteArray();
       byte[] until = expireAtMs == RdbFormat.NO_EXPIRY ? NEVER : word(Long.toString(expireAtMs));
       lanes.of(name).send(RESTORE, name, until, payload, REPLACE, ABSOLUTE);
       progress.copied(1);
@@ -110,7 +108,7 @@ final class SnapshotCopy implements RdbPayloadVisitor {
 
   @Override
   public void keyMetadata(Slice key, String module) throws RdbException {
-    if (!skipsModules) {
+    if (!modules.isSkipped()) {
       RdbPayloadVisitor.super.keyMetadata(key, module);
     }
   }

@@ -6,8 +6,6 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** Has the database execute what a master did after its snapshot. */
 final class StreamCopy {
@@ -17,6 +15,7 @@ final class StreamCopy {
   private static final byte[] EXEC = SnapshotCopy.word("EXEC");
 
   private final CommandSink database;
+  private final ClientWords translation;
   private final boolean isAlone;
   private final RequestParser parser = new RequestParser();
 
@@ -36,11 +35,12 @@ final class StreamCopy {
    * @param offset where the stream begins in the master's history
    * @param index the database that the stream has selected
    */
-  StreamCopy(CommandSink database, boolean isAlone, long offset, int index) {
+  StreamCopy(CommandSink database, ModuleData modules, boolean isAlone, long offset, int index) {
     this.database = database;
+    this.translation = new ClientWords(modules, this::write);
     this.isAlone = isAlone;
     this.offset = offset;
-    send(SELECT, SnapshotCopy.word(Integer.toString(index)));
+    database.send(SELECT, SnapshotCopy.word(Integer.toString(index)));
   }
 
   /** Takes the next bytes; the result is how many commands wrote something. */
@@ -58,16 +58,15 @@ final class StreamCopy {
         words[j] = batch.copy(i, j, Integer.MAX_VALUE);
       }
       // As the master wrote it, and so as long as there.
-      byte[] command = CommandText.ofBytes(words);
-      offset += command.length;
-      String name = new String(words[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+      offset += CommandText.length(words);
+      String name = ClientWords.lowerCase(words[0]);
       if (isForUs(name) && !bounds(name)) {
-        if (isTransaction && !isOpen && !name.equals("select")) {
-          send(MULTI);
-          isOpen = true;
+        if (name.equals("select")) {
+          database.send(words);
+        } else {
+          translation.translate(name, words);
+          writes++;
         }
-        database.sendText(command, words);
-        writes++;
       }
     }
     CommandBatch done = batch;
@@ -79,8 +78,12 @@ final class StreamCopy {
     return writes;
   }
 
-  private void send(byte[]... words) {
-    database.sendText(CommandText.ofBytes(words), words);
+  private void write(byte[][] words) {
+    if (isTransaction && !isOpen) {
+      database.send(MULTI);
+      isOpen = true;
+    }
+    database.send(words);
   }
 
   /**
@@ -90,7 +93,7 @@ final class StreamCopy {
   private boolean bounds(String name) {
     boolean isSelect = name.equals("select");
     if (isOpen && (isSelect || name.equals("exec"))) {
-      send(EXEC);
+      database.send(EXEC);
       isOpen = false;
     }
     if (name.equals("multi") || name.equals("exec")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.rdb.hash.HashFieldsReader;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -29,10 +30,28 @@ class PayloadDigestTest {
 
   @Test
   void tellsValuesApartNotTheirEncodings() {
-    PayloadDigest digest = new PayloadDigest();
+    PayloadDigest digest = new PayloadDigest(false);
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "b", "a"))).isTrue();
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "a", "c"))).isFalse();
     assertThat(digest.areEqual(payload(LIST, "a", "b"), payload(LIST, "b", "a"))).isFalse();
     assertThat(digest.areEqual(payload(LIST, "a"), payload(SET, "a"))).isFalse();
+  }
+
+  private static byte[] expiringField(long atMs) {
+    return DumpPayload.of(
+        HashFieldsReader.TABLE,
+        out -> {
+          out.littleEndian(atMs, Long.BYTES);
+          out.length(1);
+          out.length(1);
+          write(out, "field");
+          write(out, "value");
+        });
+  }
+
+  @Test
+  void timesOfFieldsCount() {
+    assertThat(new PayloadDigest(false).areEqual(expiringField(1000), expiringField(2000)))
+        .isFalse();
   }
 }

@@ -9,15 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StreamCopyTest {
+  private static final ModuleData REFUSED = new ModuleData(false, Set.of("vadd"));
+
   private final List<String> sent = new ArrayList<>();
   private final CommandSink database =
       new CommandSink() {
         @Override
-        public void sendText(byte[] command, byte[]... words) {
-          assertThat(command).isEqualTo(CommandText.ofBytes(words));
+        public void send(byte[]... words) {
           sent.add(
               String.join(
                   " ",
@@ -62,7 +64,7 @@ class StreamCopyTest {
             "SET f 6");
     for (int step : new int[] {1, 10, stream.length}) {
       sent.clear();
-      StreamCopy copy = new StreamCopy(database, true, 100, 0);
+      StreamCopy copy = new StreamCopy(database, REFUSED, true, 100, 0);
       for (int at = 0; at < stream.length; at += step) {
         copy.take(stream, at, Math.min(step, stream.length - at));
       }
@@ -90,8 +92,40 @@ class StreamCopyTest {
 
   @Test
   void whatOneOfSeveralMastersDoesToAllItsKeysCannotBeCopied() {
-    StreamCopy copy = new StreamCopy(database, false, 0, 0);
+    StreamCopy copy = new StreamCopy(database, REFUSED, false, 0, 0);
     byte[] stream = stream("FLUSHALL");
     assertThatThrownBy(() -> copy.take(stream, 0, stream.length)).hasMessageContaining("flushall");
+  }
+
+  private List<String> copied(ModuleData modules, String... commands) {
+    byte[] stream = stream(commands);
+    new StreamCopy(database, modules, true, 0, 0).take(stream, 0, stream.length);
+    return sent.subList(1, sent.size());
+  }
+
+  @Test
+  void whatOnlyMastersMaySayOfStreamsIsLeftOut() {
+    assertThat(
+            copied(
+                REFUSED,
+                "xtrim s maxlen = 5 limit 100 acked",
+                "xadd limit MINID 3 LIMIT 10 4-0 limit *",
+                "xadd s idmp p * 5-0 a b",
+                "xadd s maxlen ~ 9 idmp p * * a b",
+                "xadd s maxlen 10 idmpauto p 6-0 a b",
+                "XCFGSET s idmp-duration 50"))
+        .containsExactly(
+            "xtrim s maxlen = 5 acked",
+            "xadd limit MINID 3 4-0 limit *",
+            "xadd s 5-0 a b",
+            "xadd s maxlen 10 6-0 a b");
+  }
+
+  @Test
+  void whatModulesWriteIsLeftOutOnlyIfWished() {
+    ModuleData skipped = new ModuleData(true, REFUSED.commands());
+    assertThat(copied(skipped, "MULTI", "VADD v 1", "EXEC", "RENAME v w", "RESTORE u 0 \7"))
+        .containsExactly("DEL w", "COPY v w", "DEL v", "DEL u");
+    assertThatThrownBy(() -> copied(REFUSED, "VADD v 1")).hasMessageContaining("--skip-modules");
   }
 }

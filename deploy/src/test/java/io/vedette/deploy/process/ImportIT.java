@@ -76,10 +76,15 @@ class ImportIT {
         RespClient there = redis.connect();
         RespClient here = server.connect()) {
       writeEveryType(there);
+      there.require(
+          "FUNCTION",
+          "LOAD",
+          "#!lua name=l\nredis.register_function('f', function() return 7 end)");
       there.require("ACL", "SETUSER", "reader", "on", ">p@ss", "~*", "&*", "+@all", "-psync");
       String text =
           importFrom("redis://reader:p%40ss@" + redis.address(), server.address(), "--once");
       assertThat(text).contains("not by replication, so key by key");
+      assertThat(here.call("FCALL", "f", "0").text()).isEqualTo("7");
       assertThat(here.call("DBSIZE")).isEqualTo(there.call("DBSIZE"));
       assertThat(here.call("PEXPIRETIME", "csoon").text()).isNotEqualTo("-1");
       assertThat(here.call("LRANGE", "long list", "0", "-1"))

@@ -35,9 +35,22 @@ public final class RespClient implements Closeable {
   private boolean hasAnswered;
   private Charset charset = StandardCharsets.UTF_8;
 
+  /** Takes no lock for a byte that is there already, since one thread reads. */
+  private static final class Input extends BufferedInputStream {
+    Input(InputStream from) {
+      super(from, BUFFER_BYTES);
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] bytes = buf;
+      return bytes != null && pos < count ? bytes[pos++] & 0xff : super.read();
+    }
+  }
+
   private RespClient(Socket socket) throws IOException {
     this.socket = socket;
-    this.in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
+    this.in = new Input(socket.getInputStream());
     this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
   }
 
@@ -147,6 +160,11 @@ public final class RespClient implements Closeable {
   /** The same of a command that is {@linkplain CommandText text} already. */
   public void send(byte[] command) throws IOException {
     out.write(command);
+  }
+
+  /** The same of the commands with which an array begins. */
+  public void send(byte[] commands, int length) throws IOException {
+    out.write(commands, 0, length);
   }
 
   public void flush() throws IOException {
