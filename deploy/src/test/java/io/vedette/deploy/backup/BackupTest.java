@@ -55,7 +55,8 @@ class BackupTest {
 
   private static byte[] answer(String header, byte[] payload, String end) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(bytes("+OK\r\n-ERR unknown\r\n\n+FULLRESYNC " + ID + " 77\r\n\n\n" + header));
+    out.writeBytes(
+        bytes("+OK\r\n+OK\r\n-ERR unknown\r\n\n+FULLRESYNC " + ID + " 77\r\n\n\n" + header));
     out.writeBytes(bytes("\r\n"));
     out.writeBytes(payload);
     out.writeBytes(bytes(end));
@@ -103,8 +104,8 @@ class BackupTest {
           answer("$1000", Arrays.copyOf(rdb(), 15), ""),
           answer("$EOF:" + MARK, rdb(), "x".repeat(40)),
           answer("-ERR no", new byte[0], ""),
-          bytes("+OK\r\n+OK\r\n-LOADING the dataset\r\n"),
-          bytes("+OK\r\n")
+          bytes("+OK\r\n+OK\r\n+OK\r\n-LOADING the dataset\r\n"),
+          bytes("+OK\r\n+OK\r\n")
         }) {
       assertThatThrownBy(() -> backUp(answer))
           .isInstanceOfAny(BackupException.class, IOException.class);

@@ -178,8 +178,8 @@ class SentinelApiTest {
         .isEqualTo("-ERR Only HELLO messages are accepted by Sentinel instances.");
     assertThat(client.call("PING a b"))
         .isEqualTo("-ERR wrong number of arguments for 'ping' command");
-    assertThat(client.call("CLIENT MAINT_NOTIFICATIONS ON"))
-        .startsWith("-ERR unknown subcommand 'MAINT_NOTIFICATIONS'");
+    assertThat(client.call("CLIENT NO_SUCH_SUBCOMMAND ON"))
+        .startsWith("-ERR unknown subcommand 'NO_SUCH_SUBCOMMAND'");
     assertThat(client.call("HELLO 4")).isEqualTo("-NOPROTO unsupported protocol version");
   }
 
