@@ -2,6 +2,7 @@ package io.vedette.store.type.string;
 
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
@@ -56,15 +57,18 @@ final class GetCommands {
   static void delIf(Execution x) {
     Object entry = x.db().peek(x.bytes(), x.offset(KEY), x.length(KEY));
     boolean deletes = entry != null;
-    if (x.argumentCount() > 2) {
-      StringCondition condition = StringCondition.named(x, 2);
-      if (x.argumentCount() != 4) {
-        throw CommandError.wrongArity(x.spec().name());
+    if (x.argumentCount() != 2 && x.argumentCount() != 4) {
+      throw CommandError.wrongArity(x.spec().name());
+    }
+    if (deletes && x.argumentCount() > 2) {
+      if (!StringEntry.isString(entry)) {
+        throw new CommandError("ERR Key should be of string type if conditions are specified");
       }
+      StringCondition condition = StringCondition.named(x, 2);
       if (condition == null) {
         throw new CommandError("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
       }
-      deletes &= condition.holds(entry, x, 3);
+      deletes = condition.holds(entry, x, 3);
     }
     if (deletes) {
       deleteKey(x, false);
@@ -91,10 +95,10 @@ final class GetCommands {
 
   static void getEx(Execution x) {
     boolean persist = false;
-    ExpiryOption.Unit unit = null;
+    ExpiryUnit unit = null;
     int expiry = 0;
     for (int i = 2; i < x.argumentCount(); i++) {
-      ExpiryOption.Unit named = ExpiryOption.unit(x, i);
+      ExpiryUnit named = ExpiryUnit.named(x, i);
       if (x.is(i, "PERSIST") && unit == null) {
         persist = true;
       } else if (named != null
@@ -125,7 +129,7 @@ final class GetCommands {
     }
   }
 
-  private static void expire(Execution x, long expiresAtMs, ExpiryOption.Unit unit) {
+  private static void expire(Execution x, long expiresAtMs, ExpiryUnit unit) {
     boolean over = unit.isAbsolute() && expiresAtMs <= x.nowMs();
     if (over && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE) {
       deleteKey(x, x.keyspace().lazyFree().expired);
