@@ -192,7 +192,7 @@ run() {
       jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
       # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
       case ${1:-} in
-        check-aof | check-rdb | backup | lost-writes) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
+        check-aof | check-rdb | backup | lost-writes | import) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
         *) jvm+=(-Xmx512m) ;;
       esac
       ;;
