@@ -57,7 +57,8 @@ class NewerFilesTest {
     AofPlace aof = new AofPlace(folder.resolve("appendonlydir"), "appendonly.aof", false);
     DataFiles files = new DataFiles(folder.resolve("dump.rdb"), Optional.of(aof), false);
     LoadRequest request =
-        new LoadRequest(files, NewerFilesTest::keyspace, NewerFilesTest::executor, () -> 1_000);
+        new LoadRequest(
+            files, NewerFilesTest::keyspace, NewerFilesTest::executor, () -> 1_000, () -> 0);
     assertThat(digest(new DataLoader(request, LoadObserver.NOBODY).load().keyspace()))
         .isEqualTo(digest);
   }
