@@ -231,7 +231,9 @@ final class PeerConnection {
   private void flush(BiConsumer<Role, ControlMessage> way) {
     long nowMs = nowMs();
     for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
-      if (nowMs - next.sinceMs() < STALE_MS) {
+      // What clients publish is not repeated, and a first connection may take its time.
+      int staleMs = next.message() instanceof Published ? PeerState.FORGOTTEN_MS : STALE_MS;
+      if (nowMs - next.sinceMs() < staleMs) {
         way.accept(next.to(), next.message());
       }
     }
