@@ -165,7 +165,8 @@ run() {
     # Higher thresholds than usual keep the compilers from what only a start needs, which took them as long as the start
     # itself; under load they are passed within a second.
     jvm+=(-XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=15000
-      -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000)
+      -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=300000
+      -XX:Tier4BackEdgeThreshold=400000)
     # Memory that buffers and compilers have used and freed would otherwise stay with the process.
     export MALLOC_ARENA_MAX=2
     jvm+=(-XX:TrimNativeHeapInterval=5000)
