@@ -66,7 +66,7 @@ final class MasterCopy implements AutoCloseable {
   }
 
   private void copy() throws IOException, InterruptedException {
-    SnapshotCopy snapshot = new SnapshotCopy(lanes, progress, modules, System.currentTimeMillis());
+    SnapshotCopy snapshot = new SnapshotCopy(lanes, progress, modules);
     RdbReader reader = new RdbReader(snapshot);
     byte[] piece = new byte[PIECE_BYTES];
     int used = 0;

@@ -59,6 +59,7 @@ public final class Migration implements AutoCloseable {
   private final Address at;
   private final ClientAccess access;
   private final Database target;
+  private final ExpiryHold expiry;
   private final Wish wish;
   private final ModuleData modules;
   private final List<Sample> samples = new ArrayList<>();
@@ -84,6 +85,7 @@ public final class Migration implements AutoCloseable {
     this.wish = wish;
     this.told = told;
     this.target = Database.connect(to, toAccess);
+    this.expiry = new ExpiryHold(target);
     this.source = Source.find(from, fromAccess);
     this.modules = ModuleData.of(source.masters().getFirst(), wish.skipsModules());
   }
@@ -162,6 +164,12 @@ public final class Migration implements AutoCloseable {
       told.accept("not by replication, so key by key: " + e.getMessage());
       return false;
     }
+    if (!expiry.begin(nowMs())) {
+      told.accept(
+          at
+              + " refuses CONFIG SET keep-expired-until: a key that expires there before its"
+              + " renewal at the source is copied will be missing");
+    }
     for (int i = 0; i < feeds.size(); i++) {
       MasterCopy copy =
           new MasterCopy(
@@ -184,9 +192,10 @@ public final class Migration implements AutoCloseable {
         toldMs = nowMs();
         told.accept("copying: " + progress.text(expected, toldMs - startMs));
       }
-      Pause.ms(POLL_MS);
+      pause();
     }
     awaitStep(TELL_MS);
+    expiry.end();
     told.accept(
         String.format(
             Locale.ROOT, "in step: %,d keys after %.1f s", progress.copied(), seconds(startMs)));
@@ -213,8 +222,13 @@ public final class Migration implements AutoCloseable {
         toldMs = nowMs();
         told.accept(String.format(Locale.ROOT, "%,d bytes behind", behindBytes(ends)));
       }
-      Pause.ms(POLL_MS);
+      pause();
     }
+  }
+
+  private void pause() {
+    expiry.renew(nowMs());
+    Pause.ms(POLL_MS);
   }
 
   private long behindBytes(List<Long> ends) {

@@ -24,17 +24,12 @@ final class SnapshotCopy implements RdbPayloadVisitor {
   private final Lanes lanes;
   private final Progress progress;
   private final ModuleData modules;
-  private final long nowMs;
   private int streamDatabase;
 
-  /**
-   * @param nowMs Unix time in milliseconds: what expired before is not copied
-   */
-  SnapshotCopy(Lanes lanes, Progress progress, ModuleData modules, long nowMs) {
+  SnapshotCopy(Lanes lanes, Progress progress, ModuleData modules) {
     this.lanes = lanes;
     this.progress = progress;
     this.modules = modules;
-    this.nowMs = nowMs;
   }
 
   static byte[] word(String text) {
@@ -67,9 +62,6 @@ final class SnapshotCopy implements RdbPayloadVisitor {
 
   @Override
   public void string(Slice key, Slice value, long expireAtMs) {
-    if (isOver(expireAtMs)) {
-      return;
-    }
     byte[] name = key.toByteArray();
     if (expireAtMs == RdbFormat.NO_EXPIRY) {
       lanes.of(name).send(SET, name, value.toByteArray());
@@ -90,15 +82,11 @@ final class SnapshotCopy implements RdbPayloadVisitor {
     byte[] name = key.toByteArray();
     if (modules.skipsValue(name, payload)) {
       progress.skipped(1);
-    } else if (!isOver(expireAtMs)) {
+    } else {
       byte[] until = expireAtMs == RdbFormat.NO_EXPIRY ? NEVER : word(Long.toString(expireAtMs));
       lanes.of(name).send(RESTORE, name, until, payload, REPLACE, ABSOLUTE);
       progress.copied(1);
     }
-  }
-
-  private boolean isOver(long expireAtMs) {
-    return expireAtMs != RdbFormat.NO_EXPIRY && expireAtMs <= nowMs;
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.vedette.cluster.process.Program;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The data of a real Redis come here while it is used, and its writers change over. */
@@ -66,6 +67,37 @@ class ImportIT {
       there.require("CONFIG", "SET", "min-replicas-to-write", "0");
       there.require("REPLICAOF", "127.0.0.1", Integer.toString(server.address().port()));
       await().atMost(PATIENCE).until(() -> there.call("GET", "written").is("here"));
+    }
+  }
+
+  /** The snapshot takes 2 s, so a lock's first term is over when the database hears of it. */
+  @Test
+  void nothingExpiresUntilTheDatabaseIsInStep() throws Exception {
+    try (RealRedis redis =
+            RealRedis.start(
+                "import-slow",
+                "--repl-diskless-sync-delay",
+                "0",
+                "--rdb-key-save-delay",
+                "100000");
+        TestServer server = TestServer.start("import-slow-target");
+        RespClient there = redis.connect();
+        RespClient here = server.connect()) {
+      there.require("EVAL", "for i = 1, 20 do redis.call('set', i, i) end", "0");
+      CompletableFuture<String> done =
+          CompletableFuture.supplyAsync(
+              () -> importFrom("redis://" + redis.address(), server.address(), "--once"));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> !Servers.info(there, "stats", "total_forks").equals("0"));
+      there.require(
+          "EVAL",
+          "redis.call('set', 'lock', 'mine', 'px', 500) redis.call('expire', 'lock', 3600)",
+          "0");
+      done.join();
+      assertThat(here.call("GET", "lock").text()).isEqualTo("mine");
+      here.require("SET", "over", "x", "PXAT", "1");
+      assertThat(here.call("EXISTS", "over").text()).isEqualTo("0");
     }
   }
 

@@ -107,8 +107,7 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
 
   /** The same; no key ends by this copy's own clock meanwhile. */
   public void executeWithoutExpiry(CommandBatch batch, int command, int database) {
-    ExpiryPolicy before = keyspace.expiryPolicy();
-    keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     try {
       execute(batch, command, database);
     } finally {

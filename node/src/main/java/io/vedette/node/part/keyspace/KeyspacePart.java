@@ -7,14 +7,22 @@ import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.node.figures.KeyCount;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.config.Directive;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.Types;
+import java.util.stream.Stream;
 
 /** Keys and values: the commands of all types, and how values are kept. */
 public final class KeyspacePart implements Part {
-  public static final Subsystem SUBSYSTEM = new Subsystem(ValueDirectives.all(), KeyspacePart::new);
+  private static final Directive<Long> KEEP_EXPIRED_UNTIL =
+      Directive.number("keep-expired-until", 0, 0, Long.MAX_VALUE / 1000);
+
+  public static final Subsystem SUBSYSTEM =
+      new Subsystem(
+          Stream.concat(ValueDirectives.all().stream(), Stream.of(KEEP_EXPIRED_UNTIL)).toList(),
+          KeyspacePart::new);
 
   private final Keyspace keyspace;
 
@@ -22,6 +30,7 @@ public final class KeyspacePart implements Part {
     this.keyspace = copy.keyspace();
     Types.register(copy.commands());
     copy.commands().later(CommandCategory.KEYSPACE, KeyCommands::register);
+    copy.settings().follow(KEEP_EXPIRED_UNTIL, seconds -> keyspace.sparesUntil(seconds * 1000));
     copy.settings()
         .follow(
             ValueDirectives.LIMITS,

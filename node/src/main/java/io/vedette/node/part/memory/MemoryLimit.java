@@ -13,7 +13,6 @@ import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Eviction;
 import io.vedette.store.keyspace.EvictionPolicy;
-import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -139,8 +138,7 @@ public final class MemoryLimit implements Room {
 
   private void evict() {
     boolean replica = !stream.isMaster();
-    if (replica && settings.replicaIgnores
-        || !replica && keyspace.expiryPolicy() != ExpiryPolicy.DELETE) {
+    if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
       // Its master says what goes; or nothing may go into the replication log at present.
       relieved();
       return;

@@ -242,8 +242,7 @@ final class Following {
   private void applyStream(LinkEvent.Stream stream, long nowMs) {
     master.received(nowMs);
     long reachedBefore = log.offset();
-    ExpiryPolicy before = keyspace.expiryPolicy();
-    keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     String unsupported;
     try {
       unsupported = applier.apply(stream.batch());

@@ -4,7 +4,6 @@ import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.SlotSweep;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -77,7 +76,7 @@ public final class SlotCleaning {
   /** Whether keys may go that no client deletes: then the stream is this copy's to write, too. */
   private boolean mayDelete() {
     return stream.isMaster()
-        && copy.keyspace().expiryPolicy() == ExpiryPolicy.DELETE
+        && copy.keyspace().expiryPolicy().mayDelete()
         && copy.find(ScriptTurn.class).filter(ScriptTurn::isPaused).isEmpty();
   }
 

@@ -7,6 +7,8 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.command.ProxySocket;
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.loan.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,5 +81,16 @@ class LoanCommandsTest {
         new String(CommandText.of("INCR", "a"), java.nio.charset.StandardCharsets.UTF_8);
     assertThat(ask("VEDETTE", "RUN", "x", "WRITE", commands)).startsWith("-TRYAGAIN");
     assertThat(client.send("GET a")).isEqualTo("$1 1");
+  }
+
+  @Test
+  void keysThatAreBorrowedDuringAPauseLeaveExpiryAsItWas() {
+    boolean[] isPaused = {true};
+    shard.keyspace.hidesExpired(() -> isPaused[0]);
+    String get = new String(CommandText.of("GET", "b"), java.nio.charset.StandardCharsets.UTF_8);
+    assertThat(ask("VEDETTE", "RUN", "y", "READ", get, "b", "" + Outcome.GONE, ""))
+        .isEqualTo("*2 *1 $-1 *0");
+    isPaused[0] = false;
+    assertThat(shard.keyspace.expiryPolicy()).isEqualTo(ExpiryPolicy.DELETE);
   }
 }

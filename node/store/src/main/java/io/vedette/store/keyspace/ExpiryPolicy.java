@@ -7,5 +7,14 @@ public enum ExpiryPolicy {
   /** It is hidden but stays until the master's deletion arrives: a replica that serves clients. */
   HIDE,
   /** It counts as alive: a replica that applies its master's stream. */
-  KEEP
+  KEEP,
+  /**
+   * It counts as alive for now: a master that is still to hear of what another server did to it.
+   */
+  SPARE;
+
+  /** Whether keys may be deleted here for other reasons than a command, and replicas be told. */
+  public boolean mayDelete() {
+    return this == DELETE || this == SPARE;
+  }
 }

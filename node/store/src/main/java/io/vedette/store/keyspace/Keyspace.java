@@ -32,6 +32,7 @@ public final class Keyspace {
   private final List<ChangeListener> changeListeners = new ArrayList<>(2);
   private ChangeListener changeListener;
   private ExpiryPolicy expiryPolicy = ExpiryPolicy.DELETE;
+  private long sparesUntilMs;
   private long nowMs;
 
   /** No database from this number on was ever used. */
@@ -292,12 +293,21 @@ public final class Keyspace {
   /** What becomes of keys whose time has come at this moment. */
   public ExpiryPolicy expiryPolicy() {
     boolean hides = expiryPolicy == ExpiryPolicy.DELETE && hidesExpired.getAsBoolean();
-    return hides ? ExpiryPolicy.HIDE : expiryPolicy;
+    return hides ? ExpiryPolicy.HIDE : spares() ? ExpiryPolicy.SPARE : expiryPolicy;
+  }
+
+  private boolean spares() {
+    return nowMs < sparesUntilMs && expiryPolicy == ExpiryPolicy.DELETE;
+  }
+
+  /** Before this Unix time a master takes no key or field for expired. */
+  public void sparesUntil(long unixMs) {
+    sparesUntilMs = unixMs;
   }
 
   /** Whether keys are gone when their time has come. */
   boolean expires() {
-    return expiryPolicy != ExpiryPolicy.KEEP;
+    return expiryPolicy != ExpiryPolicy.KEEP && !spares();
   }
 
   /** Asked when the policy would delete keys: whether they are only to be hidden at this moment. */
@@ -305,8 +315,11 @@ public final class Keyspace {
     hidesExpired = now;
   }
 
-  public void expiryPolicy(ExpiryPolicy policy) {
+  /** Sets it; answers the one that was set before, whatever has overruled that for a moment. */
+  public ExpiryPolicy expiryPolicy(ExpiryPolicy policy) {
+    ExpiryPolicy before = expiryPolicy;
     expiryPolicy = policy;
+    return before;
   }
 
   public void expiryListener(ExpiryListener listener) {
