@@ -10,7 +10,7 @@ import io.vedette.store.keyspace.Frozen;
 import io.vedette.store.keyspace.HashedBytes;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
-import io.vedette.store.keyspace.StringValue;
+import io.vedette.store.keyspace.PartlyExpiring;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.type.Types;
 import java.util.ArrayList;
@@ -33,16 +33,12 @@ final class KeyUndo {
    * One key.
    *
    * @param packed a copy of its entry, if that is all there is
-   * @param string its value, if that is a long string
-   * @param frozen its value of any other type; all null: there was no such key
+   * @param copy of its value, with which it shares what does not change
+   * @param frozen its value, if parts of that expire: a copy would take a step for each; all null:
+   *     there was no such key
    */
   private record Before(
-      Database database,
-      byte[] key,
-      byte[] packed,
-      Value string,
-      Frozen frozen,
-      long expiresAtMs) {}
+      Database database, byte[] key, byte[] packed, Value copy, Frozen frozen, long expiresAtMs) {}
 
   private final Keyspace keyspace;
   private final List<Before> before = new ArrayList<>();
@@ -105,8 +101,8 @@ final class KeyUndo {
       case null -> new Before(database, key, null, null, null, 0);
       case byte[] packed ->
           new Before(database, key, packed.clone(), null, null, Entry.expiresAtMs(packed));
-      case ObjectEntry entry when entry.value() instanceof StringValue string ->
-          new Before(database, key, null, string.copy(), null, Entry.expiresAtMs(entry));
+      case ObjectEntry entry when !(entry.value() instanceof PartlyExpiring) ->
+          new Before(database, key, null, entry.value().copy(), null, Entry.expiresAtMs(entry));
       case ObjectEntry entry ->
           new Before(database, key, null, null, entry.value().freeze(), Entry.expiresAtMs(entry));
       case Object other -> throw new IllegalStateException("an entry of " + other.getClass());
@@ -120,8 +116,8 @@ final class KeyUndo {
       byte[] key = was.key;
       if (was.packed != null) {
         was.database.putMoved(was.packed, key, 0, key.length, was.expiresAtMs);
-      } else if (was.string != null || was.frozen != null) {
-        Value value = was.string != null ? was.string : thaw(was.frozen);
+      } else if (was.copy != null || was.frozen != null) {
+        Value value = was.copy != null ? was.copy : thaw(was.frozen);
         was.database.putValue(key, 0, key.length, value, was.expiresAtMs);
       } else {
         was.database.delete(key, 0, key.length);
