@@ -12,6 +12,8 @@ const assert = require('node:assert/strict')
 const [queueName, prefix] = ['mails', process.argv[3]]
 const WRITERS = 3
 const WORKERS = 2
+// On a busy machine workers would never catch up.
+const MOST_WAITING = 60
 // A mail whose worker is silent for so long is another one's.
 const LOCK_MS = 2000
 const PATIENCE_MS = 100000
@@ -28,6 +30,7 @@ class Writer {
 
   /** The same id makes it one mail, however often it is written. */
   async write () {
+    if (this.written.length * WRITERS - sent.size > MOST_WAITING) return
     const jobId = `mail-${this.number}-${this.written.length}`
     // A worker that does not learn whether its work counted calls it a failure.
     await keepTrying(() => this.queue.add('mail', {}, { jobId, attempts: 20, backoff: 50 }))

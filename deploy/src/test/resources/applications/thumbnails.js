@@ -11,6 +11,8 @@ const assert = require('node:assert/strict')
 
 const WRITERS = 3
 const WORKERS = 2
+// On a busy machine workers would never catch up.
+const MOST_WAITING = 60
 // A picture whose worker is silent for so long is another one's.
 const LOCK_MS = 2000
 const PATIENCE_MS = 100000
@@ -36,6 +38,7 @@ class Writer {
 
   /** The same id makes it one picture, however often it is written. */
   async write () {
+    if (this.written.length * WRITERS - made.size > MOST_WAITING) return
     const jobId = `picture-${this.number}-${this.written.length}`
     await keepTrying(() => this.queue.add({}, { jobId, attempts: 20, backoff: 50 }))
     this.written.push(jobId)

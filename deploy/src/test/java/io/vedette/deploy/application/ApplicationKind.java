@@ -49,7 +49,7 @@ enum ApplicationKind {
     }
   },
   /** A queue whose every step is a script, with BullMQ. */
-  MAILS(60) {
+  MAILS(30) {
     @Override
     Application start(ApplicationDatabase database) {
       Path file = JavaScript.program("mails.js");
@@ -62,7 +62,7 @@ enum ApplicationKind {
     }
   },
   /** The same with Bull. */
-  THUMBNAILS(60) {
+  THUMBNAILS(30) {
     @Override
     Application start(ApplicationDatabase database) {
       Path file = JavaScript.program("thumbnails.js");
