@@ -20,7 +20,7 @@ die() { say "$*"; exit 1; }
 # Lets each kind of process run once and keep what it loaded; without that it only starts slower.
 record_starts() {
   local log=$caches.log reason
-  say "recording how the processes start, so that they start fast (once; about half a minute)"
+  say "recording how the processes start, so that they start fast (once; about a minute)"
   rm -rf "$caches.new" && mkdir -p "$caches.new" || return
   if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&- &&
     archive_classes server server >>"$log" 2>&1 9>&- && archive_classes node server node proxy >>"$log" 2>&1 9>&-; then
