@@ -42,7 +42,15 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     return loop instanceof Loop own ? own.coalescing : new Coalescing();
   }
 
+  /** What runs the tasks of one of these loops that are due, on its thread. */
+  static Runnable tasks(Executor loop) {
+    return ((Loop) loop)::runTasks;
+  }
+
   private static final class Loop extends SingleThreadIoEventLoop {
+    /** Tasks that bring forth others keep the sockets waiting for no longer. */
+    private static final long TASKS_NS = 100_000_000;
+
     private final Alarm alarm = new Alarm(this);
     private final Coalescing coalescing = new Coalescing();
 
@@ -68,6 +76,10 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
         LockSupport.parkNanos(Math.max(1, pauseNs - Coalescing.SHORTEST_NS));
       }
       return super.runIo();
+    }
+
+    private void runTasks() {
+      runAllTasks(TASKS_NS);
     }
 
     @Override

@@ -42,7 +42,11 @@ final class ReceiveRing {
               .allocator(new IoUringFixedBufferRingAllocator(BUFFER_BYTES))
               .build());
     }
-    return IoUringIoHandler.newFactory(config);
+    IoHandlerFactory sockets = IoUringIoHandler.newFactory(config);
+    // A turn takes at least all that can have been waiting in the ring when it began.
+    return loop ->
+        new FairIoHandler(
+            sockets.newHandler(loop), MAX_BUFFERS * BUFFER_BYTES, EventLoopThreads.tasks(loop));
   }
 
   /** What has a channel on such a loop use them. */

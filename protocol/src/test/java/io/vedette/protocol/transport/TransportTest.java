@@ -11,6 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -116,6 +117,60 @@ class TransportTest {
       }
     } finally {
       loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+  }
+
+  /** The sender is always ahead: there is no moment at which nothing has arrived. */
+  @ParameterizedTest
+  @EnumSource
+  void aFloodOfInputHoldsUpNoTask(Transport transport) throws Exception {
+    if (!transport.isAvailable()) {
+      return;
+    }
+    int megabytes = 64;
+    var loops = transport.newEventLoops(1, "test");
+    try {
+      SlowReader reader = new SlowReader((long) megabytes << 20);
+      Channel server =
+          transport.listener(loops).childHandler(reader).bind("127.0.0.1", 0).sync().channel();
+      try (Socket sender = new Socket()) {
+        sender.connect(server.localAddress());
+        byte[] megabyte = new byte[1 << 20];
+        for (int i = 0; i < megabytes; i++) {
+          sender.getOutputStream().write(megabyte);
+        }
+        assertThat(reader.mostBeforeATask.get(60, TimeUnit.SECONDS)).isLessThan(5L << 20);
+      }
+    } finally {
+      loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+    }
+  }
+
+  /** Always has a task waiting, and finds out how many bytes come before it runs. */
+  private static final class SlowReader extends ChannelInboundHandlerAdapter {
+    final CompletableFuture<Long> mostBeforeATask = new CompletableFuture<>();
+    private long missing;
+    private long sinceTask;
+    private long most;
+
+    SlowReader(long expected) {
+      missing = expected;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      if (sinceTask == 0) {
+        context.executor().execute(() -> sinceTask = 0);
+      }
+      sinceTask += bytes.readableBytes();
+      missing -= bytes.readableBytes();
+      most = Math.max(most, sinceTask);
+      bytes.forEachByte(value -> value == 0);
+      bytes.release();
+      if (missing == 0) {
+        mostBeforeATask.complete(most);
+      }
     }
   }
 
