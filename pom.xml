@@ -54,7 +54,7 @@
       --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
-      -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/src/main/resources/logback.xml</test.jvm.flags>
+      -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml</test.jvm.flags>
     <format.write>false</format.write>
     <compiler.exports>--add-exports jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
+import java.util.jar.JarFile;
 
 /**
  * Shows Akka the defaults of some libraries and nobody else's. It loads the serializers and
@@ -43,6 +44,10 @@ final class ChosenDefaults extends ClassLoader {
 
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
+    if (name.equals(JarFile.MANIFEST_NAME)) {
+      // Akka would read those of all jars, to compare versions that our build has fixed.
+      return Collections.emptyEnumeration();
+    }
     Enumeration<URL> all = super.getResources(name);
     if (!name.equals(DEFAULTS)) {
       return all;

@@ -30,6 +30,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class MemberTls {
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 
+  /** Else a caller makes keys for two, of which one is thrown away. */
+  private static final String[] GROUPS = {"x25519"};
+
   /** A connection begins with a record whose first two bytes are these. */
   private static final byte[] RECORD = {0x16, 0x03};
 
@@ -60,6 +63,7 @@ public final class MemberTls {
     engine.setUseClientMode(isCaller);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
+    parameters.setNamedGroups(GROUPS);
     if (isCaller) {
       parameters.setServerNames(List.of(new SNIHostName(caller(secrets.first()))));
     } else {

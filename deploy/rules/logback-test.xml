@@ -1,4 +1,4 @@
-<!-- One line an event on standard output, for people and for `vedette up`, which keeps it in a file. -->
+<!-- The log of all tests. Processes have theirs from ProcessLog. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">

@@ -1,0 +1,83 @@
+package io.vedette.deploy;
+
+import ch.qos.logback.classic.ClassicConstants;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.LayoutBase;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.status.NopStatusListener;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The log of nodes, proxies, sentinels and tools: one line an event on standard output. It is code
+ * since reading XML and patterns took a tenth of a start; a file that {@code
+ * -Dlogback.configurationFile} names takes its place.
+ */
+public final class ProcessLog extends ContextAwareBase implements Configurator {
+  private static final Map<String, Level> LIBRARIES =
+      Map.of(
+          // A peer that is down is reported by the sentinels; these would say so at every attempt.
+          "akka.remote", Level.ERROR,
+          "akka.cluster", Level.ERROR,
+          "akka.stream.scaladsl.RestartWithBackoffFlow", Level.ERROR,
+          "akka.stream.Materializer", Level.ERROR,
+          // A port in use is a line on standard error, not a stack trace.
+          "akka.io.TcpListener", Level.OFF,
+          "akka.event.slf4j", Level.WARN,
+          "akka.actor.CoordinatedShutdown", Level.ERROR,
+          "io.netty", Level.WARN);
+
+  /** Created by Logback. */
+  public ProcessLog() {}
+
+  @Override
+  public ExecutionStatus configure(LoggerContext log) {
+    if (System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
+      return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+    }
+    log.getStatusManager().add(new NopStatusListener());
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setContext(log);
+    encoder.setLayout(new Line(ZoneId.systemDefault()));
+    ConsoleAppender<ILoggingEvent> out = new ConsoleAppender<>();
+    out.setContext(log);
+    out.setEncoder(encoder);
+    out.start();
+    Logger root = log.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.setLevel(Level.INFO);
+    root.addAppender(out);
+    LIBRARIES.forEach((name, level) -> log.getLogger(name).setLevel(level));
+    return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /** Such as {@code 2026-11-22 02:09:47.123 INFO Proxy - listens}, and a stack trace if any. */
+  static final class Line extends LayoutBase<ILoggingEvent> {
+    private final DateTimeFormatter time;
+
+    Line(ZoneId zone) {
+      time = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
+    }
+
+    @Override
+    public String doLayout(ILoggingEvent event) {
+      String level = event.getLevel().toString();
+      String logger = event.getLoggerName();
+      return time.format(event.getInstant())
+          + (level.length() < "ERROR".length() ? " " + level + "  " : " " + level + " ")
+          + logger.substring(logger.lastIndexOf('.') + 1)
+          + " - "
+          + event.getFormattedMessage()
+          + "\n"
+          + ThrowableProxyUtil.asString(event.getThrowableProxy());
+    }
+  }
+}

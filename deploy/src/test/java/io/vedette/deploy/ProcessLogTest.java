@@ -1,0 +1,33 @@
+package io.vedette.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+
+class ProcessLogTest {
+  private static String line(Level level, Throwable cause) {
+    LoggingEvent event =
+        new LoggingEvent(
+            "", new LoggerContext().getLogger("a.b.Proxy"), level, "{}%", cause, new Object[] {7});
+    event.setInstant(Instant.parse("2026-11-22T02:09:47.012Z"));
+    return new ProcessLog.Line(ZoneOffset.UTC).doLayout(event);
+  }
+
+  @Test
+  void anEventIsALine() {
+    assertThat(line(Level.INFO, null)).isEqualTo("2026-11-22 02:09:47.012 INFO  Proxy - 7%\n");
+  }
+
+  @Test
+  void aCauseFollowsWithItsStack() {
+    assertThat(line(Level.ERROR, new IllegalStateException("why")))
+        .startsWith(
+            "2026-11-22 02:09:47.012 ERROR Proxy - 7%\njava.lang.IllegalStateException: why\n\tat ")
+        .endsWith("\n");
+  }
+}
