@@ -9,6 +9,7 @@ import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.protocol.command.CommandCategory;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /** What the copy does, for who watches: counts, SLOWLOG, LATENCY, MONITOR, events of keys. */
 public final class ObservePart implements Part {
@@ -21,7 +22,10 @@ public final class ObservePart implements Part {
 
   private ObservePart(Copy copy) {
     this.copy = copy;
-    this.observation = new Observation(own, copy.server(), copy.commands().table(), copy.random());
+    // The copy's own generator takes a lock of the whole process, and this one is asked by
+    // commands.
+    SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
+    this.observation = new Observation(own, copy.server(), copy.commands().table(), samples);
     copy.offer(CommandObserver.class, observation);
     copy.offer(Observation.class, observation);
     copy.commands().later(CommandCategory.ADMIN, observation::register);

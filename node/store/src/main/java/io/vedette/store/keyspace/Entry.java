@@ -8,6 +8,8 @@ import java.util.Arrays;
  * array.
  */
 public final class Entry {
+  private static final int CACHE_LINE_BYTES = 64;
+
   /** Longest string that Redis keeps together with its object. */
   private static final int EMBEDDED_BYTES = 44;
 
@@ -128,5 +130,13 @@ public final class Entry {
 
   static long hash(long seed, Object entry) {
     return KeyHash.hash(seed, keyBytes(entry), keyOffset(entry), keyLength(entry));
+  }
+
+  /** Brings the start of an entry, if there is one, into the processor's cache. */
+  static int touch(Object entry) {
+    // Even a short entry often lies in two lines of the cache.
+    return entry instanceof byte[] packed
+        ? packed[0] + packed[Math.min(packed.length - 1, CACHE_LINE_BYTES)]
+        : 0;
   }
 }

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
  * buddies that have become nearly empty are merged again.
  */
 final class EntryTable {
-  private static final int CACHE_LINE_BYTES = 64;
 
   /** Buddies are merged when together they hold no more; far below the size that splits again. */
   static final int MERGE_BELOW = Segment.MAX_ENTRIES / 4;
@@ -96,10 +95,7 @@ final class EntryTable {
   int touchEntry(long hash) {
     Segment segment = segmentOf(hash);
     int slot = segment.alike(hash, -1);
-    // Even a short entry often lies in two lines of the cache.
-    return slot >= 0 && segment.slots[slot] instanceof byte[] packed
-        ? packed[0] + packed[Math.min(packed.length - 1, CACHE_LINE_BYTES)]
-        : 0;
+    return slot >= 0 ? Entry.touch(segment.slots[slot]) : 0;
   }
 
   /** The entry of a key, whatever its expiry, or null. */
