@@ -185,8 +185,8 @@
             <LC_ALL>C.UTF-8</LC_ALL>
             <LANGUAGE>en</LANGUAGE>
           </environmentVariables>
-          <!-- Twice what the tests take: a run that hangs in all its threads ends as well. -->
-          <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
+          <!-- Twice what the tests take on a slow machine: a run that hangs in all its threads ends as well. -->
+          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
         </configuration>
       </plugin>
     </plugins>
