@@ -103,6 +103,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private final ActorRef<LedgerActor.Write> ledger;
   private SentinelCore core;
 
+  /** What the timer is set for. */
+  private long tickAtMs = Long.MAX_VALUE;
+
   private SentinelActor(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
@@ -160,13 +163,15 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case LedgerActor.Recovered(LedgerState state) -> {
         core = new SentinelCore(config, random, state, clockMs.getAsLong());
         world.recovered(state);
-        tickLater();
       }
       case LedgerActor.Written _ -> perform(core.onPersisted(clockMs.getAsLong()));
       case LedgerActor.Unrecoverable(Throwable cause) -> {
         world.unrecoverable(cause);
         return Behaviors.stopped();
       }
+    }
+    if (core != null) {
+      awaitTick();
     }
     return this;
   }
@@ -175,8 +180,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     switch (input) {
       case Received(ToSentinel message) -> perform(core.onMessage(message, nowMs));
       case Tick _ -> {
+        tickAtMs = Long.MAX_VALUE;
         perform(core.tick(nowMs));
-        tickLater();
       }
       case TripwireOpened(Endpoint copy) -> perform(core.onTripwireOpened(copy, nowMs));
       case TripwireClosed(Endpoint copy) -> perform(core.onTripwireClosed(copy, nowMs));
@@ -202,11 +207,15 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   }
 
   /**
-   * Counts from here and not from the last tick, so that whatever arrived before a tick is heard
-   * before it: a report that waits in this actor's queue is not taken for silence.
+   * One tick at a time, so that whatever arrived before it is heard before it: a report that waits
+   * in this actor's queue is not taken for silence.
    */
-  private void tickLater() {
-    timers.startSingleTimer(Tick.INSTANCE, Duration.ofMillis(SentinelCore.TICK_MS));
+  private void awaitTick() {
+    if (core.tickDueMs() < tickAtMs) {
+      tickAtMs = core.tickDueMs();
+      long inMs = Math.max(0, tickAtMs - clockMs.getAsLong());
+      timers.startSingleTimer(Tick.INSTANCE, Duration.ofMillis(inMs));
+    }
   }
 
   private void perform(List<Effect> effects) {

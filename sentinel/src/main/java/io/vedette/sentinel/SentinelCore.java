@@ -3,6 +3,7 @@ package io.vedette.sentinel;
 import io.vedette.protocol.message.Accepted;
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.CaughtUp;
+import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
 import io.vedette.protocol.message.Opinions;
 import io.vedette.protocol.message.Propose;
@@ -24,6 +25,7 @@ import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.sentinel.election.Election;
+import io.vedette.sentinel.election.ElectionState;
 import io.vedette.sentinel.failover.Acceptor;
 import io.vedette.sentinel.failover.Agenda;
 import io.vedette.sentinel.failover.Leader;
@@ -33,6 +35,7 @@ import io.vedette.sentinel.failover.Rewiring;
 import io.vedette.sentinel.monitor.LeasePromises;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.monitor.Pace;
 import io.vedette.sentinel.monitor.Tilt;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotBalancing;
@@ -53,15 +56,13 @@ import java.util.random.RandomGenerator;
  * <p>Not thread-safe: one actor owns it.
  */
 public final class SentinelCore {
-  /** How often {@link #tick} should be called. */
-  public static final int TICK_MS = 20;
-
   private static final int MIN_TILT_MS = 1_000;
   private static final int FAILED_LEADER_PAUSE_MS = 200;
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Tilt tilt;
+  private final Pace pace;
   private final Monitor monitor;
   private final Election election;
   private final Acceptor acceptor;
@@ -84,6 +85,7 @@ public final class SentinelCore {
     this.config = config;
     ledger = new VoteLedger(recovered);
     tilt = new Tilt(Math.max(config.downAfterMs(), MIN_TILT_MS), nowMs);
+    pace = new Pace(config.checkIntervalMs(), nowMs);
     LeasePromises promises = new LeasePromises(nowMs, config.downAfterMs());
     monitor = new Monitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, promises, random);
@@ -124,7 +126,7 @@ public final class SentinelCore {
     }
     // Of these there are thousands a second where there are many shards, and a tick is never far.
     return message instanceof HealthReport || message instanceof Announce
-        ? writeAhead.pass(out.drain(), nowMs)
+        ? effects(nowMs)
         : act(nowMs);
   }
 
@@ -153,9 +155,19 @@ public final class SentinelCore {
   public List<Effect> tick(long nowMs) {
     passTime(nowMs);
     writeAhead.tick(nowMs);
-    monitor.tick(nowMs, out);
+    if (!monitor.tick(nowMs, out)) {
+      pace.alert(nowMs);
+    }
     rewiring.tick(ledger.committed(), monitor, nowMs, out);
-    return act(nowMs);
+    List<Effect> effects = act(nowMs);
+    pace.ticked(nowMs);
+    monitor.sleeps(pace.dueMs() - nowMs);
+    return effects;
+  }
+
+  /** When {@link #tick} is to be called next; any input may make that sooner. */
+  public long tickDueMs() {
+    return pace.dueMs();
   }
 
   /**
@@ -200,6 +212,7 @@ public final class SentinelCore {
       return FailoverAnswer.NO_GOOD_REPLICA;
     }
     needs.requestHandover(shardName, Optional.empty(), nowMs);
+    pace.alert(nowMs);
     return FailoverAnswer.STARTED;
   }
 
@@ -278,7 +291,27 @@ public final class SentinelCore {
     } else {
       standAndLead(nowMs);
     }
-    return writeAhead.pass(out.drain(), nowMs);
+    if (unfit().isPresent()
+        || !(election.state() instanceof ElectionState.Following)
+        || ledger.committed().isNone()
+        || !ledger.committed().moves().isEmpty()) {
+      pace.alert(nowMs);
+    }
+    return effects(nowMs);
+  }
+
+  /** What an input has led to, as far as it may happen now. */
+  private List<Effect> effects(long nowMs) {
+    List<Effect> effects = out.drain();
+    for (Effect effect : effects) {
+      boolean isRoutine =
+          effect instanceof Effect.Send send
+              && (send.message() instanceof HealthCheck || send.message() instanceof Opinions);
+      if (!isRoutine) {
+        pace.alert(nowMs);
+      }
+    }
+    return writeAhead.pass(effects, nowMs);
   }
 
   private void tellOfDisk(long nowMs) {
@@ -292,6 +325,9 @@ public final class SentinelCore {
 
   private void standAndLead(long nowMs) {
     Agenda agenda = needs.assess(nowMs);
+    if (!agenda.isEmpty()) {
+      pace.alert(nowMs);
+    }
     spread(!agenda.isEmpty(), nowMs);
     Object circumstances = needs.circumstances(agenda, nowMs);
     election.consider(

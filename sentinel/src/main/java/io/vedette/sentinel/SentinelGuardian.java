@@ -5,10 +5,12 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.control.MembershipAdapter;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.message.Role;
@@ -86,7 +88,9 @@ final class SentinelGuardian {
                       RandomGenerator.getDefault(),
                       SentinelGuardian::monotonicMs,
                       self -> guardian.world(system, self)),
-                  ControlPlane.SENTINEL_ACTOR);
+                  ControlPlane.SENTINEL_ACTOR,
+                  // On the wire's thread: checks and reports wake no other one.
+                  DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
           context.watch(sentinel);
           system.getWhenTerminated().thenRun(wire::close);
           wire.receive(

@@ -11,6 +11,7 @@ import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.Usage;
 import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.control.OwnedFolder;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.process.MissingNames;
@@ -173,13 +174,16 @@ public final class SentinelMain {
       Path dir,
       ControlWire wire,
       WebRoutes routes) {
+    LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));
     return ActorSystem.create(
         SentinelGuardian.create(settings, config, loop, transport, ready, wire, routes),
         ControlPlane.SYSTEM_NAME,
         BootstrapAdapter.setup(
-            ControlPlane.config(SentinelPersistence.config(dir)),
-            Persistence.class,
-            PersistenceId.class));
+                ControlPlane.config(
+                    SentinelPersistence.config(dir).withFallback(dispatchers.config())),
+                Persistence.class,
+                PersistenceId.class)
+            .and(dispatchers));
   }
 
   /** The sentinel's id: made at its first start, kept in its directory. */

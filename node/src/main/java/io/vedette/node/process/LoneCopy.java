@@ -6,10 +6,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.ShardRunner;
-import io.vedette.node.engine.loop.LoopDispatchers;
 import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.control.LoopDispatchers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +85,7 @@ public final class LoneCopy {
       return;
     }
     try {
-      LoopDispatchers dispatchers = new LoopDispatchers(host.loops());
+      LoopDispatchers dispatchers = new LoopDispatchers(host.loops().all());
       Config config =
           dispatchers
               .config()

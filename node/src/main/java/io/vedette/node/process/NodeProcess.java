@@ -12,7 +12,6 @@ import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
-import io.vedette.node.engine.loop.LoopDispatchers;
 import io.vedette.node.part.client.ClientDirectives;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.control.NodeIdentity;
@@ -26,6 +25,7 @@ import io.vedette.protocol.config.ConfigFile;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.control.MembershipAdapter;
 import io.vedette.protocol.control.OwnedFolder;
 import io.vedette.protocol.control.SentinelSearch;
@@ -109,7 +109,7 @@ public final class NodeProcess {
             Transport.best(),
             config.get(ClientDirectives.IO_THREADS),
             config.get(Processors.SERVER_CPULIST));
-    LoopDispatchers dispatchers = new LoopDispatchers(loops);
+    LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
     ProcessEnd end = new ProcessEnd(new ExitOfProcess());
     List<Executor> threads = new ArrayList<>(loops.executors());
     threads.add(wire.thread());

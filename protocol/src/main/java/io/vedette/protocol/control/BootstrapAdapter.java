@@ -14,6 +14,14 @@ public final class BootstrapAdapter {
   /** Defaults are read once for a class loader, and tests start server after server. */
   private static final Map<List<Class<?>>, ClassLoader> CHOICES = new ConcurrentHashMap<>();
 
+  private static final Config TIMERS =
+      ConfigFactory.parseMap(
+          Map.of(
+              "akka.scheduler.implementation",
+              SchedulerAdapter.class.getName(),
+              "akka.scheduler.tick-duration",
+              "1ms"));
+
   private BootstrapAdapter() {}
 
   /**
@@ -27,7 +35,11 @@ public final class BootstrapAdapter {
     all.add(akka.actor.ActorSystem.class);
     all.add(akka.actor.typed.ActorSystem.class);
     ClassLoader classes = CHOICES.computeIfAbsent(all, ChosenDefaults::new);
-    Config whole = settings.withFallback(ConfigFactory.defaultReference(classes)).resolve();
+    Config whole =
+        settings
+            .withFallback(TIMERS)
+            .withFallback(ConfigFactory.defaultReference(classes))
+            .resolve();
     return ActorSystemSetup.create(BootstrapSetup.create(whole).withClassloader(classes));
   }
 }

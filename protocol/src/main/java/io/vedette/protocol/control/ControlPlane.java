@@ -27,7 +27,7 @@ public final class ControlPlane {
   /** Name of the well-known actor of a sentinel process. */
   public static final String SENTINEL_ACTOR = "sentinel";
 
-  /** For processes whose actors are in no hurry: each tick wakes a thread, mostly for nothing. */
+  /** For processes whose actors are in no hurry: timers of about the same time ring together. */
   public static final Config COARSE_TIMERS =
       ConfigFactory.parseString("akka.scheduler.tick-duration = 50ms");
 

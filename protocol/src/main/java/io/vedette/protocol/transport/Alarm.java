@@ -17,6 +17,9 @@ final class Alarm {
   /** What is due sooner is left to the kernel's timer, which is more exact. */
   private static final long SOON_NANOS = 2_000_000;
 
+  /** A loop that waits so seldom for one time is idle: the kernel's timer costs it less. */
+  private static final int FEW_WAITS = 8;
+
   /** Its thread goes when no loop has asked for so long. */
   private static final long IDLE_SECONDS = 1;
 
@@ -25,6 +28,8 @@ final class Alarm {
   private final Executor loop;
   private boolean isSet;
   private long setFor;
+  private long awaited;
+  private int waits;
 
   /** Null while none was set. */
   private volatile Future<?> next;
@@ -52,17 +57,20 @@ final class Alarm {
   }
 
   /**
-   * Has the loop woken at a time, unless that is now or soon.
+   * Has the loop woken at a time, unless that is now or soon, or the loop has little to do.
    *
    * @param inNanos how long until then
    * @param atNanos the time itself, by a clock that only serves to compare with other calls
    * @return whether it will be
    */
   boolean wakesIn(long inNanos, long atNanos) {
-    if (inNanos < SOON_NANOS) {
+    waits = atNanos == awaited ? Math.min(waits + 1, FEW_WAITS) : 0;
+    awaited = atNanos;
+    boolean isInTime = isSet && setFor <= atNanos;
+    if (inNanos < SOON_NANOS || waits < FEW_WAITS && !isInTime) {
       return false;
     }
-    if (!isSet || atNanos < setFor) {
+    if (!isInTime) {
       isSet = true;
       setFor = atNanos;
       end();

@@ -51,7 +51,8 @@ public final class ControlWire implements AutoCloseable {
   private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
 
   private final Succession succession;
-  private int ticks;
+  private final Runnable tick = new Recurring("the control plane's tick", this::tick);
+  private long comparedMs;
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
   private volatile Remoting remoting = (to, peer, message) -> {};
@@ -134,11 +135,21 @@ public final class ControlWire implements AutoCloseable {
       throw new IOException(
           "cannot listen on the control address " + self.control() + ": " + e.getMessage(), e);
     }
-    loop.scheduleWithFixedDelay(
-        new Recurring("the control plane's tick", this::tick),
-        PeerState.TICK_MS,
-        PeerState.TICK_MS,
-        TimeUnit.MILLISECONDS);
+    loop.execute(this::awaitTick);
+  }
+
+  /** At the moments at which checks come and copies tick, so that one wake-up does for all. */
+  private void awaitTick() {
+    boolean isSettled = users.hasCompared() && openPeers.size() == peers.size();
+    long everyNs =
+        TimeUnit.MILLISECONDS.toNanos(isSettled ? PeerState.SETTLED_TICK_MS : PeerState.TICK_MS);
+    loop.schedule(
+        () -> {
+          tick.run();
+          awaitTick();
+        },
+        everyNs - Math.floorMod(System.nanoTime(), everyNs),
+        TimeUnit.NANOSECONDS);
   }
 
   /**
@@ -247,7 +258,7 @@ public final class ControlWire implements AutoCloseable {
     return silentPeers;
   }
 
-  /** Peers to which there was a connection {@value PeerState#TICK_MS} ms ago. */
+  /** Peers to which there was a connection at the last tick. */
   public Set<Endpoint> openPeers() {
     return openPeers;
   }
@@ -267,8 +278,12 @@ public final class ControlWire implements AutoCloseable {
 
   private void tick() {
     tickPeers();
+    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    boolean isDue =
+        Math.floorDiv(nowMs, Exchange.COMPARE_MS) != Math.floorDiv(comparedMs, Exchange.COMPARE_MS);
     // Somebody may be waiting for this process to know whom to let in.
-    if (!users.hasCompared() || ++ticks % (Exchange.COMPARE_MS / PeerState.TICK_MS) == 0) {
+    if (!users.hasCompared() || isDue) {
+      comparedMs = nowMs;
       if (succession.hasYielded()) {
         users.repeat();
         settings.repeat();

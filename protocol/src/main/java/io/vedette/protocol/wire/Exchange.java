@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 
 /**
  * Tells the other processes what was changed here, and hears of what was changed there: users, or
- * settings. Each process compares with every sentinel once a second, which finds whoever was away;
- * what is new is passed on at once.
+ * settings. Each process compares with every sentinel every other second, which finds whoever was
+ * away; what is new is passed on at once.
  *
  * <p>Belongs to the control wire's thread, except for what says otherwise.
  */
 public final class Exchange {
-  static final int COMPARE_MS = 1_000;
+  static final int COMPARE_MS = 2_000;
 
   /** Whoever has not compared for so long is not told any more. */
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
 import io.vedette.protocol.message.Published;
 import io.vedette.protocol.message.Role;
@@ -51,6 +50,7 @@ final class PeerConnection {
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private Channel channel;
   private long incarnation;
+  private long gatheredMs;
   private boolean isFlushDue;
   private boolean isToldSilent;
   private boolean isToldStrange;
@@ -98,7 +98,7 @@ final class PeerConnection {
   }
 
   private void write(Role to, ControlMessage message) {
-    if (message instanceof HealthCheck || message instanceof HealthReport) {
+    if (message instanceof HealthReport) {
       writeSoon(Frames.message(to, message));
     } else if (message instanceof Published) {
       writeInFull(Frames.message(to, message));
@@ -108,11 +108,17 @@ final class PeerConnection {
   }
 
   /**
-   * Those of all copies of a node come within an instant, many times a second: together they wake
-   * the peer once.
+   * Those of all copies of a node come within an instant, many times a second, from several
+   * threads: together they wake the peer once. The first waits for none, since it may be the only
+   * one.
    */
   private void writeSoon(byte[] frame) {
-    if (channel.isWritable()) {
+    long nowMs = nowMs();
+    boolean isFirst = nowMs - gatheredMs > GATHER_MS;
+    gatheredMs = nowMs;
+    if (isFirst) {
+      write(frame);
+    } else if (channel.isWritable()) {
       channel.write(FrameHandler.withLength(channel, frame));
       if (!isFlushDue) {
         isFlushDue = true;

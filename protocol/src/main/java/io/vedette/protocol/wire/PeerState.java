@@ -21,6 +21,9 @@ final class PeerState {
   /** How often {@link #tick} is to be called. */
   static final int TICK_MS = 100;
 
+  /** That is enough while the connection is open. */
+  static final int SETTLED_TICK_MS = 2 * TICK_MS;
+
   /** The kernel repeats an unanswered SYN after a second; a new attempt is as good, and sooner. */
   static final int DIAL_MS = 1_000;
 
@@ -122,7 +125,7 @@ final class PeerState {
 
   /** Time has passed. */
   Action tick(long nowMs) {
-    long lateMs = nowMs - lastTickMs - 2L * TICK_MS;
+    long lateMs = nowMs - lastTickMs - SETTLED_TICK_MS;
     lastTickMs = nowMs;
     if (lateMs > 0) {
       forgive(lateMs);

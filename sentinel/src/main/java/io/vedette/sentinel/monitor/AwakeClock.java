@@ -6,19 +6,30 @@ package io.vedette.sentinel.monitor;
  * or its messages waited in its own queue, counts for no more than a tick that is in time.
  */
 public final class AwakeClock {
-  /** The most that one tick counts; normally they come every 20 to 30 ms. */
-  static final int STEP_MS = 50;
+  /** A tick is in time if it comes no later than this. */
+  static final int LATE_MS = 30;
 
   private long tickedMs;
   private long awakeMs;
+  private long sleepMs = Pace.BUSY_MS;
 
   public AwakeClock(long nowMs) {
     tickedMs = nowMs;
   }
 
   public void tick(long nowMs) {
-    awakeMs += Math.clamp(nowMs - tickedMs, 0, STEP_MS);
+    awakeMs = at(nowMs);
     tickedMs = nowMs;
+  }
+
+  /** The next tick is in time after so long. */
+  public void sleeps(long ms) {
+    sleepMs = ms;
+  }
+
+  /** What it would show after a tick at that time. */
+  public long at(long nowMs) {
+    return awakeMs + Math.clamp(nowMs - tickedMs, 0, sleepMs + LATE_MS);
   }
 
   /** Time awake since the start; compares only with itself. */

@@ -82,14 +82,20 @@ public final class CopyObservation {
   }
 
   /**
-   * Whether an interval has passed. It ends at one moment for all copies of a node, so that their
-   * checks travel together and wake it once, and at another one for every node.
+   * Whether an interval has passed. It ends at one moment for all copies, so that their checks
+   * travel together, and wake this sentinel and each node once.
    */
   boolean isCheckDue(int intervalMs, long nowMs) {
-    long phaseMs = Math.floorMod(copy.control().hashCode(), intervalMs);
     return lastCheckMs == Long.MIN_VALUE
-        || Math.floorDiv(nowMs + phaseMs, intervalMs)
-            != Math.floorDiv(lastCheckMs + phaseMs, intervalMs);
+        || Math.floorDiv(nowMs, intervalMs) != Math.floorDiv(lastCheckMs, intervalMs);
+  }
+
+  /** Whether it does its work, and has missed no check. */
+  boolean isWell(int intervalMs, long nowMs) {
+    return !isDown()
+        && nowMs - reportedMs < intervalMs + intervalMs / 2
+        && report.isPresent()
+        && (report.get().leaseHeld() || report.get().linkUp());
   }
 
   long nextSeq(long nowMs) {

@@ -145,7 +145,7 @@ public final class Monitor {
     }
     CopyObservation copy = known.get();
     Optional<HealthReport> before = copy.report();
-    if (!copy.onReport(report, awake.ms(), nowMs)) {
+    if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
       return;
     }
     CopyLocation place = copy.copy();
@@ -177,7 +177,7 @@ public final class Monitor {
       return;
     }
     boolean first = peer.last().isEmpty();
-    peer.onOpinions(news, awake.ms(), nowMs);
+    peer.onOpinions(news, awake.at(nowMs), nowMs);
     if (first) {
       for (Shard shard : ledger.committed().shards()) {
         out.emit("+sentinel", MemberNames.sentinel(shard, news));
@@ -257,8 +257,18 @@ public final class Monitor {
     }
   }
 
-  /** Sends the checks that are due. */
-  public void tick(long nowMs, Outbox out) {
+  /** The next tick is wanted only after so long. */
+  public void sleeps(long ms) {
+    awake.sleeps(ms);
+  }
+
+  /**
+   * Sends the checks that are due.
+   *
+   * @return whether all copies are well and have answered the former ones
+   */
+  public boolean tick(long nowMs, Outbox out) {
+    boolean areWell = true;
     awake.tick(nowMs);
     frontProxy.tick(members, nowMs, out);
     if (!wishes.leaving().incarnations().isEmpty()) {
@@ -267,11 +277,13 @@ public final class Monitor {
     }
     for (Shard shard : ledger.committed().shards()) {
       for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+        areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
         if (copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
           check(shard, copy, nowMs, out);
         }
       }
     }
+    return areWell;
   }
 
   private void check(Shard shard, CopyObservation copy, long nowMs, Outbox out) {

@@ -22,7 +22,7 @@ public final class Tilt {
     this.lastInputMs = nowMs;
   }
 
-  /** Takes note of an input; they normally come every 20 ms. */
+  /** Takes note of an input; they normally come several times a second. */
   public void onInput(long nowMs) {
     onInput(nowMs, TRIGGER_MS, periodMs);
   }

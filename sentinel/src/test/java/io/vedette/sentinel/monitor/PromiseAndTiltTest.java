@@ -84,8 +84,8 @@ class PromiseAndTiltTest {
     for (int nowMs = 1_250; nowMs <= 2_000; nowMs += 250) {
       awake.tick(nowMs);
     }
-    assertThat(awake.ms()).isEqualTo(1_000 + 4 * AwakeClock.STEP_MS);
+    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (Pace.BUSY_MS + AwakeClock.LATE_MS));
     awake.tick(500);
-    assertThat(awake.ms()).isEqualTo(1_000 + 4 * AwakeClock.STEP_MS);
+    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (Pace.BUSY_MS + AwakeClock.LATE_MS));
   }
 }

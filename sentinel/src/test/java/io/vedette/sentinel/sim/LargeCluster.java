@@ -25,6 +25,7 @@ import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.monitor.Pace;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -166,10 +167,13 @@ final class LargeCluster {
     }
 
     void start() {
-      world.every(SentinelCore.TICK_MS, this::tick);
+      world.every(Pace.BUSY_MS, this::tick);
     }
 
     private void tick() {
+      if (world.nowMs() < core.tickDueMs()) {
+        return;
+      }
       long startNs = THREAD.getCurrentThreadCpuTime();
       List<Effect> effects = core.tick(world.nowMs());
       tickNs += THREAD.getCurrentThreadCpuTime() - startNs;

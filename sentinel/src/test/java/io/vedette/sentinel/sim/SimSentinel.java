@@ -12,6 +12,7 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.sentinel.monitor.Pace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,10 +57,12 @@ final class SimSentinel extends Process {
   void onStart() {
     core = new SentinelCore(config, new Random(world.random.nextLong()), durable(), clockMs());
     every(
-        SentinelCore.TICK_MS,
+        Pace.BUSY_MS,
         () -> {
           tripwires.stream().filter(endpoint -> !isReachable(endpoint)).forEach(deaf::add);
-          perform(core.tick(clockMs()));
+          if (clockMs() >= core.tickDueMs()) {
+            perform(core.tick(clockMs()));
+          }
         });
     core.onSettings(cluster.settings);
     perform(core.tick(clockMs()));

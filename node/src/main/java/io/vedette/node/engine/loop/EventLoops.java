@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The event loops of a process. They serve before there are actors; {@link LoopDispatchers} has
+ * The event loops of a process. They serve before there are actors; {@code LoopDispatchers} has
  * these run on them.
  */
 public final class EventLoops {
@@ -38,6 +38,10 @@ public final class EventLoops {
 
   public EventLoop loop(int index) {
     return loops.get(index);
+  }
+
+  public List<EventLoop> all() {
+    return List.copyOf(loops);
   }
 
   /** Runs a task on loop {@code index}: at once if that is the calling thread. */

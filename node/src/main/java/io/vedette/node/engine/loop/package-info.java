@@ -1,2 +1,2 @@
-/** The event loops of a process, and the actors that run on them. */
+/** The event loops of a process. */
 package io.vedette.node.engine.loop;

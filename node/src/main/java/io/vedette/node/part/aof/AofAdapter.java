@@ -3,7 +3,7 @@ package io.vedette.node.part.aof;
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildrenAdapter;
 import io.vedette.node.engine.ShardPorts;
-import io.vedette.node.engine.loop.LoopDispatchers;
+import io.vedette.protocol.control.LoopDispatchers;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

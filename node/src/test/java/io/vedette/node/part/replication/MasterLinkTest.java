@@ -12,7 +12,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import io.vedette.node.engine.loop.EventLoops;
-import io.vedette.node.engine.loop.LoopDispatchers;
+import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.transport.Processors;
@@ -36,7 +36,7 @@ class MasterLinkTest {
   private static final int NUMBER = 7;
 
   private final EventLoops loops = new EventLoops(Transport.NIO, 1, Processors.ANY);
-  private final LoopDispatchers dispatchers = new LoopDispatchers(loops);
+  private final LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
   private final ActorTestKit kit =
       ActorTestKit.create(
           ActorSystem.create(

@@ -1,12 +1,12 @@
-package io.vedette.node.engine.loop;
+package io.vedette.protocol.control;
 
 import akka.dispatch.DispatcherPrerequisites;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
-import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +19,7 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
   /** Setting that holds the index of the loop. */
   static final String LOOP = "event-loop";
 
-  private final EventLoop loop;
+  private final Executor loop;
 
   public EventLoopExecutorConfigurator(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
@@ -45,10 +45,10 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
 
   /** The loop without its life: Akka may end the dispatcher, the sockets stay. */
   private static final class LoopExecutor extends AbstractExecutorService {
-    private final EventLoop loop;
+    private final Executor loop;
     private volatile boolean shutDown;
 
-    LoopExecutor(EventLoop loop) {
+    LoopExecutor(Executor loop) {
       this.loop = loop;
     }
 

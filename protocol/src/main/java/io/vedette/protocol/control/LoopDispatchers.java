@@ -1,11 +1,12 @@
-package io.vedette.node.engine.loop;
+package io.vedette.protocol.control;
 
 import akka.actor.setup.Setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.netty.channel.EventLoop;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * Makes a dispatcher of each event loop: an actor on dispatcher {@link #name(int)} runs on the
@@ -32,14 +33,14 @@ public final class LoopDispatchers extends Setup {
   /** Messages that an actor may handle before the loop looks at its sockets again. */
   private static final int THROUGHPUT = 256;
 
-  private final EventLoops loops;
+  private final List<? extends Executor> loops;
 
-  public LoopDispatchers(EventLoops loops) {
-    this.loops = loops;
+  public LoopDispatchers(List<? extends Executor> loops) {
+    this.loops = List.copyOf(loops);
   }
 
-  EventLoop loop(int index) {
-    return loops.loop(index);
+  Executor loop(int index) {
+    return loops.get(index);
   }
 
   /** Name of the dispatcher that is loop {@code index}. */
@@ -50,7 +51,7 @@ public final class LoopDispatchers extends Setup {
   /** The configuration of all dispatchers, the disk's too; an addition to the actor system's. */
   public Config config() {
     Map<String, Object> all = new HashMap<>();
-    for (int i = 0; i < loops.count(); i++) {
+    for (int i = 0; i < loops.size(); i++) {
       all.put(
           name(i),
           Map.of(
