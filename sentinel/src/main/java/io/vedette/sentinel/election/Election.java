@@ -186,7 +186,9 @@ public final class Election {
         transitionTo(new Waiting(nowMs));
         standWhenDue(needed, shards, nowMs, out);
       }
-    } else if (candidate.candidacy().takeTurnToAsk(nowMs)) {
+    } else if (shards.containsAll(candidate.shards())
+        && candidate.candidacy().takeTurnToAsk(nowMs)) {
+      // Not against a master that is back: each vote would cost it its lease.
       ask(candidate, out);
     }
   }
