@@ -5,6 +5,7 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import io.vedette.protocol.control.JoinPlan.Step;
 import io.vedette.protocol.control.JoinPlan.Word;
+import io.vedette.protocol.process.CpuTimes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.wire.ControlWire;
 import java.io.IOException;
@@ -43,12 +44,12 @@ public final class MembershipAdapter {
   private static final String SUBJECT_BY_TLS = "membership by TLS";
 
   /**
-   * A process that starts has more urgent things to do, and others that start with it have, too: it
-   * begins at some time between these.
+   * A process that starts has more urgent things to do: it looks for a {@link CalmMoment} after
+   * some time between these, again and again, so that those of one machine begin one by one.
    */
-  private static final int MIN_START_MS = 5_000;
+  private static final int MIN_LOOK_MS = 2_000;
 
-  private static final int MAX_START_MS = 15_000;
+  private static final int MAX_LOOK_MS = 6_000;
 
   private static final int JOINING_MS = 1_000;
   private static final int MEMBER_MS = 5_000;
@@ -114,10 +115,25 @@ public final class MembershipAdapter {
         .answer(SentinelSearch.SUBJECT, asker -> CompletableFuture.completedFuture(all));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
-    // Processes of the first release can tell this one nothing before.
-    membership.again(
-        wire.tls().isEmpty() ? 0 : ThreadLocalRandom.current().nextInt(MIN_START_MS, MAX_START_MS));
+    if (wire.tls().isEmpty()) {
+      // Processes of the first release can tell this one nothing before.
+      membership.again(0);
+    } else {
+      membership.beginAt(new CalmMoment(CpuTimes.machineIdleMs(), nowMs()));
+    }
     return membership;
+  }
+
+  private void beginAt(CalmMoment moment) {
+    later(
+        ThreadLocalRandom.current().nextInt(MIN_LOOK_MS, MAX_LOOK_MS),
+        () -> {
+          if (moment.hasCome(CpuTimes.machineIdleMs(), nowMs())) {
+            turn();
+          } else {
+            beginAt(moment);
+          }
+        });
   }
 
   private String subject() {
@@ -125,8 +141,12 @@ public final class MembershipAdapter {
   }
 
   private void again(int afterMs) {
+    later(afterMs, this::turn);
+  }
+
+  private void later(int afterMs, Runnable task) {
     if (!thread.isShutdown()) {
-      thread.schedule(this::turn, afterMs, TimeUnit.MILLISECONDS);
+      thread.schedule(task, afterMs, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -1,8 +1,10 @@
 package io.vedette.protocol.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Processor time as the kernel counts it; 0 where there is no {@code /proc}.
@@ -15,6 +17,7 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
   private static final double TICKS_PER_SECOND = 100;
 
   private static final int USER_TICKS_FIELD = 11;
+  private static final int IDLE_TICKS_FIELD = 4;
 
   /** Of this process. */
   public static CpuTimes ofProcess() {
@@ -24,6 +27,23 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
   /** Of the thread that asks. */
   public static CpuTimes ofThread() {
     return read("/proc/thread-self/stat");
+  }
+
+  /** For how long the machine's processors have had nothing to do, all together. */
+  public static long machineIdleMs() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/stat"))) {
+      return lines.findFirst().map(CpuTimes::idleMs).orElse(0L);
+    } catch (IOException | UncheckedIOException e) {
+      return 0;
+    }
+  }
+
+  /** To wait for a disk is to be idle, too. */
+  static long idleMs(String sums) {
+    String[] fields = sums.split(" +");
+    long ticks =
+        Long.parseLong(fields[IDLE_TICKS_FIELD]) + Long.parseLong(fields[IDLE_TICKS_FIELD + 1]);
+    return Math.round(ticks * 1_000 / TICKS_PER_SECOND);
   }
 
   private static CpuTimes read(String path) {
