@@ -130,15 +130,16 @@ final class Invariants {
     return all;
   }
 
-  /** After every event. */
+  /** After every event: AssertJ would take longer than the simulation. */
   void check() {
     for (SimSentinel sentinel : cluster.sentinels.values()) {
       if (sentinel.isUp()) {
         long epoch = sentinel.durable().epoch();
         Long before = epochs.put(sentinel.control, epoch);
-        assertThat(epoch)
-            .as("epochs only grow")
-            .isGreaterThanOrEqualTo(before == null ? 0 : before);
+        if (before != null && epoch < before) {
+          throw new AssertionError(
+              sentinel.control + " went from epoch " + before + " to " + epoch);
+        }
       }
     }
     Map<String, String> writable = new HashMap<>();
@@ -150,7 +151,9 @@ final class Invariants {
       for (SimCopy copy : node.copies.values()) {
         if (copy.mayWrite()) {
           String other = writable.put(copy.shardName, node.name);
-          assertThat(other).as("%s may be written on %s, too", copy.shardName, node.name).isNull();
+          if (other != null) {
+            throw new AssertionError(copy + " may be written on " + other + ", too");
+          }
           for (int i = 0; i < writers.length; i++) {
             if (copy.owns(i * SAMPLED_SLOTS)) {
               if (writers[i] != null) {
