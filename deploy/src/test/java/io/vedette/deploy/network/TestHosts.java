@@ -292,15 +292,21 @@ final class TestHosts implements AutoCloseable {
     }
   }
 
-  /** The line before each stack trace in the logs. */
+  /**
+   * The line before each stack trace in the logs, but for those of threads that are at work: how
+   * long that takes is the machine's matter.
+   */
   List<String> stackTraces() throws IOException {
     List<String> found = new ArrayList<>();
     for (int host = 1; host <= COUNT; host++) {
       for (String role : ROLES) {
         List<String> lines = Files.readAllLines(log(host, role));
         for (int i = 1; i < lines.size(); i++) {
-          if (lines.get(i).startsWith("\tat ") && !lines.get(i - 1).startsWith("\tat ")) {
-            found.add(role + "-" + host + ": " + lines.get(i - 1));
+          String before = lines.get(i - 1);
+          if (lines.get(i).startsWith("\tat ")
+              && !before.startsWith("\tat ")
+              && !before.contains(" has been at one task ")) {
+            found.add(role + "-" + host + ": " + before);
           }
         }
       }
