@@ -356,7 +356,7 @@ public final class SentinelCore {
   private void lead(long epoch, Agenda agenda, long nowMs) {
     if (leader.isEmpty() || leader.get().epoch() != epoch) {
       endLeadership();
-      leader = Optional.of(new Leader(config, ledger, monitor, acceptor, needs, epoch));
+      leader = Optional.of(new Leader(config, ledger, monitor, acceptor, needs, epoch, nowMs));
     }
     Leader leading = leader.get();
     Agenda now = agenda;

@@ -46,13 +46,18 @@ public final class Leader {
   private boolean failed;
   private boolean adopted;
 
+  /** When something was under way last. */
+  private long workedMs;
+
   public Leader(
       SentinelConfig config,
       VoteLedger ledger,
       Monitor monitor,
       Acceptor acceptor,
       Needs needs,
-      long epoch) {
+      long epoch,
+      long nowMs) {
+    this.workedMs = nowMs;
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -76,10 +81,14 @@ public final class Leader {
 
   /** Nothing under way, and nothing left that this epoch could do. */
   public boolean isIdle(Agenda agenda) {
+    return rests() && !hasStartable(agenda);
+  }
+
+  private boolean rests() {
     boolean machinesRest = machines.values().stream().noneMatch(FailoverMachine::isActive);
     boolean slotsRest = slotHandovers.stream().noneMatch(SlotHandover::isActive);
     boolean copiesRest = removals.stream().noneMatch(CopyRemoval::isActive);
-    return proposal.isEmpty() && machinesRest && slotsRest && copiesRest && !hasStartable(agenda);
+    return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
   }
 
   private boolean hasStartable(Agenda agenda) {
@@ -87,7 +96,7 @@ public final class Leader {
         || isUncommitted()
         || agenda.failovers().stream().anyMatch(this::isStartable)
         || agenda.handovers().stream().anyMatch(this::isStartable)
-        || agenda.reappointments().stream().anyMatch(shard -> shard.epoch() < epoch)
+        || agenda.reappointments().stream().anyMatch(this::isStartable)
         || agenda.reshaping()
         || agenda.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
         || !agenda.placed().isEmpty()
@@ -127,6 +136,12 @@ public final class Leader {
    * committed.
    */
   public Optional<Topology> advance(Agenda agenda, long nowMs, Outbox out) {
+    // Whatever keeps it from its work for longer than any lease: in a new epoch all can be begun.
+    if (!rests()) {
+      workedMs = nowMs;
+    } else if (nowMs - workedMs >= config.downAfterMs() + 2L * GIVE_UP_MS) {
+      failed = true;
+    }
     if (proposal.isPresent()) {
       return awaitAcceptance(proposal.get(), nowMs, out);
     }

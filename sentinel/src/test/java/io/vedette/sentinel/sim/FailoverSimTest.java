@@ -2,6 +2,7 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverAnswer;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,33 @@ class FailoverSimTest {
       cluster.world.runFor(500);
       cluster.heal();
       assertThat(cluster.awaitHealthy(10_000)).as("seed %d", seed).isNotNegative();
+    }
+  }
+
+  /** One leader is at work all the time, and its first seals arrive when it has given them up. */
+  @Test
+  void nodesThatStandStillOneAfterTheOtherLeaveNoCopySealed() {
+    for (long seed = 0; seed < 20; seed++) {
+      Cluster cluster = new Cluster(seed, seed % 2 == 0 ? 1 : 3, 6, 6, 1);
+      cluster.startAll();
+      assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+      cluster.world.runFor(1_500);
+      standStill(cluster, "shard-0", 0, 2_600);
+      standStill(cluster, "shard-3", 1_300 + seed * 10, 5_000);
+      cluster.world.runFor(6_000);
+      assertThat(cluster.awaitHealthy(3_000)).as("seed %d", seed).isNotNegative();
+    }
+  }
+
+  private static void standStill(Cluster cluster, String shard, long fromMs, long untilMs) {
+    for (CopyLocation copy : cluster.topology().shard(shard).orElseThrow().copies()) {
+      SimNode node =
+          cluster.nodes.values().stream()
+              .filter(n -> n.name.equals(copy.node()))
+              .findAny()
+              .orElseThrow();
+      cluster.world.after(fromMs, node::pause);
+      cluster.world.after(untilMs, node::resume);
     }
   }
 
