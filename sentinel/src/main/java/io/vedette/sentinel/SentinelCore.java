@@ -147,8 +147,8 @@ public final class SentinelCore {
   /** The host answered that nobody listens on that port: the process is gone. */
   public List<Effect> onTripwireRefused(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
-    monitor.onTripwireRefused(endpoint);
-    return act(nowMs);
+    // Each copy of a dead node is refused ten times a second, and to act looks at all shards.
+    return monitor.onTripwireRefused(endpoint) ? act(nowMs) : effects(nowMs);
   }
 
   /** Lets time pass; the first call also starts the conversation. */

@@ -57,6 +57,11 @@ import java.util.Optional;
  *   </tr>
  *   <tr>
  *     <td>Selected</td>
+ *     <td>the master is back, and has a lease</td>
+ *     <td>Selected the master again</td>
+ *   </tr>
+ *   <tr>
+ *     <td>Selected</td>
  *     <td>topology committed</td>
  *     <td>Promoted</td>
  *   </tr>
@@ -248,20 +253,33 @@ public final class FailoverMachine {
     transitionTo(new Selected(best.node(), best.incarnation(), released), out);
   }
 
-  /** Copies that were sealed in vain are released by appointing the living master again. */
   private void giveUp(Outbox out) {
-    Optional<HealthReport> master =
-        monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::report);
-    boolean alive =
-        master.isPresent()
-            && master.get().incarnation() == shard.masterIncarnation()
-            && !monitor.verdicts().isDown(shard);
-    if (alive) {
-      out.emit("-failover-abort-slave-timeout", MemberNames.master(shard));
-      transitionTo(new Selected(shard.master(), shard.masterIncarnation(), false), out);
+    if (isMasterAlive()) {
+      keepMaster(out);
     } else {
       transitionTo(new Aborted("too few copies answered"), out);
     }
+  }
+
+  /** A promise to the master is in the way. It runs out, unless that is back and has it renewed. */
+  void onBlocked(Outbox out) {
+    if (isMasterAlive()) {
+      keepMaster(out);
+    }
+  }
+
+  private boolean isMasterAlive() {
+    Optional<HealthReport> master =
+        monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::report);
+    return master.isPresent()
+        && master.get().incarnation() == shard.masterIncarnation()
+        && !monitor.verdicts().isDown(shard);
+  }
+
+  /** Copies that were sealed in vain are released by appointing the living master again. */
+  private void keepMaster(Outbox out) {
+    out.emit("-failover-abort-slave-timeout", MemberNames.master(shard));
+    transitionTo(new Selected(shard.master(), shard.masterIncarnation(), false), out);
   }
 
   /** The change is committed. */
@@ -281,9 +299,8 @@ public final class FailoverMachine {
     boolean legal =
         switch (next) {
           case Sealing _ -> false;
-          case Selected _ -> state instanceof Sealing;
+          case Selected _, Aborted _ -> isActive();
           case Promoted _ -> state instanceof Selected;
-          case Aborted _ -> isActive();
         };
     if (!legal) {
       throw new IllegalStateException(state + " to " + next);

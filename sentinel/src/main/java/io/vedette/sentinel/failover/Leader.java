@@ -46,7 +46,7 @@ public final class Leader {
   private boolean failed;
   private boolean adopted;
 
-  /** When something was under way last. */
+  /** When it awaited an answer last. */
   private long workedMs;
 
   public Leader(
@@ -81,11 +81,14 @@ public final class Leader {
 
   /** Nothing under way, and nothing left that this epoch could do. */
   public boolean isIdle(Agenda agenda) {
-    return rests() && !hasStartable(agenda);
+    return machines.values().stream().noneMatch(FailoverMachine::isActive)
+        && awaitsNoAnswer()
+        && !hasStartable(agenda);
   }
 
-  private boolean rests() {
-    boolean machinesRest = machines.values().stream().noneMatch(FailoverMachine::isActive);
+  private boolean awaitsNoAnswer() {
+    boolean machinesRest =
+        machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Sealing);
     boolean slotsRest = slotHandovers.stream().noneMatch(SlotHandover::isActive);
     boolean copiesRest = removals.stream().noneMatch(CopyRemoval::isActive);
     return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
@@ -137,7 +140,7 @@ public final class Leader {
    */
   public Optional<Topology> advance(Agenda agenda, long nowMs, Outbox out) {
     // Whatever keeps it from its work for longer than any lease: in a new epoch all can be begun.
-    if (!rests()) {
+    if (!awaitsNoAnswer()) {
       workedMs = nowMs;
     } else if (nowMs - workedMs >= config.downAfterMs() + 2L * GIVE_UP_MS) {
       failed = true;
@@ -237,7 +240,9 @@ public final class Leader {
         String name = machine.shard().name();
         Shard changed = base.shard(name).orElseThrow().withMaster(node, incarnation, epoch);
         List<String> release = isReleased ? List.of(name) : List.of();
-        if (!acceptor.isBlocked(base.with(changed), release, nowMs)) {
+        if (acceptor.isBlocked(base.with(changed), release, nowMs)) {
+          machine.onBlocked(out);
+        } else {
           next = next.with(changed);
           released.addAll(release);
         }

@@ -160,12 +160,14 @@ public final class CopyObservation {
     refused = false;
   }
 
-  /** A port that has never been open tells nothing: the copy may be about to start. */
-  void onRefused() {
-    if (seenAlive && !refused) {
-      refused = true;
-      refusedAtSeq = seq;
+  /** Answers whether that is news. A port that has never been open may be about to be. */
+  boolean onRefused() {
+    if (!seenAlive || refused) {
+      return false;
     }
+    refused = true;
+    refusedAtSeq = seq;
+    return true;
   }
 
   public Optional<HealthReport> report() {

@@ -193,8 +193,13 @@ public final class Monitor {
     at(endpoint).forEach(CopyObservation::onOpened);
   }
 
-  public void onTripwireRefused(Endpoint endpoint) {
-    at(endpoint).forEach(CopyObservation::onRefused);
+  /** Answers whether that is news. */
+  public boolean onTripwireRefused(Endpoint endpoint) {
+    boolean isNews = false;
+    for (CopyObservation copy : at(endpoint)) {
+      isNews |= copy.onRefused();
+    }
+    return isNews;
   }
 
   /** A port that closed is asked at once whether its process still lives. */

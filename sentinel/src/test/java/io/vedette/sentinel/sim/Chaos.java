@@ -21,6 +21,8 @@ final class Chaos {
     RESTART,
     PAUSE_NODE,
     PAUSE_SENTINEL,
+    /** Two nodes stand still, each for about as long as it takes to give a copy up. */
+    STUTTER,
     /** A node's machine is suspended. */
     SLEEP_NODE,
     RESUME,
@@ -113,6 +115,11 @@ final class Chaos {
           world.processes.values().stream().filter(p -> !p.isUp()).forEach(Process::start);
       case PAUSE_NODE -> pause(any(cluster.nodes.values()));
       case PAUSE_SENTINEL -> pause(any(cluster.sentinels.values()));
+      case STUTTER -> {
+        stutter(any(cluster.nodes.values()));
+        world.runFor(world.random.nextInt(500));
+        stutter(any(cluster.nodes.values()));
+      }
       case SLEEP_NODE -> {
         SimNode node = any(cluster.nodes.values());
         if (node.isUp() && !node.isPaused()) {
@@ -193,6 +200,13 @@ final class Chaos {
     if (sentinel.isUp() && !sentinel.isPaused()) {
       String shard = "shard-" + cluster.world.random.nextInt(cluster.shards);
       sentinel.core.requestFailover(shard, sentinel.clockMs());
+    }
+  }
+
+  private void stutter(SimNode node) {
+    if (node.isUp() && !node.isPaused()) {
+      node.pause();
+      cluster.world.after(900 + cluster.world.random.nextInt(2_200), node::resume);
     }
   }
 

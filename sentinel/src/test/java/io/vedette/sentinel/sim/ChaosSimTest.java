@@ -23,6 +23,7 @@ import static io.vedette.sentinel.sim.Chaos.Fault.SLOW_DISK;
 import static io.vedette.sentinel.sim.Chaos.Fault.SLOW_NETWORK;
 import static io.vedette.sentinel.sim.Chaos.Fault.STALE_TAIL;
 import static io.vedette.sentinel.sim.Chaos.Fault.STARVE_SENTINEL;
+import static io.vedette.sentinel.sim.Chaos.Fault.STUTTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Shard;
@@ -44,6 +45,7 @@ class ChaosSimTest {
   enum Scenario {
     CRASHES(List.of(CRASH_NODE, CRASH_NODE, CRASH_SENTINEL, RESTART)),
     PAUSES(List.of(PAUSE_NODE, SLEEP_NODE, PAUSE_SENTINEL, RESUME)),
+    STUTTERS(List.of(STUTTER)),
     PARTITIONS(List.of(ISOLATE, CUT_ONE_WAY, CUT_ONE_WAY, HEAL_NETWORK)),
     LOSSY(List.of(LOSSY_NETWORK, CRASH_NODE, HANDOVER, RESTART, HEAL_NETWORK)),
     HANDOVERS(List.of(HANDOVER, HANDOVER, CRASH_NODE, CRASH_SENTINEL, PAUSE_NODE, RESUME, RESTART)),
@@ -117,6 +119,16 @@ class ChaosSimTest {
       this.faults = faults;
     }
 
+    Cluster cluster(long seed) {
+      if (this == STUTTERS) {
+        // Shards fail one after the other, and none can do without either of its copies.
+        return new Cluster(seed, seed % 2 == 0 ? 1 : 3, 5, 5, 1);
+      }
+      return seed % 5 == 4
+          ? new Cluster(seed, 5, 5, 2, 2, hasDisks(), spreadAfterMs())
+          : new Cluster(seed, 3, 3, 3, 2, hasDisks(), spreadAfterMs());
+    }
+
     boolean hasDisks() {
       return this == RESTARTS_WITH_FILES;
     }
@@ -149,11 +161,7 @@ class ChaosSimTest {
   }
 
   private static long run(Scenario scenario, long seed) {
-    boolean large = seed % 5 == 4;
-    Cluster cluster =
-        large
-            ? new Cluster(seed, 5, 5, 2, 2, scenario.hasDisks(), scenario.spreadAfterMs())
-            : new Cluster(seed, 3, 3, 3, 2, scenario.hasDisks(), scenario.spreadAfterMs());
+    Cluster cluster = scenario.cluster(seed);
     try {
       cluster.startAll();
       assertThat(cluster.awaitHealthy(10_000)).as("first placement").isNotNegative();

@@ -3,13 +3,17 @@ package io.vedette.sentinel.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.api.FailoverAnswer;
 import org.junit.jupiter.api.Test;
 
 class FailoverSimTest {
   private static Cluster ready(long seed) {
-    Cluster cluster = new Cluster(seed, 3, 3, 3, 2);
+    return ready(new Cluster(seed, 3, 3, 3, 2));
+  }
+
+  private static Cluster ready(Cluster cluster) {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(5_000))
         .as("ms until the first placement works")
@@ -119,10 +123,7 @@ class FailoverSimTest {
   @Test
   void nodesThatStandStillOneAfterTheOtherLeaveNoCopySealed() {
     for (long seed = 0; seed < 20; seed++) {
-      Cluster cluster = new Cluster(seed, seed % 2 == 0 ? 1 : 3, 6, 6, 1);
-      cluster.startAll();
-      assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
-      cluster.world.runFor(1_500);
+      Cluster cluster = sixShardsOfTwoCopies(seed);
       standStill(cluster, "shard-0", 0, 2_600);
       standStill(cluster, "shard-3", 1_300 + seed * 10, 5_000);
       cluster.world.runFor(6_000);
@@ -130,16 +131,34 @@ class FailoverSimTest {
     }
   }
 
+  /** No vote was asked against it, so it has a lease again when its successor is chosen. */
+  @Test
+  void aMasterThatFailsBrieflyWhileALeaderIsAtOtherWorkGetsItsReplicaBack() {
+    for (long seed = 0; seed < 20; seed++) {
+      Cluster cluster = sixShardsOfTwoCopies(seed);
+      standStill(cluster, "shard-0", 0, 4_000);
+      Shard brief = cluster.topology().shard("shard-3").orElseThrow();
+      standStill(cluster, brief.masterCopy(), 300, 1_500 + seed * 10);
+      standStill(cluster, brief.replicas().getFirst(), 1_000, 1_900);
+      cluster.world.runFor(6_000);
+      assertThat(cluster.awaitHealthy(3_000)).as("seed %d", seed).isNotNegative();
+    }
+  }
+
+  private static Cluster sixShardsOfTwoCopies(long seed) {
+    return ready(new Cluster(seed, seed % 2 == 0 ? 1 : 3, 6, 6, 1));
+  }
+
   private static void standStill(Cluster cluster, String shard, long fromMs, long untilMs) {
     for (CopyLocation copy : cluster.topology().shard(shard).orElseThrow().copies()) {
-      SimNode node =
-          cluster.nodes.values().stream()
-              .filter(n -> n.name.equals(copy.node()))
-              .findAny()
-              .orElseThrow();
-      cluster.world.after(fromMs, node::pause);
-      cluster.world.after(untilMs, node::resume);
+      standStill(cluster, copy, fromMs, untilMs);
     }
+  }
+
+  private static void standStill(Cluster cluster, CopyLocation copy, long fromMs, long untilMs) {
+    SimNode node = cluster.nodes.get(copy.control());
+    cluster.world.after(fromMs, node::pause);
+    cluster.world.after(untilMs, node::resume);
   }
 
   @Test
