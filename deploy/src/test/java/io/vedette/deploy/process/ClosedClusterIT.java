@@ -49,6 +49,9 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClosedClusterIT {
+  /** So many that trunks are made. */
+  private static final int SHARDS = 4;
+
   private static final Path FOLDER = TestFolder.of("closed-certificates");
   private static final Path HOST = FOLDER.resolve("host");
 
@@ -64,7 +67,7 @@ class ClosedClusterIT {
     cluster =
         TestDeployment.startSmall(
             "closed-cluster",
-            1,
+            SHARDS,
             "port=0",
             "tls-cert-file=" + HOST.resolve("host.crt"),
             "tls-key-file=" + HOST.resolve("host.key"),
@@ -212,9 +215,10 @@ class ClosedClusterIT {
         RespClient.connect(replica.member().address(), TIMEOUT_MS, cluster.state().access())) {
       assertThat(copy.call("GET", key)).isEqualTo(new Reply.Text("value"));
     }
+    ManyShardsIT.awaitTrunks(cluster, 0);
     Path backup = FOLDER.resolve("backup");
     String dir = cluster.cluster().dir().toString();
     assertThat(VedetteCommand.execute("backup", backup.toString(), "--dir", dir)).isZero();
-    assertThat(new Backup(backup, _ -> {}).verify().files()).hasSize(1);
+    assertThat(new Backup(backup, _ -> {}).verify().files()).hasSize(SHARDS);
   }
 }

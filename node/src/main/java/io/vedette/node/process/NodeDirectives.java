@@ -33,6 +33,9 @@ public final class NodeDirectives {
   static final Directive<Integer> PROXY_PORT =
       Directive.integer("proxy-port", 0, 0, 65_535).immutable();
 
+  /** Whether connections to and from an event loop with many copies share sockets. */
+  static final Directive<Boolean> TRUNKS = Directive.yesNo("trunks", true).immutable();
+
   private NodeDirectives() {}
 
   public static List<Directive<?>> all() {
@@ -50,6 +53,7 @@ public final class NodeDirectives {
         ControlDirectives.JOIN,
         ANNOUNCE,
         PROXY_PORT,
+        TRUNKS,
         DrillPart.ENABLE_DRILLS,
         SlotsPart.CLUSTER_CLIENTS,
         ProxyDirectives.PARK_TIMEOUT,

@@ -36,10 +36,12 @@ import io.vedette.protocol.process.Systemd;
 import io.vedette.protocol.process.Watchdog;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.Processors;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.transport.trunk.Doors;
 import io.vedette.protocol.wire.Admission;
 import io.vedette.protocol.wire.ControlWire;
 import io.vedette.protocol.wire.Inquiry;
@@ -55,6 +57,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /** A node of a cluster: hosts the copies that the sentinels' topology gives it. */
@@ -240,6 +243,20 @@ public final class NodeProcess {
     };
   }
 
+  private static int loopOf(ShardCopy.Host host, int shard) {
+    return shard % host.loops().count();
+  }
+
+  private static boolean wantsTrunks(
+      ShardCopy.Host host, NodeIdentity identity, Topology topology, int loop) {
+    long copies =
+        IntStream.range(0, topology.shards().size())
+            .filter(shard -> loopOf(host, shard) == loop)
+            .filter(shard -> topology.shards().get(shard).copy(identity.name()).isPresent())
+            .count();
+    return copies >= Doors.FEWEST_COPIES && host.config().get(NodeDirectives.TRUNKS);
+  }
+
   private static Behavior<Void> guardian(
       NodeIdentity identity,
       List<Endpoint> sentinels,
@@ -254,7 +271,10 @@ public final class NodeProcess {
               new StandIns((sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
-                int loop = index % host.loops().count();
+                int loop = loopOf(host, index);
+                host.loops()
+                    .doors(loop)
+                    .takeTrunks(wantsTrunks(host, identity, role.topology(), loop));
                 // Not the topology's word: this may be an earlier process's port.
                 int number = identity.copy(index).port();
                 CopyPort listener = new CopyPort(host, shard.name(), number);

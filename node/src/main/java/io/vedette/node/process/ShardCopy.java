@@ -135,6 +135,7 @@ public final class ShardCopy {
             copy.connections,
             loops.transport(),
             loops.loop(loop),
+            loops.doors(loop),
             shard,
             host.config().get(ClientDirectives.TCP_BACKLOG));
     opening.open(listener, shard);
@@ -159,7 +160,8 @@ public final class ShardCopy {
             .offer(PortSettings.class, connections)
             .offer(
                 MasterLink.Sockets.class,
-                new MasterLink.Sockets(host.loops().transport(), host.loops().loop(loop)))
+                new MasterLink.Sockets(
+                    host.loops().dialer(loop), host.loops().doors(loop)::takesTrunks))
             .offer(Users.class, users)
             .offer(SharedAccounts.class, new SharedAccounts(users, this::changed))
             .offer(MemoryShare.class, host.memory())

@@ -1,9 +1,5 @@
 package io.vedette.node.proxy;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
@@ -13,19 +9,17 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.lane.LaneProbe;
 import io.vedette.node.proxy.lane.Parking;
 import io.vedette.node.proxy.lane.ShardHandshake;
-import io.vedette.node.proxy.lane.ShardLane;
 import io.vedette.node.proxy.lane.ShardSocket;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.process.Recurring;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.SocketPassage;
 import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.transport.trunk.Dialer;
+import io.vedette.protocol.transport.trunk.Doors;
 import io.vedette.protocol.wire.AnySentinel;
 import io.vedette.protocol.wire.ControlWire;
 import io.vedette.protocol.wire.Exchange;
@@ -34,6 +28,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +48,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private static final int KEEP_BATCH_BYTES = 128 * 1024;
 
-  private final Transport transport;
+  private final Dialer dialer;
   private final EventLoop loop;
   private final ProxyCore core;
   private final CommandRouter router;
@@ -88,7 +83,7 @@ final class ProxyLoop implements ProxyCore.Shell {
       ProxyConfig config,
       ProxyFacts facts,
       ShardHandshake handshake) {
-    this.transport = transport;
+    this.dialer = new Dialer(transport, loop);
     this.loop = loop;
     this.handshake = handshake;
     this.facts = facts;
@@ -388,30 +383,11 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public ShardSocket connect(SocketOwner lane) {
+    // With fewer shards no node has reason to say yes.
+    boolean mayShare =
+        lane.sharesSockets() && core.routing().topology().shards().size() >= Doors.FEWEST_COPIES;
     ShardConnection connection = new ShardConnection(this, lane);
-    Endpoint endpoint = lane.target().endpoint();
-    ChannelFuture connecting =
-        transport
-            .connector(loop)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) ShardLane.CONNECT_TIMEOUT_MS)
-            .handler(
-                new ChannelInitializer<>() {
-                  @Override
-                  protected void initChannel(Channel shard) {
-                    Tls.ofProcess()
-                        .dial(shard, () -> ReceiveBuffers.install(shard, connection::incomplete));
-                    shard.pipeline().addLast(connection);
-                  }
-                })
-            .connect(endpoint.host(), endpoint.port());
-    connecting.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            transport.guard(connecting.channel());
-          } else {
-            loop.execute(connection::failed);
-          }
-        });
+    connection.dial(dialer, mayShare ? handshake.trunkLogin() : Optional.empty());
     return connection;
   }
 

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vedette.node.proxy.lane.ShardHandshake;
+import io.vedette.node.proxy.lane.ShardLane;
 import io.vedette.node.proxy.lane.ShardSocket;
 import io.vedette.node.proxy.lane.ShardTarget;
 import io.vedette.node.proxy.lane.SocketOwner;
@@ -14,8 +15,11 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.transport.PagesBuf;
 import io.vedette.protocol.transport.ReceiveBuffers;
+import io.vedette.protocol.transport.trunk.Caller;
+import io.vedette.protocol.transport.trunk.Dialer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * The socket under a lane of any kind: shakes hands, then cuts what it reads into replies for the
  * lane.
  */
-final class ShardConnection extends ChannelInboundHandlerAdapter implements ShardSocket {
+final class ShardConnection extends ChannelInboundHandlerAdapter implements ShardSocket, Caller {
   private static final Logger LOG = LoggerFactory.getLogger(ShardConnection.class);
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 1024 * 1024;
@@ -33,6 +37,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
   private final SocketOwner lane;
   private ShardTarget target;
   private final ReplyScanner scanner = new ReplyScanner();
+  private Runnable hangUp;
   private Channel channel;
   private ByteBuf out;
   private byte[] in = new byte[INITIAL_BYTES];
@@ -58,6 +63,12 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
     this.loop = loop;
     this.lane = lane;
     this.target = lane.target();
+  }
+
+  /** Begins to connect; see {@link Dialer.Call#trunkLogin}. */
+  void dial(Dialer dialer, Optional<byte[]> trunkLogin) {
+    int timeoutMs = (int) ShardLane.CONNECT_TIMEOUT_MS;
+    hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", trunkLogin), this);
   }
 
   @Override
@@ -121,7 +132,8 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
   }
 
   /** The reply of which more bytes are to come, if it is a long string; else null. */
-  PagedBytes incomplete() {
+  @Override
+  public PagedBytes incomplete() {
     return arriving;
   }
 
@@ -227,8 +239,8 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
     }
   }
 
-  /** Connecting failed. */
-  void failed() {
+  @Override
+  public void failed(String reason) {
     loop.clock();
     lane.onConnectFailed(this);
   }
@@ -271,8 +283,6 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
   @Override
   public void close() {
     closed = true;
-    if (channel != null) {
-      channel.close();
-    }
+    hangUp.run();
   }
 }

@@ -68,6 +68,10 @@ package io.vedette.protocol.resp;
  * The clients of a connection that has said {@code CLIENT CONFIRM <policy>} all have this policy.
  *
  * <p>{@code VEDETTE SCRIPT <source>} has the shard know a script as if EVAL had brought it.
+ *
+ * <p>{@code VEDETTE TRUNK} may be asked on a new connection, by replicas too, behind {@code AUTH}
+ * at most. After {@code +TRUNK <loop> <door>} it carries frames instead of RESP, for any number of
+ * connections to the copies of that event loop. After any other answer it is what it was.
  */
 public final class ProxyCommands {
   /** The command's name. */
@@ -75,6 +79,9 @@ public final class ProxyCommands {
 
   /** Subcommand of the handshake. */
   public static final String PROXY = "PROXY";
+
+  /** Subcommand that has a connection carry others. */
+  public static final String TRUNK = "TRUNK";
 
   /** Subcommand that waits for replicas without blocking the connection. */
   public static final String WAIT = "WAIT";

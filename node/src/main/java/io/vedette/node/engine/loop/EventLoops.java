@@ -4,6 +4,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.vedette.protocol.transport.Processors;
 import io.vedette.protocol.transport.Transport;
+import io.vedette.protocol.transport.trunk.Dialer;
+import io.vedette.protocol.transport.trunk.Doors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -18,6 +20,8 @@ public final class EventLoops {
   private final Transport transport;
   private final IoEventLoopGroup group;
   private final List<EventLoop> loops = new ArrayList<>();
+  private final List<Doors> doors = new ArrayList<>();
+  private final List<Dialer> dialers = new ArrayList<>();
 
   /** Starts the given number of loops on the given transport and processors. */
   public EventLoops(Transport transport, int count, Processors processors) {
@@ -25,6 +29,8 @@ public final class EventLoops {
     this.group = transport.newEventLoops(count, "loop", processors);
     for (int i = 0; i < count; i++) {
       loops.add(group.next());
+      doors.add(new Doors());
+      dialers.add(new Dialer(transport, loops.get(i)));
     }
   }
 
@@ -38,6 +44,16 @@ public final class EventLoops {
 
   public EventLoop loop(int index) {
     return loops.get(index);
+  }
+
+  /** Where trunks lead that end at loop {@code index}. */
+  public Doors doors(int index) {
+    return doors.get(index);
+  }
+
+  /** What makes the connections of loop {@code index}. */
+  public Dialer dialer(int index) {
+    return dialers.get(index);
   }
 
   public List<EventLoop> all() {

@@ -29,6 +29,7 @@ import io.vedette.store.command.Session;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Optional;
 
 /**
  * One client socket: its bytes become batches, a batch becomes one message to the shard, and the
@@ -68,6 +69,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   /** Whether the client has left, so that its replies go nowhere. */
   private boolean takesNothing;
+
+  /** Whether the socket has become a trunk, which is not this client's to close. */
+  private boolean isTrunk;
 
   ClientConnection(PortCommons port, ShardInbox shard) {
     this.port = port;
@@ -265,6 +269,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    disconnected();
+  }
+
+  private void disconnected() {
     takesNothing = ended;
     untaken.giveBack();
     if (receiving != null && !awaitsLogin) {
@@ -377,13 +385,37 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
+  public Optional<String> becomeTrunk() {
+    // A client that has sent more, or has left, does not wait for the answer as it must.
+    Optional<String> offer =
+        receiving == null && !ended ? port.doors().makeTrunk(channel, this) : Optional.empty();
+    isTrunk |= offer.isPresent();
+    return offer;
+  }
+
+  @Override
   public void close() {
-    channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+    if (isTrunk) {
+      leaveTrunk();
+    } else {
+      channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+    }
   }
 
   @Override
   public void abort() {
-    channel.close();
+    if (isTrunk) {
+      leaveTrunk();
+    } else {
+      channel.close();
+    }
+  }
+
+  private void leaveTrunk() {
+    if (!ended) {
+      ended = true;
+      disconnected();
+    }
   }
 
   /** As Redis writes it; all clients of a unix socket have its path, and no port. */

@@ -11,6 +11,7 @@ import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.transport.trunk.Doors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class ShardPort {
   private final ListeningSockets sockets;
   private final ListeningSockets tlsSockets;
 
+  /** The number by which branches of trunks lead here. */
+  private int door;
+
   /** Null unless there is one. */
   private Channel unixSocket;
 
@@ -39,11 +43,17 @@ public final class ShardPort {
    * A port that does not listen yet.
    *
    * @param loop the shard's own
+   * @param doors of that loop
    * @param backlog {@code tcp-backlog}
    */
   public ShardPort(
-      PortSettings settings, Transport transport, EventLoop loop, ShardInbox shard, int backlog) {
-    this.commons = new PortCommons(settings);
+      PortSettings settings,
+      Transport transport,
+      EventLoop loop,
+      Doors doors,
+      ShardInbox shard,
+      int backlog) {
+    this.commons = new PortCommons(settings, doors);
     this.transport = transport;
     this.loop = loop;
     this.shard = shard;
@@ -85,7 +95,18 @@ public final class ShardPort {
    *     message is for the operator, and nothing has changed
    */
   public void listen(List<BindAddress> addresses, int number) throws IOException {
-    onLoop(() -> sockets.listen(addresses, number));
+    onLoop(
+        () -> {
+          sockets.listen(addresses, number);
+          commons.doors().close(door);
+          door = number;
+          commons.doors().open(door, this::acceptBranch);
+        });
+  }
+
+  private void acceptBranch(Channel branch) {
+    branch.config().setWriteBufferWaterMark(REPLY_LIMITS);
+    branch.pipeline().addLast(new ClientConnection(commons, shard));
   }
 
   /** The same for {@code tls-port}, beside the other. */
@@ -139,6 +160,7 @@ public final class ShardPort {
   public void close() {
     loop.execute(
         () -> {
+          commons.doors().close(door);
           sockets.close();
           tlsSockets.close();
           if (unixSocket != null) {

@@ -14,6 +14,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.Interruption;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
+import java.util.Optional;
 
 /**
  * The commands by which a proxy binds its connection to a master and waits for replicas and disks.
@@ -38,6 +39,7 @@ public final class ProxyHandlers {
       ShardClock clock) {
     ProxyHandlers handlers = new ProxyHandlers(control, replication, clock);
     commands.register("vedette|proxy", handlers::shakeHands);
+    commands.register("vedette|trunk", ProxyHandlers::becomeTrunk);
     commands.register("vedette|wait", handlers::await);
     commands.register("vedette|waitaof", handlers::awaitDurable);
     commands.register("vedette|await", new OfferHandler(waits, clock)::await);
@@ -66,6 +68,12 @@ public final class ProxyHandlers {
     }
     x.session().proxy(new ProxySocket(x.text(2)));
     x.reply().ok();
+  }
+
+  private static void becomeTrunk(Execution x) {
+    Optional<String> offer = x.session().socket().becomeTrunk();
+    x.session().closeAfterReply(offer.isPresent());
+    x.reply().simple(offer.orElse("NO"));
   }
 
   static CommandError stale(String reason) {

@@ -1,5 +1,6 @@
 package io.vedette.node.part.replication;
 
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
@@ -23,6 +24,16 @@ public record HandshakeSettings(
     long knownEpoch,
     SlotSet slots,
     String historyPath) {
+
+  /** The command that tells who it is; no bytes where there is no password. */
+  byte[] login() {
+    if (password.isEmpty()) {
+      return new byte[0];
+    }
+    return user.isEmpty()
+        ? CommandText.of("AUTH", password)
+        : CommandText.of("AUTH", user, password);
+  }
 
   /** The password does not belong in any log. */
   @Override

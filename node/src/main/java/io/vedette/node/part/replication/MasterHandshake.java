@@ -139,12 +139,7 @@ public final class MasterHandshake {
       return failed("Error reply to PING from master: " + line);
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    if (!settings.password().isEmpty()) {
-      out.writeBytes(
-          settings.user().isEmpty()
-              ? CommandText.of("AUTH", settings.password())
-              : CommandText.of("AUTH", settings.user(), settings.password()));
-    }
+    out.writeBytes(settings.login());
     String port = Integer.toString(settings.listeningPort());
     out.writeBytes(CommandText.of("REPLCONF", "listening-port", port));
     if (!settings.announcedHost().isEmpty()) {

@@ -1,28 +1,23 @@
 package io.vedette.node.part.replication;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
 import io.netty.channel.unix.UnixChannel;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.transport.SocketNames;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.transport.trunk.Dialer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -63,9 +58,10 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   /**
    * Where a copy's sockets run.
    *
-   * @param loop the event loop of its port
+   * @param dialer of the event loop of its port
+   * @param asksForTrunks whether that loop has so many links that they should share sockets
    */
-  public record Sockets(Transport transport, EventLoop loop) {}
+  public record Sockets(Dialer dialer, BooleanSupplier asksForTrunks) {}
 
   /**
    * Where a copy's links run and whom they tell.
@@ -88,7 +84,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   private final MasterSocketAdapter socket;
   private final MasterInput input;
   private final ArrayDeque<CommandBatch> freeBatches = new ArrayDeque<>();
-  private Channel channel;
+  private Runnable hangUp = () -> {};
   private int silentSeconds;
   private boolean over;
 
@@ -126,35 +122,16 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void beginToConnect() {
     tell(new LinkEvent.Changed(target.number(), MasterView.Link.CONNECTING));
-    Bootstrap bootstrap =
-        environment
-            .sockets
-            .transport
-            .connector(environment.sockets.loop)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-            .handler(
-                new ChannelInitializer<>() {
-                  @Override
-                  protected void initChannel(Channel connecting) {
-                    Tls.ofProcess().dial(connecting, () -> {});
-                    connecting.pipeline().addLast(socket);
-                  }
-                });
-    String source = environment.source.get();
-    if (!source.isEmpty()) {
-      bootstrap.localAddress(source, 0);
-    }
-    ChannelFuture connecting = bootstrap.connect(target.master().host(), target.master().port());
-    channel = connecting.channel();
-    ActorRef<Message> self = getContext().getSelf();
-    connecting.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            environment.sockets.transport.guard(connecting.channel());
-          } else {
-            self.tell(new Closed(String.valueOf(done.cause().getMessage())));
-          }
-        });
+    Sockets sockets = environment.sockets;
+    Optional<byte[]> trunkLogin =
+        sockets.asksForTrunks.getAsBoolean()
+            ? Optional.of(target.settings().login())
+            : Optional.empty();
+    hangUp =
+        sockets.dialer.dial(
+            new Dialer.Call(
+                target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), trunkLogin),
+            socket);
   }
 
   @Override
@@ -195,7 +172,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
       case Read read -> socket.read(read.on);
       case EverySecond _ -> {
         // Who does not listen hears nothing.
-        silentSeconds = channel.config().isAutoRead() ? silentSeconds + 1 : 0;
+        silentSeconds = socket.isRead() ? silentSeconds + 1 : 0;
         if (!over && silentSeconds * 1000L > target.timeoutMs()) {
           lost("nothing heard for " + target.timeoutMs() + " ms");
         }
@@ -213,6 +190,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private Session session() {
+    Channel channel = socket.channel();
     Session session =
         new Session(
             SocketNames.newId(),
@@ -227,7 +205,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private int fileDescriptor() {
-    return channel instanceof UnixChannel unix ? unix.fd().intValue() : -1;
+    return socket.channel() instanceof UnixChannel unix ? unix.fd().intValue() : -1;
   }
 
   private void lost(String reason) {
@@ -241,9 +219,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void disconnect() {
     socket.fallSilent();
-    if (channel != null) {
-      channel.close();
-    }
+    hangUp.run();
   }
 
   private void tell(LinkEvent event) {
@@ -251,6 +227,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void send(byte[] bytes) {
+    Channel channel = socket.channel();
     channel.writeAndFlush(channel.alloc().directBuffer(bytes.length).writeBytes(bytes));
   }
 

@@ -2,16 +2,17 @@ package io.vedette.node.part.replication;
 
 import akka.actor.typed.ActorRef;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelConfig;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vedette.protocol.transport.trunk.Caller;
 import java.util.ArrayDeque;
 
 /**
  * Turns what happens at the socket of a {@link MasterLink} into messages to it. Lives on the same
  * event loop.
  */
-final class MasterSocketAdapter extends ChannelInboundHandlerAdapter {
+final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements Caller {
   private static final int ARRAY_BYTES = 16 * 1024;
   private static final int MAX_POOLED_ARRAYS = 64;
 
@@ -23,7 +24,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter {
 
   private final ActorRef<MasterLink.Message> link;
   private final ArrayDeque<byte[]> free = new ArrayDeque<>();
-  private ChannelConfig config;
+  private Channel channel;
   private boolean isWanted = true;
   private boolean isFull;
   private long waitingBytes;
@@ -37,9 +38,18 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter {
   /** Goes on reading, or leaves what comes to the socket. */
   void read(boolean on) {
     isWanted = on;
-    if (config != null) {
-      config.setAutoRead(isWanted && !isFull);
+    if (channel != null) {
+      channel.config().setAutoRead(isRead());
     }
+  }
+
+  boolean isRead() {
+    return isWanted && !isFull;
+  }
+
+  /** There is one once the link was told that it is open. */
+  Channel channel() {
+    return channel;
   }
 
   /** Nobody listens any more. */
@@ -64,7 +74,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    config = context.channel().config();
+    channel = context.channel();
     read(isWanted);
   }
 
@@ -97,6 +107,13 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext context) {
     if (!silent) {
       link.tell(new MasterLink.Closed("connection closed by the master"));
+    }
+  }
+
+  @Override
+  public void failed(String reason) {
+    if (!silent) {
+      link.tell(new MasterLink.Closed(reason));
     }
   }
 

@@ -1,8 +1,10 @@
 package io.vedette.node.proxy.lane;
 
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +30,14 @@ public final class ShardHandshake {
   /** Writes the lines of a new connection to a master and answers their number. */
   public int write(ReplyBuffer out, ShardTarget target, int protocol) {
     return login(out, protocol) + introduce(out, target);
+  }
+
+  /** What gives leave to ask for a trunk; empty where the shards know none. */
+  public Optional<byte[]> trunkLogin() {
+    String password = masterAuth.get();
+    return toVedette
+        ? Optional.of(password.isEmpty() ? new byte[0] : CommandText.of("AUTH", password))
+        : Optional.empty();
   }
 
   /** Writes those of them that any copy accepts. */

@@ -118,6 +118,11 @@ public final class ShardLane implements SocketOwner, WaitPlace {
   }
 
   @Override
+  public boolean sharesSockets() {
+    return true;
+  }
+
+  @Override
   public int protocol() {
     return protocol;
   }

@@ -18,6 +18,11 @@ public interface SocketOwner {
     return true;
   }
 
+  /** Whether it says so much that a socket is worth sharing with those to other shards. */
+  default boolean sharesSockets() {
+    return false;
+  }
+
   /** RESP version of its replies. */
   int protocol();
 

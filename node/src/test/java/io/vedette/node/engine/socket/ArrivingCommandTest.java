@@ -10,6 +10,7 @@ import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.protocol.transport.trunk.Doors;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -23,7 +24,7 @@ class ArrivingCommandTest {
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> shard = new ArrayDeque<>();
-  private final PortCommons port = new PortCommons(new PortSettings());
+  private final PortCommons port = new PortCommons(new PortSettings(), new Doors());
   private EmbeddedChannel channel;
   private EmbeddedChannel operator;
 

@@ -10,6 +10,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.protocol.transport.trunk.Doors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,8 @@ class ClientConnectionTest {
     PortSettings settings = new PortSettings();
     settings.passwordRequired = () -> true;
     channel =
-        new EmbeddedChannel(new ClientConnection(new PortCommons(settings), shard.getRef()::tell));
+        new EmbeddedChannel(
+            new ClientConnection(new PortCommons(settings, new Doors()), shard.getRef()::tell));
     runShard();
   }
 

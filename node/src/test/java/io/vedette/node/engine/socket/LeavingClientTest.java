@@ -12,6 +12,7 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.protocol.transport.trunk.Doors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class LeavingClientTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final TestInbox<ShardMessage> shard = TestInbox.create();
   private final PortSettings settings = new PortSettings();
-  private final PortCommons port = new PortCommons(settings);
+  private final PortCommons port = new PortCommons(settings, new Doors());
   private EmbeddedChannel channel;
   private EmbeddedChannel other;
 

@@ -112,7 +112,7 @@ class MasterLinkTest {
         kit.spawn(
             MasterLink.create(
                 new MasterLink.Environment(
-                    new MasterLink.Sockets(loops.transport(), loops.loop(0)),
+                    new MasterLink.Sockets(loops.dialer(0), () -> false),
                     shard.getRef()::tell,
                     targets,
                     () -> ""),

@@ -3,6 +3,7 @@ package io.vedette.store.command;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.Optional;
 
 /** The connection behind a session, as far as the core may touch it. Shard's thread only. */
 public interface ClientSocket {
@@ -53,6 +54,14 @@ public interface ClientSocket {
   /** Number of the socket in this process, -1 if there is none. */
   default int fileDescriptor() {
     return -1;
+  }
+
+  /**
+   * Has the socket carry connections to other copies from now on; for this one it ends with {@link
+   * #close}. Returns what its peer is to be answered; empty if it stays what it is.
+   */
+  default Optional<String> becomeTrunk() {
+    return Optional.empty();
   }
 
   /** Closes the connection after what was sent has left. */

@@ -5,6 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A client's connection whose replies may be held back until what they say is durable. What is sent
@@ -157,6 +158,11 @@ public final class OrderedSocket implements ClientSocket {
   @Override
   public int fileDescriptor() {
     return connection.fileDescriptor();
+  }
+
+  @Override
+  public Optional<String> becomeTrunk() {
+    return connection.becomeTrunk();
   }
 
   @Override

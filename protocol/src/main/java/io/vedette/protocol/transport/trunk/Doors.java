@@ -1,0 +1,91 @@
+package io.vedette.protocol.transport.trunk;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The ports of one event loop that branches may lead to. Confined to that loop. */
+public final class Doors {
+  /** With fewer copies on a loop next to nothing would leave together. */
+  public static final int FEWEST_COPIES = 4;
+
+  /** Tells this loop from all others, those of earlier processes too. */
+  private final long loop = new SecureRandom().nextLong();
+
+  private final Map<Integer, Consumer<Channel>> open = new HashMap<>();
+  private volatile boolean takesTrunks;
+
+  /** Says whether trunks are wanted from now on. From any thread. */
+  public void takeTrunks(boolean wanted) {
+    takesTrunks = wanted;
+  }
+
+  public boolean takesTrunks() {
+    return takesTrunks;
+  }
+
+  /**
+   * Branches may come to a port from now on.
+   *
+   * @param accept gives each its handlers
+   */
+  public void open(int port, Consumer<Channel> accept) {
+    open.put(port, accept);
+  }
+
+  /** No more of them may; those that are there stay. */
+  public void close(int port) {
+    open.remove(port);
+  }
+
+  /**
+   * Makes a trunk of a connection that asks for it.
+   *
+   * @param former its handler so far, which may still send the answer
+   * @return the answer; empty if it stays what it is
+   */
+  public Optional<String> makeTrunk(Channel socket, ChannelHandler former) {
+    if (!takesTrunks
+        || socket instanceof Branch
+        || !socket.isActive()
+        || !(socket.localAddress() instanceof InetSocketAddress here)
+        || !open.containsKey(here.getPort())) {
+      return Optional.empty();
+    }
+    socket.pipeline().replace(former, null, new Accepted(socket, here));
+    return Optional.of(new TrunkOffer(loop, here.getPort()).text());
+  }
+
+  private final class Accepted extends Trunk {
+    private final InetSocketAddress here;
+
+    Accepted(Channel socket, InetSocketAddress here) {
+      super(socket);
+      this.here = here;
+    }
+
+    @Override
+    void onOpen(int id, int door) {
+      Consumer<Channel> accept = open.get(door);
+      if (accept == null) {
+        send(Frame.END, id, 0);
+        return;
+      }
+      Branch branch =
+          new Branch(
+              this, id, new InetSocketAddress(here.getAddress(), door), socket.remoteAddress());
+      accept.accept(branch);
+      add(branch);
+    }
+
+    @Override
+    void onBare() {
+      // Another one may be on its way: who has dialled closes.
+    }
+  }
+}
