@@ -40,7 +40,7 @@ public final class LoopMaintenance implements MaintenanceNotices.Port<ProxyClien
 
   /** Time passed; answers whether it wants to be told again. */
   boolean tick() {
-    ShardState awaited = core.shards().filter(ShardState::awaitsMaster).findFirst().orElse(null);
+    ShardState awaited = core.shards().awaited();
     noticedFromMs = awaited == null ? NEVER : Math.min(noticedFromMs, core.nowMs() + UNNOTICED_MS);
     if (core.nowMs() >= noticedFromMs) {
       waiting(awaited.name(), core.routing().topology());

@@ -7,23 +7,16 @@ import io.vedette.node.proxy.lane.Pending;
 import io.vedette.node.proxy.lane.ShardLane;
 import io.vedette.node.proxy.lane.ShardSocket;
 import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.ShardTarget;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One event loop's part of the proxy: the shards with their lanes, and what sessions and lanes
@@ -79,20 +72,15 @@ public final class ProxyCore implements LaneHost {
   private final PublishOrder publishOrder;
   private final LoopMaintenance maintenance;
 
-  private Routing routing = new Routing(Topology.none());
-  private ShardState[] shards = {};
+  private final KnownShards shards = new KnownShards(this);
+  private final StrayRoutes strays = new StrayRoutes(this);
   private final RoamingScripts roamingScripts = new RoamingScripts();
   private Homes homes;
   private AcrossShards across;
 
-  /** Counts shards that have given slots away, or are gone. */
-  private int handovers;
-
-  /** Shards that are gone, as long as something of theirs may be answered yet. */
-  private final List<ShardState> former = new ArrayList<>();
-
   private List<ShardLane> dirty = new ArrayList<>();
   private List<ShardLane> flushing = new ArrayList<>();
+  private boolean subscriptionsAreDirty;
   private List<ProxySession> paused = new ArrayList<>();
   private final ReplyTimes replyTimes = new ReplyTimes();
   private long nowNs;
@@ -145,8 +133,8 @@ public final class ProxyCore implements LaneHost {
 
   /** Does something once a shard knows all subscriptions so far, or cannot be reached. */
   void onceSubscribed(int shard, Runnable task) {
-    if (shard < shards.length) {
-      shards[shard].subscriptions().onceSettled(task);
+    if (shard < shards.size()) {
+      shards.get(shard).subscriptions().onceSettled(task);
     } else {
       task.run();
     }
@@ -203,24 +191,24 @@ public final class ProxyCore implements LaneHost {
 
   /** Another number than before: keys may be elsewhere since then. */
   public int handovers() {
-    return handovers;
+    return shards.handovers();
   }
 
   public Routing routing() {
-    return routing;
+    return shards.routing();
   }
 
   public ShardState shard(int index) {
-    return shards[index];
+    return shards.get(index);
   }
 
-  Stream<ShardState> shards() {
-    return Stream.of(shards);
+  KnownShards shards() {
+    return shards;
   }
 
   /** The shard of that name; empty if the topology has none. */
   public Optional<ShardState> shardNamed(String name) {
-    return shards().filter(shard -> shard.name().equals(name)).findFirst();
+    return shards.named(name);
   }
 
   @Override
@@ -249,107 +237,24 @@ public final class ProxyCore implements LaneHost {
 
   /** A newer topology: lanes to masters that changed are redirected, and what waits for keys. */
   public void onTopology(Topology topology) {
-    if (!topology.version().isNewerThan(routing.topology().version())) {
+    if (!topology.version().isNewerThan(routing().topology().version())) {
       return;
     }
-    maintenance.onTopology(routing.topology(), topology);
-    Routing now = new Routing(topology);
-    BitSet[] heirs = routing.heirs(now);
-    routing = now;
-    ShardState[] before = shards;
-    Map<String, ShardState> old = new HashMap<>();
-    for (ShardState shard : shards) {
-      old.put(shard.name(), shard);
-    }
-    shards = new ShardState[topology.shards().size()];
-    for (int i = 0; i < shards.length; i++) {
-      Shard shard = topology.shards().get(i);
-      ShardState known = old.remove(shard.name());
-      shards[i] = known != null ? known : new ShardState(this, shard.name(), i);
-    }
-    for (int i = 0; i < heirs.length; i++) {
-      if (!heirs[i].isEmpty()) {
-        handovers++;
-        bequeath(before[i], heirs[i]);
-      }
-    }
-    // What is asked of all shards does not end with one that is gone.
-    handovers += old.size();
-    for (int i = 0; i < shards.length; i++) {
-      shards[i].target(targetOf(topology.shards().get(i)));
-    }
-    for (int i = 0; i < heirs.length; i++) {
-      if (!heirs[i].isEmpty()) {
-        before[i].onSlotsLeft();
-      }
-    }
-    for (ShardState gone : old.values()) {
-      gone.retire(farewell(gone));
-      former.add(gone);
-    }
+    maintenance.onTopology(routing().topology(), topology);
+    shards.follow(topology, shell.sessions());
     subscribers.onTopology();
     shell.scheduleFlush();
     shell.scheduleTick();
   }
 
-  /** Its subscribers were awaited at that shard; meanwhile it may have moved once more. */
-  private void sendMessage(ShardLane lane, Pending stray, int home) {
-    if (homes.shardOf(stray.commands()) == home) {
-      lane.pass(stray, shards[home].lane(lane.protocol(), lane.policy()));
-    } else {
-      sendHome(lane, stray);
-    }
-  }
-
-  /** What clients wrote to a shard may be at others now, which WAIT is to ask as well. */
-  private void bequeath(ShardState giver, BitSet heirs) {
-    for (ProxySession session : shell.sessions()) {
-      if (session.written().wroteTo(giver)) {
-        heirs.stream().forEach(heir -> session.written().inherit(shards[heir], false));
-      }
-    }
-  }
-
-  private static ShardTarget targetOf(Shard shard) {
-    return new ShardTarget(
-        shard.name(), shard.masterCopy().endpoint(), shard.epoch(), shard.masterIncarnation());
-  }
-
-  private static String farewell(ShardState gone) {
-    return "MASTERDOWN " + gone.name() + " is not part of the database any more.";
-  }
-
   @Override
   public boolean isAtHome(ShardLane lane, CommandBatch request) {
-    int home = homes.shardOf(request);
-    int index = home == Routing.ANY_SHARD ? lane.shard().index() : home;
-    return index >= 0 && index < shards.length && shards[index] == lane.shard();
+    return strays.isAtHome(lane, request);
   }
 
   @Override
   public void sendHome(ShardLane lane, Pending stray) {
-    if (stray.lacked != null) {
-      Runnable behind = stray.behind;
-      if (!homes.spread(stray, stray.wholeCommands(), lane)) {
-        lane.release(stray);
-        fail(stray, "ERR " + ProxyCommands.FOREIGN_KEY);
-        behind.run();
-      }
-      return;
-    }
-    CommandBatch request = stray.commands();
-    int home = homes.shardOf(request);
-    if (home >= 0 && homes.isMessage(request)) {
-      publishOrder.onceHeard(home, () -> sendMessage(lane, stray, home));
-    } else if (home >= 0) {
-      lane.pass(stray, shards[home].lane(lane.protocol(), lane.policy()));
-    } else if (home == Routing.ANY_SHARD) {
-      lane.release(stray);
-      fail(stray, farewell(lane.shard()));
-    } else if (!homes.spread(stray, stray.wholeCommands(), lane)) {
-      lane.release(stray);
-      fail(stray, CommandErrors.CROSS_SLOT);
-    }
+    strays.sendHome(lane, stray);
   }
 
   @Override
@@ -372,7 +277,8 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public void scheduleFlush() {
+  public void flushSubscriptions() {
+    subscriptionsAreDirty = true;
     shell.scheduleFlush();
   }
 
@@ -414,41 +320,26 @@ public final class ProxyCore implements LaneHost {
       lane.flush();
     }
     lanes.clear();
-    for (ShardState shard : shards) {
-      shard.subscriptions().flush();
+    if (subscriptionsAreDirty) {
+      subscriptionsAreDirty = false;
+      shards.flushSubscriptions();
     }
     publishOrder.flush();
   }
 
   /** Connects to all masters before anybody asks for it; answers whether all connections stand. */
   public boolean connect() {
-    boolean all = shards.length > 0;
-    for (ShardState shard : shards) {
-      all &= shard.connect();
-    }
-    return all;
+    return shards.connect();
   }
 
   /** Asks the masters behind idle connections for a sign of life; returns when to call again. */
   public long probe() {
-    long pauseMs = Long.MAX_VALUE;
-    for (ShardState shard : shards) {
-      pauseMs = Math.min(pauseMs, shard.probe());
-    }
-    return pauseMs;
+    return shards.probe();
   }
 
   /** Time passed: lanes connect, and give up what waited too long. */
   public void tick() {
-    boolean again = subscribers.tick() | across.tick() | maintenance.tick();
-    for (ShardState shard : shards) {
-      again |= shard.tick();
-    }
-    if (!former.isEmpty()) {
-      former.removeIf(shard -> !shard.tick());
-      again |= !former.isEmpty();
-    }
-    if (again) {
+    if (subscribers.tick() | across.tick() | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
     }
   }
@@ -456,9 +347,7 @@ public final class ProxyCore implements LaneHost {
   /** A client is gone. */
   void forgetWaits(ProxySession gone) {
     gone.info().wait.clientLeft();
-    for (ShardState shard : shards) {
-      shard.forgetWaits(gone);
-    }
+    shards.forgetWaits(gone);
   }
 
   @Override

@@ -449,8 +449,8 @@ public final class ProxySession implements Asker {
         info.libraryName(),
         info.libraryVersion(),
         info.isEvictable(),
-        core.shards().filter(written::hasUnconfirmed).map(ShardState::name).toList(),
-        core.shards().filter(written::hasLost).map(ShardState::name).toList(),
+        core.shards().all().filter(written::hasUnconfirmed).map(ShardState::name).toList(),
+        core.shards().all().filter(written::hasLost).map(ShardState::name).toList(),
         core.nowMs() - info.connectedAtMs(),
         info.confirmedBy(),
         info.hearsOfMaintenance());
@@ -463,6 +463,7 @@ public final class ProxySession implements Asker {
    */
   void wroteBefore(List<String> shards, List<String> lost) {
     core.shards()
+        .all()
         .filter(shard -> shards.contains(shard.name()))
         .forEach(shard -> written.inherit(shard, lost.contains(shard.name())));
   }

@@ -19,8 +19,8 @@ public interface LaneHost {
   /** The lane has something to send at the end of the iteration. */
   void dirty(ShardLane lane);
 
-  /** Has every lane flush soon. */
-  void scheduleFlush();
+  /** Has every {@link SubscriptionLane} flush at the end of the iteration. */
+  void flushSubscriptions();
 
   /** Has every lane be told soon that time has passed. */
   void scheduleTick();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** What one event loop knows of one shard: its master, and the lanes towards it. */
 public final class ShardState {
@@ -214,8 +213,16 @@ public final class ShardState {
 
   /** Whether commands wait because no master takes them. */
   public boolean awaitsMaster() {
-    return Stream.concat(Arrays.stream(shared), watchLanes.stream())
-        .anyMatch(lane -> lane.state() != ShardLane.State.READY && lane.needsTick());
+    for (ShardLane lane : shared) {
+      if (awaitsMaster(lane)) {
+        return true;
+      }
+    }
+    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(ShardState::awaitsMaster);
+  }
+
+  private static boolean awaitsMaster(ShardLane lane) {
+    return lane.state() != ShardLane.State.READY && lane.needsTick();
   }
 
   /** Says something on every connection that there is. */
@@ -275,8 +282,10 @@ public final class ShardState {
     for (ShardLane lane : shared) {
       again |= tick(lane);
     }
-    for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
-      again |= tick(lane);
+    if (!watchLanes.isEmpty()) {
+      for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+        again |= tick(lane);
+      }
     }
     return again;
   }

@@ -93,7 +93,7 @@ public final class SubscriptionLane implements SocketOwner {
       if (isKnown) {
         subscribe(kind, name, wish);
       }
-      core.scheduleFlush();
+      core.flushSubscriptions();
     }
     if (who != null && !wish.confirmed) {
       who.awaits();
@@ -129,7 +129,7 @@ public final class SubscriptionLane implements SocketOwner {
     if (wish.confirmationsToCome == 0) {
       wishes.remove(key);
     }
-    core.scheduleFlush();
+    core.flushSubscriptions();
   }
 
   /** Whether the shard knows all that is wanted, or cannot be told soon. */
@@ -157,7 +157,7 @@ public final class SubscriptionLane implements SocketOwner {
     if (wish != null && wish.wanted) {
       wish.hearers = count;
       recounted.add(key);
-      core.scheduleFlush();
+      core.flushSubscriptions();
     }
   }
 
@@ -242,7 +242,7 @@ public final class SubscriptionLane implements SocketOwner {
       mustGreet = true;
       retry.succeeded();
       retry.atOnce();
-      core.scheduleFlush();
+      core.flushSubscriptions();
     } else {
       onTarget();
     }
@@ -257,7 +257,7 @@ public final class SubscriptionLane implements SocketOwner {
     }
     retry.succeeded();
     retry.atOnce();
-    core.scheduleFlush();
+    core.flushSubscriptions();
   }
 
   /** The shard is not in the topology any more: there is nothing to confirm. */
@@ -305,7 +305,7 @@ public final class SubscriptionLane implements SocketOwner {
       }
     }
     confirmations.begun();
-    core.scheduleFlush();
+    core.flushSubscriptions();
   }
 
   /** Something was refused, and it is not known what. */

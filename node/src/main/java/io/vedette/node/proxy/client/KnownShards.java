@@ -1,0 +1,162 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.LaneHost;
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.lane.ShardTarget;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The shards as one event loop knows them, from one topology to the next. Pure. */
+final class KnownShards {
+  private final LaneHost host;
+  private Routing routing = new Routing(Topology.none());
+  private ShardState[] shards = {};
+
+  /** Counts shards that have given slots away, or are gone. */
+  private int handovers;
+
+  /** Shards that are gone, as long as something of theirs may be answered yet. */
+  private final List<ShardState> former = new ArrayList<>();
+
+  KnownShards(LaneHost host) {
+    this.host = host;
+  }
+
+  Routing routing() {
+    return routing;
+  }
+
+  int handovers() {
+    return handovers;
+  }
+
+  int size() {
+    return shards.length;
+  }
+
+  ShardState get(int index) {
+    return shards[index];
+  }
+
+  Stream<ShardState> all() {
+    return Stream.of(shards);
+  }
+
+  Optional<ShardState> named(String name) {
+    return all().filter(shard -> shard.name().equals(name)).findFirst();
+  }
+
+  /** Lanes to masters that changed are redirected, and what waits for keys. */
+  void follow(Topology topology, Iterable<ProxySession> sessions) {
+    Routing now = new Routing(topology);
+    BitSet[] heirs = routing.heirs(now);
+    routing = now;
+    ShardState[] before = shards;
+    Map<String, ShardState> old = new HashMap<>();
+    for (ShardState shard : shards) {
+      old.put(shard.name(), shard);
+    }
+    shards = new ShardState[topology.shards().size()];
+    for (int i = 0; i < shards.length; i++) {
+      Shard shard = topology.shards().get(i);
+      ShardState known = old.remove(shard.name());
+      shards[i] = known != null ? known : new ShardState(host, shard.name(), i);
+    }
+    for (int i = 0; i < heirs.length; i++) {
+      if (!heirs[i].isEmpty()) {
+        handovers++;
+        bequeath(before[i], heirs[i], sessions);
+      }
+    }
+    // What is asked of all shards does not end with one that is gone.
+    handovers += old.size();
+    for (int i = 0; i < shards.length; i++) {
+      shards[i].target(targetOf(topology.shards().get(i)));
+    }
+    for (int i = 0; i < heirs.length; i++) {
+      if (!heirs[i].isEmpty()) {
+        before[i].onSlotsLeft();
+      }
+    }
+    for (ShardState gone : old.values()) {
+      gone.retire(farewell(gone));
+      former.add(gone);
+    }
+  }
+
+  /** What clients wrote to a shard may be at others now, which WAIT is to ask as well. */
+  private void bequeath(ShardState giver, BitSet heirs, Iterable<ProxySession> sessions) {
+    for (ProxySession session : sessions) {
+      if (session.written().wroteTo(giver)) {
+        heirs.stream().forEach(heir -> session.written().inherit(shards[heir], false));
+      }
+    }
+  }
+
+  private static ShardTarget targetOf(Shard shard) {
+    return new ShardTarget(
+        shard.name(), shard.masterCopy().endpoint(), shard.epoch(), shard.masterIncarnation());
+  }
+
+  /** The error of a command that only this shard could have answered. */
+  static String farewell(ShardState gone) {
+    return "MASTERDOWN " + gone.name() + " is not part of the database any more.";
+  }
+
+  /** One at which commands wait for a master; null if there is none. */
+  ShardState awaited() {
+    for (ShardState shard : shards) {
+      if (shard.awaitsMaster()) {
+        return shard;
+      }
+    }
+    return null;
+  }
+
+  void flushSubscriptions() {
+    for (ShardState shard : shards) {
+      shard.subscriptions().flush();
+    }
+  }
+
+  /** See {@link ProxyCore#connect()}. */
+  boolean connect() {
+    boolean all = shards.length > 0;
+    for (ShardState shard : shards) {
+      all &= shard.connect();
+    }
+    return all;
+  }
+
+  /** See {@link ProxyCore#probe}. */
+  long probe() {
+    long pauseMs = Long.MAX_VALUE;
+    for (ShardState shard : shards) {
+      pauseMs = Math.min(pauseMs, shard.probe());
+    }
+    return pauseMs;
+  }
+
+  /** Time passed; answers whether it wants to be told again. */
+  boolean tick() {
+    boolean again = false;
+    for (ShardState shard : shards) {
+      again |= shard.tick();
+    }
+    former.removeIf(shard -> !shard.tick());
+    return again || !former.isEmpty();
+  }
+
+  void forgetWaits(ProxySession gone) {
+    for (ShardState shard : shards) {
+      shard.forgetWaits(gone);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+
+/** Where commands go that wait at a shard which does not have their keys, or not all. Pure. */
+final class StrayRoutes {
+  private final ProxyCore core;
+
+  StrayRoutes(ProxyCore core) {
+    this.core = core;
+  }
+
+  boolean isAtHome(ShardLane lane, CommandBatch request) {
+    int home = core.homes().shardOf(request);
+    int index = home == Routing.ANY_SHARD ? lane.shard().index() : home;
+    return index >= 0 && index < core.shards().size() && core.shard(index) == lane.shard();
+  }
+
+  void sendHome(ShardLane lane, Pending stray) {
+    Homes homes = core.homes();
+    if (stray.lacked != null) {
+      Runnable behind = stray.behind;
+      if (!homes.spread(stray, stray.wholeCommands(), lane)) {
+        fail(lane, stray, "ERR " + ProxyCommands.FOREIGN_KEY);
+        behind.run();
+      }
+      return;
+    }
+    CommandBatch request = stray.commands();
+    int home = homes.shardOf(request);
+    if (home >= 0 && homes.isMessage(request)) {
+      core.publishOrder().onceHeard(home, () -> sendMessage(lane, stray, home));
+    } else if (home >= 0) {
+      pass(lane, stray, home);
+    } else if (home == Routing.ANY_SHARD) {
+      fail(lane, stray, KnownShards.farewell(lane.shard()));
+    } else if (!homes.spread(stray, stray.wholeCommands(), lane)) {
+      fail(lane, stray, CommandErrors.CROSS_SLOT);
+    }
+  }
+
+  /** Its subscribers were awaited at that shard; meanwhile it may have moved once more. */
+  private void sendMessage(ShardLane lane, Pending stray, int home) {
+    if (core.homes().shardOf(stray.commands()) == home) {
+      pass(lane, stray, home);
+    } else {
+      sendHome(lane, stray);
+    }
+  }
+
+  private void pass(ShardLane lane, Pending stray, int home) {
+    lane.pass(stray, core.shard(home).lane(lane.protocol(), lane.policy()));
+  }
+
+  private void fail(ShardLane lane, Pending stray, String error) {
+    lane.release(stray);
+    core.fail(stray, error);
+  }
+}
