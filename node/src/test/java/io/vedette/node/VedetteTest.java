@@ -61,7 +61,8 @@ class VedetteTest {
     try (Vedette redis = Vedette.start();
         Jedis client = client(redis)) {
       assertThatThrownBy(() -> client.sendCommand(() -> "SHUTDOWN".getBytes()))
-          .isInstanceOf(JedisConnectionException.class);
+          .isInstanceOf(JedisConnectionException.class)
+          .hasMessageContaining("end of stream");
       await().until(() -> isGone(redis));
     }
   }

@@ -57,13 +57,35 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     /** Whether the sockets are only looked at, and not waited for. */
     private boolean isLooking;
 
+    private boolean hasLastTurn;
+
     Loop(EventLoopThreads group, Executor thread, IoHandlerFactory handlers) {
       super(group, thread, handlers);
       terminationFuture().addListener(_ -> alarm.end());
     }
 
+    /**
+     * Netty closes a loop's sockets between its input and its tasks. One that is told to end later
+     * in its turn needs another, or they would stay open.
+     */
+    @Override
+    protected boolean confirmShutdown() {
+      if (isShuttingDown() && !hasLastTurn) {
+        hasLastTurn = true;
+        execute(() -> {});
+        return false;
+      }
+      return super.confirmShutdown();
+    }
+
     @Override
     protected int runIo() {
+      int done = gatherInput();
+      hasLastTurn = isShuttingDown();
+      return done;
+    }
+
+    private int gatherInput() {
       long pauseNs = coalescing.pauseNs(System.nanoTime());
       if (pauseNs > 0 && !hasTasks()) {
         // With io_uring replies leave only now.

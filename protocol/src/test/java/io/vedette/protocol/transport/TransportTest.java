@@ -85,6 +85,26 @@ class TransportTest {
     }
   }
 
+  /** Netty's io_uring may end before it has closed them; such loops end only with their process. */
+  @ParameterizedTest
+  @EnumSource(names = {"EPOLL", "NIO"})
+  void aLoopThatIsToldToEndAmidItsTasksClosesItsSockets(Transport transport) throws Exception {
+    if (!transport.isAvailable()) {
+      return;
+    }
+    var loops = transport.newEventLoops(1, "test");
+    Channel server =
+        transport.listener(loops).childHandler(new Echo()).bind("127.0.0.1", 0).sync().channel();
+    try (Socket client = new Socket()) {
+      client.connect(server.localAddress());
+      client.setSoTimeout(60_000);
+      client.getOutputStream().write(7);
+      assertThat(client.getInputStream().read()).isEqualTo(7);
+      loops.execute(() -> loops.shutdownGracefully(0, 1, TimeUnit.SECONDS));
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
+    }
+  }
+
   /** Together they send several times what the ring of buffers holds, before anything is read. */
   @Test
   void aRingThatRunsEmptyLosesAndMixesNothing() throws Exception {

@@ -13,6 +13,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.Transport;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +45,7 @@ class TrunkTest {
 
   private final Doors doors = new Doors();
   private final BlockingQueue<End> accepted = new LinkedBlockingQueue<>();
+  private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private Transport transport;
   private EventLoopGroup loops;
   private EventLoop here;
@@ -63,6 +67,7 @@ class TrunkTest {
   @AfterEach
   void stop() throws InterruptedException {
     if (loops != null) {
+      sockets.close().await();
       loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
     }
   }
@@ -259,12 +264,14 @@ class TrunkTest {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel socket) {
+                    sockets.add(socket);
                     socket.pipeline().addLast(new Answer());
                   }
                 })
             .bind("127.0.0.1", 0)
             .sync()
             .channel();
+    sockets.add(listener);
     int port = ((InetSocketAddress) listener.localAddress()).getPort();
     there.submit(() -> doors.open(port, this::accept)).sync();
     return port;
@@ -287,7 +294,8 @@ class TrunkTest {
 
   private Pair connect(int port) throws Exception {
     End near = dial(port);
-    await(near.active);
+    Channel channel = await(near.active);
+    sockets.add(channel instanceof Branch ? channel.parent() : channel);
     return new Pair(near, accepted.poll(PATIENCE_SECONDS, TimeUnit.SECONDS));
   }
 
