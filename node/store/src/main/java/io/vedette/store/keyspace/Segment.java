@@ -217,11 +217,8 @@ final class Segment {
     long next = Long.MIN_VALUE >>> depth;
     Segment low = new Segment(depth + 1, prefix, snapshotSeen);
     Segment high = new Segment(depth + 1, prefix | next, snapshotSeen);
-    // Entries lie all over the heap: in short loops the waits for them overlap.
+    // All hashes first: entries lie all over the heap, and so the waits for them overlap.
     long[] hashes = new long[SLOTS];
-    for (int i = 0; i < SLOTS; i++) {
-      hashes[i] = Entry.touch(slots[i]);
-    }
     for (int i = 0; i < SLOTS; i++) {
       if (slots[i] != null) {
         hashes[i] = Entry.hash(seed, slots[i]);
