@@ -49,7 +49,10 @@
     <redisson.version>4.8.0</redisson.version>
     <spring-integration.version>7.0.2</spring-integration.version>
     <google-java-format.version>1.34.1</google-java-format.version>
-    <test.jvm.flags>-XX:+UseCompactObjectHeaders -XX:+UseParallelGC -Xmx1g -Xss8m
+    <!-- Most JVMs of tests end before the slow compiler has paid for itself; 4 lets it work everywhere. -->
+    <test.compiler.level>1</test.compiler.level>
+    <test.compiler>-XX:TieredStopAtLevel=${test.compiler.level}</test.compiler>
+    <test.jvm.flags>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders -XX:+UseParallelGC -Xmx1g -Xss8m
       --sun-misc-unsafe-memory-access=allow
       --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED

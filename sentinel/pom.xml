@@ -11,6 +11,11 @@
   <artifactId>vedette-sentinel</artifactId>
   <name>Vedette: sentinel</name>
 
+  <properties>
+    <!-- Simulations run for long. -->
+    <test.compiler.level>4</test.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.vedette</groupId>

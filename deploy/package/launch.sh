@@ -23,7 +23,7 @@ record_starts() {
   say "recording how the processes start, so that they start fast (once; about a minute)"
   rm -rf "$caches.new" && mkdir -p "$caches.new" || return
   if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&- &&
-    archive_classes server server >>"$log" 2>&1 9>&- && archive_classes node server node proxy >>"$log" 2>&1 9>&-; then
+    archive_both >>"$log" 2>&1 9>&-; then
     rm "$caches.new"/{server,node,proxy}.aot
     rm -rf "$caches"
     mv "$caches.new" "$caches"
@@ -34,15 +34,23 @@ record_starts() {
   fi
 }
 
+# Side by side: each takes one processor.
+archive_both() {
+  local status=0
+  archive_classes server server &
+  archive_classes node server node proxy || status=1
+  wait $! && return $status
+}
+
 # ROLE RECORDED...: makes a role's archive of the classes that the recorded roles have listed.
 archive_classes() (
   cd "$caches.new" || exit
   role=$1
   shift
   # Classes have other numbers in each list.
-  sed 's/ id: [0-9]*$//' "${@/%/.aot}" | awk '!/ source: / && !seen[$0]++' >classes
-  export VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=$role.jsa"
-  VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm classes
+  sed 's/ id: [0-9]*$//' "${@/%/.aot}" | awk '!/ source: / && !seen[$0]++' >"$role.classes"
+  export VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=$role.classes -XX:SharedArchiveFile=$role.jsa"
+  VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
 # Sets maxmemory to the bytes that the process will find in its configuration, where the last word counts; 0: none.

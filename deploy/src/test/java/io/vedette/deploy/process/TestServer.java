@@ -33,7 +33,9 @@ public final class TestServer implements AutoCloseable {
 
   /** Starts it on a free port and waits for its first PONG. */
   public static TestServer start(String name, String... directives) {
-    return startIn(TestFolder.of(name), directives);
+    // With both compilers, as for users: long runs of commands shall meet the code that those get.
+    Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4");
+    return startIn(launcher, TestFolder.of(name), directives);
   }
 
   /** The same in a folder that may hold data already. */
