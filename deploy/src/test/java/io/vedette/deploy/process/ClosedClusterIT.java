@@ -68,6 +68,7 @@ class ClosedClusterIT {
         TestDeployment.startSmall(
             "closed-cluster",
             SHARDS,
+            "trunk-min-copies=" + SHARDS,
             "port=0",
             "tls-cert-file=" + HOST.resolve("host.crt"),
             "tls-key-file=" + HOST.resolve("host.key"),

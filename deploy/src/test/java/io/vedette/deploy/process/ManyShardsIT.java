@@ -35,7 +35,11 @@ class ManyShardsIT {
     // Who is killed refuses connections at once; a slow machine shall not look like a death.
     cluster =
         TestDeployment.startSmall(
-            "many-shards", SHARDS, "confirm-writes=replica", "down-after-milliseconds=5000");
+            "many-shards",
+            SHARDS,
+            "trunk-min-copies=4",
+            "confirm-writes=replica",
+            "down-after-milliseconds=5000");
   }
 
   @AfterAll

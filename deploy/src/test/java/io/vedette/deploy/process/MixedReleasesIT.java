@@ -59,7 +59,7 @@ class MixedReleasesIT {
   private static List<String> up(Path dir) {
     List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
     command.add(Integer.toString(Servers.ports(1)));
-    // So many shards that this release asks for trunks.
+    // So many shards that a proxy of this release asks for trunks.
     command.addAll(List.of("--nodes", "2", "--replicas", "1", "--shards", "4"));
     command.addAll(List.of("--set", "appendonly=yes"));
     return command;

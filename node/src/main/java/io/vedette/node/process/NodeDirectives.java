@@ -6,6 +6,7 @@ import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
+import io.vedette.protocol.transport.trunk.Doors;
 import io.vedette.protocol.wire.Admission;
 import io.vedette.protocol.wire.ControlDirectives;
 import java.util.List;
@@ -33,8 +34,9 @@ public final class NodeDirectives {
   static final Directive<Integer> PROXY_PORT =
       Directive.integer("proxy-port", 0, 0, 65_535).immutable();
 
-  /** Whether connections to and from an event loop with many copies share sockets. */
-  static final Directive<Boolean> TRUNKS = Directive.yesNo("trunks", true).immutable();
+  /** From so many copies on an event loop, connections to and from it share sockets. */
+  static final Directive<Integer> TRUNK_MIN_COPIES =
+      Directive.integer("trunk-min-copies", 32, Doors.FEWEST_COPIES, Integer.MAX_VALUE).immutable();
 
   private NodeDirectives() {}
 
@@ -53,7 +55,7 @@ public final class NodeDirectives {
         ControlDirectives.JOIN,
         ANNOUNCE,
         PROXY_PORT,
-        TRUNKS,
+        TRUNK_MIN_COPIES,
         DrillPart.ENABLE_DRILLS,
         SlotsPart.CLUSTER_CLIENTS,
         ProxyDirectives.PARK_TIMEOUT,

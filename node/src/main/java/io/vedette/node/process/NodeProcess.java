@@ -41,7 +41,6 @@ import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.Processors;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.transport.trunk.Doors;
 import io.vedette.protocol.wire.Admission;
 import io.vedette.protocol.wire.ControlWire;
 import io.vedette.protocol.wire.Inquiry;
@@ -254,7 +253,7 @@ public final class NodeProcess {
             .filter(shard -> loopOf(host, shard) == loop)
             .filter(shard -> topology.shards().get(shard).copy(identity.name()).isPresent())
             .count();
-    return copies >= Doors.FEWEST_COPIES && host.config().get(NodeDirectives.TRUNKS);
+    return copies >= host.config().get(NodeDirectives.TRUNK_MIN_COPIES);
   }
 
   private static Behavior<Void> guardian(

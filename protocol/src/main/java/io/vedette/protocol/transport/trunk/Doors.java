@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** The ports of one event loop that branches may lead to. Confined to that loop. */
 public final class Doors {
-  /** With fewer copies on a loop next to nothing would leave together. */
+  /** No loop with fewer copies takes trunks: next to nothing would leave together. */
   public static final int FEWEST_COPIES = 4;
 
   /** Tells this loop from all others, those of earlier processes too. */
