@@ -14,8 +14,8 @@ public final class Doors {
   /** No loop with fewer copies takes trunks: next to nothing would leave together. */
   public static final int FEWEST_COPIES = 4;
 
-  /** Tells this loop from all others, those of earlier processes too. */
-  private final long loop = new SecureRandom().nextLong();
+  /** Tells this loop from all others, those of earlier processes too; 0 until somebody asks. */
+  private long loop;
 
   private final Map<Integer, Consumer<Channel>> open = new HashMap<>();
   private volatile boolean takesTrunks;
@@ -56,6 +56,9 @@ public final class Doors {
         || !(socket.localAddress() instanceof InetSocketAddress here)
         || !open.containsKey(here.getPort())) {
       return Optional.empty();
+    }
+    while (loop == 0) {
+      loop = new SecureRandom().nextLong();
     }
     socket.pipeline().replace(former, null, new Accepted(socket, here));
     return Optional.of(new TrunkOffer(loop, here.getPort()).text());
