@@ -17,14 +17,21 @@ public final class Movement {
   /** What an idle process stays below, and a starting one reaches on a machine that is full. */
   private static final double BUSY = 0.03;
 
+  /** An idle process with many copies, on a slow machine, may be that busy; it stays below this. */
+  private static final double HARD_AT_WORK = 0.3;
+
+  /** For so long after the last news or hard work, to be busy is enough. */
+  private static final int BENEFIT_OF_DOUBT_MS = 300_000;
+
   private record Mark(long atMs, long cpuNs) {}
 
   private final Map<Long, Mark> marks = new HashMap<>();
   private final Set<String> said = new HashSet<>();
   private long lastMs;
+  private long lastForCertainMs;
 
   public Movement(long nowMs) {
-    this.lastMs = nowMs;
+    moved(nowMs);
   }
 
   /** How much processor time a process has used so far. */
@@ -33,7 +40,10 @@ public final class Movement {
     if (mark == null || nowMs - mark.atMs() < WINDOW_MS) {
       return;
     }
-    if (cpuNs - mark.cpuNs() >= BUSY * 1e6 * (nowMs - mark.atMs())) {
+    double share = (cpuNs - mark.cpuNs()) / (1e6 * (nowMs - mark.atMs()));
+    if (share >= HARD_AT_WORK) {
+      moved(nowMs);
+    } else if (share >= BUSY && nowMs - lastForCertainMs < BENEFIT_OF_DOUBT_MS) {
       lastMs = nowMs;
     }
     marks.put(pid, new Mark(nowMs, cpuNs));
@@ -43,9 +53,14 @@ public final class Movement {
   public void said(Collection<String> lines, long nowMs) {
     for (String line : lines) {
       if (said.add(line.replaceAll("[0-9]+", "0"))) {
-        lastMs = nowMs;
+        moved(nowMs);
       }
     }
+  }
+
+  private void moved(long nowMs) {
+    lastMs = nowMs;
+    lastForCertainMs = nowMs;
   }
 
   /** For how long nothing has moved. */

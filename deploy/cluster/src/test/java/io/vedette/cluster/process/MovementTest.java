@@ -13,6 +13,18 @@ class MovementTest {
   private final Movement movement = new Movement(0);
 
   @Test
+  void whoIsALittleBusyAndSaysNothingIsNotAwaitedForEver() {
+    Movement idling = new Movement(0);
+    Movement loading = new Movement(0);
+    for (long nowMs = 0; nowMs <= 600_000; nowMs += 5_000) {
+      idling.used(1, nowMs * 100_000, nowMs);
+      loading.used(1, nowMs * 900_000, nowMs);
+    }
+    assertThat(idling.quietMs(600_000)).isBetween(295_000L, 305_000L);
+    assertThat(loading.quietMs(600_000)).isZero();
+  }
+
+  @Test
   void aProcessThatComputesMoves() {
     for (int second = 0; second <= 60; second++) {
       movement.used(7, second * 100 * MS, second * 1000);
