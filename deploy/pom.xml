@@ -184,7 +184,7 @@
             <!-- Some tests read the system's messages, which are in the machine's language. -->
             <LC_ALL>C.UTF-8</LC_ALL>
             <LANGUAGE>en</LANGUAGE>
-            <!-- For clusters; single servers run as they do for users, see TestServer. -->
+            <!-- For all that tests start, but the servers of TestServer.start. -->
             <VEDETTE_JVM_OPTS>${test.compiler}</VEDETTE_JVM_OPTS>
           </environmentVariables>
           <!-- Twice what the tests take on a slow machine: a run that hangs in all its threads ends as well. -->
