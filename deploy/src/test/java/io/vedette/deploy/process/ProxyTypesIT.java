@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
  */
 class ProxyTypesIT {
   private static final int KEYS = 12;
-  private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
 
   @AutoClose private static RealRedis redis;
   @AutoClose private static TestDeployment cluster;
@@ -204,9 +203,9 @@ class ProxyTypesIT {
             "DBSIZE")) {
       same(words(form));
     }
-    proxied.call("MULTI");
-    assertThat(proxied.call("COPY", "b", "d", "DB", "4")).isEqualTo(new Reply.Failure(CROSS_SLOT));
-    proxied.call("DISCARD");
+    for (String form : List.of("MULTI", "COPY b d DB 4", "EXEC")) {
+      same(words(form));
+    }
   }
 
   /**

@@ -8,7 +8,6 @@ import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.client.ProxyTransaction;
 import io.vedette.node.proxy.client.Routing;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.lane.LaneWaits;
@@ -23,7 +22,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Decides for each command who answers it: one shard, several, or the proxy itself. Pure; one for
@@ -43,6 +41,7 @@ final class CommandRouter implements CommandStart {
   private final LocalCommands local;
   private final PubSubRoutes pubSub;
   private final ScriptSpread scripts;
+  private final TransactionRouter transactions;
 
   CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
     this.core = core;
@@ -53,6 +52,7 @@ final class CommandRouter implements CommandStart {
     this.local = local;
     this.pubSub = new PubSubRoutes(core);
     this.scripts = new ScriptSpread(core);
+    this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
     core.homes(new KeyHomes(core, table, routes, scatter, pops, local.config()));
     core.across(new Loans(core));
   }
@@ -65,7 +65,7 @@ final class CommandRouter implements CommandStart {
     if (spec != null && spec.isContainer() && batch.argumentCount(command) > 1) {
       CommandSpec sub = spec.subcommand(bytes, batch.offset(command, 1), batch.length(command, 1));
       if (sub == null && !spec.isInternal()) {
-        refuse(session, CommandErrors.unknownSubcommand(batch, command));
+        session.transaction.refuse(CommandErrors.unknownSubcommand(batch, command));
         return true;
       }
       spec = sub;
@@ -75,17 +75,17 @@ final class CommandRouter implements CommandStart {
       return true;
     }
     if (spec == null || spec.isInternal()) {
-      refuse(session, CommandErrors.unknownCommand(batch, command));
+      session.transaction.refuse(CommandErrors.unknownCommand(batch, command));
       return true;
     }
     ProxyClientInfo info = session.info();
     info.lastCommand = spec.name();
     if (!spec.accepts(batch.argumentCount(command))) {
-      refuse(session, CommandErrors.wrongArity(spec));
+      session.transaction.refuse(CommandErrors.wrongArity(spec));
       return true;
     }
     if (session.info().mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
-      refuse(session, "NOAUTH Authentication required.");
+      session.transaction.refuse("NOAUTH Authentication required.");
       return true;
     }
     if (!spec.has(CommandFlag.NO_AUTH)) {
@@ -95,7 +95,7 @@ final class CommandRouter implements CommandStart {
       }
       String refusal = local.users().refusal(session.info(), spec, batch, command);
       if (refusal != null) {
-        refuse(session, refusal);
+        session.transaction.refuse(refusal);
         return true;
       }
     }
@@ -116,14 +116,14 @@ final class CommandRouter implements CommandStart {
     Route route = routes.of(spec);
     String refusal = PubSubRoutes.refusal(session, spec);
     if (refusal != null) {
-      refuse(session, refusal);
+      session.transaction.refuse(refusal);
       return true;
     }
     if (route == Route.TRANSACTION) {
-      return transaction(session, batch, command, spec);
+      return transactions.control(session, batch, command, spec);
     }
     if (session.transaction.isOpen() && route != Route.ALWAYS_LOCAL) {
-      queue(session, batch, command, spec, route);
+      transactions.queue(session, batch, command, spec);
       return true;
     }
     switch (route) {
@@ -180,11 +180,6 @@ final class CommandRouter implements CommandStart {
     return name.equalsIgnoreCase("post") || name.equalsIgnoreCase("host:");
   }
 
-  private void refuse(ProxySession session, String error) {
-    session.transaction.spoil();
-    session.error(error);
-  }
-
   private boolean forward(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
     if (shard == Routing.CROSS) {
@@ -204,18 +199,10 @@ final class CommandRouter implements CommandStart {
 
   /** The keys come together at one of their shards. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    DatabaseCopy copy = DatabaseCopy.in(batch, command, spec, local.config().databases());
-    if (copy != null) {
-      return core.across()
-          .start(
-              session,
-              new JointCommands(
-                  copy.request(), false, true, false, List.of(), copy.target(), null));
-    }
     CommandBatch judged =
         spec.runsScript() ? ProxyUsers.judged(session.info(), batch, command) : null;
     ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
-    boolean writes = kindOf(spec) == Kind.WRITE || spec.mayReplicate();
+    boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
     JointCommands joint =
         new JointCommands(
             request.toByteArray(), false, writes, spec.runsScript(), List.of(), null, null);
@@ -233,7 +220,7 @@ final class CommandRouter implements CommandStart {
     if (judged == null) {
       send(session, batch, command, spec, shard);
     } else {
-      scatter.judged(session, judged, kindOf(spec), shard);
+      scatter.judged(session, judged, RouteTable.kindOf(spec), shard);
     }
   }
 
@@ -304,7 +291,7 @@ final class CommandRouter implements CommandStart {
 
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
-    Kind kind = kindOf(spec);
+    Kind kind = RouteTable.kindOf(spec);
     ShardLane lane = session.transaction.laneFor(core.shard(shard));
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
@@ -321,121 +308,7 @@ final class CommandRouter implements CommandStart {
     }
   }
 
-  private boolean transaction(
-      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    ProxyTransaction transaction = session.transaction;
-    switch (spec.name()) {
-      case "multi" -> transaction.multi();
-      case "discard" -> transaction.discard();
-      case "unwatch" -> transaction.unwatch();
-      case "exec" -> {
-        return transaction.exec();
-      }
-      default -> {
-        if (core.routing().shards() == 0) {
-          session.error(CommandErrors.NO_TOPOLOGY);
-          return true;
-        }
-        if (session.hasUnanswered()
-            && !transaction.isOpen()
-            && !transaction.watchesOnlyAt(shardOf(batch, command, spec))) {
-          return false;
-        }
-        transaction.watch(batch, command);
-      }
-    }
-    return true;
-  }
-
-  private void queue(
-      ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
-    ProxyTransaction transaction = session.transaction;
-    String error = null;
-    int shard = Routing.ANY_SHARD;
-    if (core.routing().shards() == 0) {
-      error = CommandErrors.NO_TOPOLOGY;
-    } else if (route == Route.LOCAL && !routes.mayRunInTransaction(spec)
-        || route == Route.SUBSCRIBE
-        || route == Route.IMPOSSIBLE) {
-      error =
-          "ERR "
-              + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
-              + " inside MULTI is not possible through the proxy";
-    } else if (!spec.keySpecs().isEmpty()) {
-      boolean mayHaveNone = spec.has(CommandFlag.NO_MANDATORY_KEYS);
-      if (!mayHaveNone || spec.keysIn(batch, command, 0).length > 0) {
-        shard = shardOf(batch, command, spec);
-      }
-      boolean isRefused =
-          shard == Routing.CROSS
-              && DatabaseCopy.in(batch, command, spec, local.config().databases()) != null;
-      error = isRefused ? CommandErrors.CROSS_SLOT : null;
-      if (route == Route.SORT && error == null) {
-        error = SortPatterns.refusal(core.routing(), batch, command);
-      }
-    } else if (route == Route.ALL_SHARDS || route == Route.SCAN || route == Route.WAIT) {
-      error = core.routing().shards() > 1 ? CommandErrors.CROSS_SLOT : null;
-    }
-    if (error == null) {
-      boolean isJudgedThere =
-          spec.runsScript() || route == Route.SORT && SortPatterns.areIn(batch, command);
-      CommandBatch judged =
-          isJudgedThere ? ProxyUsers.judged(session.info(), batch, command) : null;
-      transaction.publishes |= route == Route.PUBLISH;
-      transaction.callsScripts |= spec.runsScript();
-      transaction.roams |= spec.runsScript() && core.roamingScripts().has(batch, command);
-      boolean writes = kindOf(spec) == Kind.WRITE;
-      if (judged == null) {
-        transaction.queue(batch, command, shard, writes);
-      } else {
-        transaction.queue(judged, 0, shard, writes);
-      }
-      if (spec.runsScript()) {
-        scripts.spread(batch, command, spec, shard, session);
-      }
-    } else {
-      refuse(session, error);
-    }
-  }
-
-  /** The shard of all keys of a command, or {@link Routing#CROSS}. */
   private int shardOf(CommandBatch batch, int command, CommandSpec spec) {
-    if (spec.has(CommandFlag.MOVABLEKEYS)) {
-      return shardOf(batch, command, spec.keysIn(batch, command, 0));
-    }
-    Routing routing = core.routing();
-    byte[] bytes = batch.bytes();
-    int first = spec.firstKey();
-    int last =
-        Math.min(spec.lastKeyIn(batch.argumentCount(command)), batch.argumentCount(command) - 1);
-    int shard = routing.shardOf(bytes, batch.offset(command, first), batch.length(command, first));
-    for (int key = first + spec.keyStep(); key <= last; key += spec.keyStep()) {
-      if (routing.shardOf(bytes, batch.offset(command, key), batch.length(command, key)) != shard) {
-        return Routing.CROSS;
-      }
-    }
-    return shard;
-  }
-
-  /** Where no keys are found, any shard refuses the command as Redis does. */
-  private int shardOf(CommandBatch batch, int command, int[] keys) {
-    int shard = core.routing().shardOf(batch.bytes(), 0, 0);
-    for (int i = 0; i < keys.length; i++) {
-      int offset = batch.offset(command, keys[i]);
-      int of = core.routing().shardOf(batch.bytes(), offset, batch.length(command, keys[i]));
-      if (i > 0 && of != shard) {
-        return Routing.CROSS;
-      }
-      shard = of;
-    }
-    return shard;
-  }
-
-  private static Kind kindOf(CommandSpec spec) {
-    boolean writes =
-        spec.isWrite()
-            || spec.has(CommandFlag.PUBLISHES)
-            || spec.runsScript() && !spec.has(CommandFlag.READONLY);
-    return writes ? Kind.WRITE : Kind.READ;
+    return CommandShard.of(core.routing(), batch, command, spec);
   }
 }

@@ -16,6 +16,7 @@ import io.vedette.protocol.login.AclAnswers;
 import io.vedette.protocol.login.Login;
 import io.vedette.protocol.login.Request;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -176,16 +177,28 @@ final class LocalCommands {
     }
   }
 
+  /** The database that a SELECT names; negative if its argument is not a valid index. */
+  int databaseOf(CommandBatch batch, int command) {
+    int offset = batch.offset(command, 1);
+    int length = batch.length(command, 1);
+    if (!Decimal.isLong(batch.bytes(), offset, length)) {
+      return -1;
+    }
+    long index = Decimal.parse(batch.bytes(), offset, length);
+    return index >= 0 && index < atStart.databases() ? (int) index : -1;
+  }
+
   private void select(Call call) {
-    if (!call.isInteger(1)) {
+    int database = databaseOf(call.batch(), call.command());
+    if (database >= 0) {
+      call.session().select(database);
+      call.out().ok();
+    } else if (!call.isInteger(1)) {
       call.error(CommandErrors.BAD_NUMBER);
     } else if (call.integer(1) != (int) call.integer(1)) {
       call.error(ConnectionCommands.BEYOND_INT);
-    } else if (call.integer(1) < 0 || call.integer(1) >= atStart.databases()) {
-      call.error("ERR DB index is out of range");
     } else {
-      call.session().select((int) call.integer(1));
-      call.out().ok();
+      call.error("ERR DB index is out of range");
     }
   }
 

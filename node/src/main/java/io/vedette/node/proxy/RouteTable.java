@@ -1,5 +1,6 @@
 package io.vedette.node.proxy;
 
+import io.vedette.node.proxy.lane.Pending.Kind;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -53,22 +54,19 @@ final class RouteTable {
           "monitor");
   private static final Set<String> ALWAYS_LOCAL = Set.of("quit", "reset");
 
-  /** Answered by the proxy outside of transactions, and by the shard as well inside. */
-  private static final Set<String> IN_TRANSACTION = Set.of("ping", "echo", "time", "object|help");
-
   private final Route[] routes;
-  private final boolean[] mayRunInTransaction;
+  private final QueueMode[] queueModes;
 
   RouteTable(CommandTable table) {
     routes = new Route[table.size()];
-    mayRunInTransaction = new boolean[table.size()];
+    queueModes = new QueueMode[table.size()];
     for (int id = 0; id < routes.length; id++) {
       CommandSpec spec = table.byId(id);
       routes[id] = routeOf(spec);
       if (routes[id].goesByKeys() && spec.keySpecs().isEmpty()) {
         throw new IllegalStateException(spec + " has no keys to be routed by");
       }
-      mayRunInTransaction[id] = IN_TRANSACTION.contains(spec.name());
+      queueModes[id] = QueueMode.of(spec, routes[id]);
     }
   }
 
@@ -76,8 +74,17 @@ final class RouteTable {
     return routes[spec.id()];
   }
 
-  boolean mayRunInTransaction(CommandSpec spec) {
-    return mayRunInTransaction[spec.id()];
+  QueueMode queueModeOf(CommandSpec spec) {
+    return queueModes[spec.id()];
+  }
+
+  /** Whether a command counts as a write, which must not be sent twice. */
+  static Kind kindOf(CommandSpec spec) {
+    boolean writes =
+        spec.isWrite()
+            || spec.has(CommandFlag.PUBLISHES)
+            || spec.runsScript() && !spec.has(CommandFlag.READONLY);
+    return writes ? Kind.WRITE : Kind.READ;
   }
 
   private static Route routeOf(CommandSpec spec) {

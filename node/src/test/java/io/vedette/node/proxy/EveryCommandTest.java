@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 10, threadMode = ThreadMode.SEPARATE_THREAD)
 class EveryCommandTest {
   private static final int MOST_ARGUMENTS = 7;
+  private static final RouteTable ROUTES = new RouteTable(CommandTable.standard());
 
   private final ProxyHarness proxy = new ProxyHarness();
 
@@ -33,6 +34,8 @@ class EveryCommandTest {
   @MethodSource("commands")
   void goesSomewhere(CommandSpec spec) {
     String name = spec.name().replace('|', ' ');
+    QueueMode mode = ROUTES.queueModeOf(spec);
+    boolean isDeferred = mode == QueueMode.DEFERRED || mode == QueueMode.DEFERRED_IF_SHARDED;
     for (String filler : new String[] {" 1", " -1", " x", " STORE", " GET"}) {
       for (int arguments = 0; arguments <= MOST_ARGUMENTS; arguments++) {
         String command = name + filler.repeat(arguments);
@@ -42,6 +45,9 @@ class EveryCommandTest {
         client = proxy.client();
         client.send("MULTI").replies();
         assertThat(isTaken(client, command)).as("MULTI, " + command).isTrue();
+        if (isDeferred) {
+          assertThat(isTaken(client, "EXEC")).as("MULTI, " + command + ", EXEC").isTrue();
+        }
         client.leave();
       }
     }

@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.client;
 
 import io.vedette.node.proxy.lane.Asker;
+import io.vedette.node.proxy.lane.Collector;
 import io.vedette.node.proxy.lane.Pending;
 import io.vedette.node.proxy.lane.Pending.Kind;
 import io.vedette.node.proxy.lane.ShardLane;
@@ -68,6 +69,12 @@ public final class ProxySession implements Asker {
   private int policies;
 
   public final ProxyTransaction transaction;
+
+  /** Receives the reply of the deferred command that is being started; null at all other times. */
+  private Collector capture;
+
+  /** The rest of an EXEC, to run at the end of this loop iteration; null if there is none. */
+  private Runnable continuation;
 
   /** Whether it waits until it may publish. */
   private boolean awaitsTurn;
@@ -278,12 +285,36 @@ public final class ProxySession implements Asker {
   /** Goes on where it paused; called by the core. */
   void resume() {
     resuming = false;
+    if (continuation != null) {
+      Runnable task = continuation;
+      continuation = null;
+      task.run();
+    }
     if (batch != null && !mustPause() && runOn()) {
       if (violation != null) {
         endAfterViolation();
       } else {
         output.reading(true);
       }
+    }
+  }
+
+  /** Runs the rest of an EXEC at the end of this loop iteration, even if the client has left. */
+  void continueLater(Runnable task) {
+    continuation = task;
+    core.resumeLater(this);
+  }
+
+  /** Starts a command whose reply goes to a collector, in any reply mode, and not to the client. */
+  void runCaptured(Runnable command, Collector collector) {
+    capture = collector;
+    try {
+      command.run();
+    } finally {
+      capture = null;
+    }
+    if (closingAfterThis) {
+      closeAfterReplies();
     }
   }
 
@@ -305,8 +336,12 @@ public final class ProxySession implements Asker {
     pending.db = db;
     byte[] preface = preface();
     pending.length = preface == null ? requestBytes : preface.length + requestBytes;
-    pending.muted = isMuted();
-    replies.expect(pending);
+    if (capture == null) {
+      pending.muted = isMuted();
+      replies.expect(pending);
+    } else {
+      pending.gather = capture;
+    }
     return pending;
   }
 
@@ -328,7 +363,9 @@ public final class ProxySession implements Asker {
 
   /** A reply of the proxy's own, in its place; the buffer is cleared. */
   public void reply(ReplyBuffer reply) {
-    if (replies.isEmpty()) {
+    if (capture != null) {
+      capture.onPart(0, reply.bytes(), 0, reply.size());
+    } else if (replies.isEmpty()) {
       if (!isMuted()) {
         replies.append(reply.bytes(), 0, reply.size());
       }
@@ -364,8 +401,9 @@ public final class ProxySession implements Asker {
     if (replies.isEmpty()) {
       push(frame.bytes(), 0, frame.size());
     } else {
-      Pending place = begin(Kind.READ, 0);
-      place.muted = false;
+      Pending place = core.pool().take(this, Kind.READ);
+      place.length = 0;
+      replies.expect(place);
       replies.hold(place, frame.bytes(), 0, frame.size());
       checkOutput();
     }

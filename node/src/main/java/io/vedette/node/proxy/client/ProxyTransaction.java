@@ -14,12 +14,14 @@ import java.util.List;
 
 /**
  * MULTI, EXEC and WATCH of one client. Commands are queued here and leave at EXEC as one contiguous
- * block, so that nothing comes between them on the shared connection.
+ * block, so that nothing comes between them on the shared connection. Commands that the proxy
+ * answers itself are not in the block: see {@link DeferredCommands}.
  */
 public final class ProxyTransaction {
   /** Most bytes of queued commands. */
   static final int MAX_BYTES = 512 << 20;
 
+  private static final String TOO_LARGE = "ERR the transaction is too large";
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");
 
@@ -38,9 +40,27 @@ public final class ProxyTransaction {
   /** Whether one that is known to need keys of other shards which it does not declare. */
   public boolean roams;
 
+  /** Whether SCRIPT FLUSH is queued. */
+  public boolean flushesScripts;
+
+  /** Whether the block has a command that every shard must execute. */
+  private boolean needsAllShards;
+
+  /** Whether such a command changes keys, scripts or functions. */
+  private boolean changesAllShards;
+
+  /** Whether the block has a SELECT, which must never reach a shared connection. */
+  private boolean selects;
+
+  /** What the proxy does after the block has succeeded; null if nothing. */
+  private DeferredCommands deferred;
+
   private boolean writes;
   private int shard = Routing.ANY_SHARD;
+
+  /** Number of commands in the block. */
   private int count;
+
   private ReplyBuffer block;
 
   /** {@link ProxyCore#handovers} when {@link #shard} was right. */
@@ -78,11 +98,6 @@ public final class ProxyTransaction {
     return watches.have(lane);
   }
 
-  /** Commands queued so far. */
-  int count() {
-    return count;
-  }
-
   /** The lane for a command of this client: its own one if it watches keys of that shard. */
   public ShardLane laneFor(ShardState to) {
     ShardLane own = watches.to(to);
@@ -99,9 +114,10 @@ public final class ProxyTransaction {
     ok();
   }
 
-  /** A command that cannot be queued: EXEC will refuse the whole transaction. */
-  public void spoil() {
+  /** Answers a command with an error; inside MULTI, EXEC will then discard the transaction. */
+  public void refuse(String error) {
     spoiled |= open;
+    session.error(error);
   }
 
   /** Finds the shard anew if slots have changed hands since the last command. */
@@ -132,8 +148,8 @@ public final class ProxyTransaction {
       block = new ReplyBuffer();
       block.raw(MULTI);
     }
-    if ((long) block.size() + length > MAX_BYTES) {
-      refuse("ERR the transaction is too large");
+    if (!hasRoomFor(length)) {
+      refuse(TOO_LARGE);
       return;
     }
     block.raw(bytes, start, length);
@@ -141,16 +157,62 @@ public final class ProxyTransaction {
       shard = isAcross ? Routing.CROSS : toShard;
     }
     writes |= isWrite;
-    session.info().queuedCommands = ++count;
+    count++;
+    replyQueued();
+  }
+
+  /**
+   * Queues a command that every shard must execute, such as FLUSHDB.
+   *
+   * @param isWrite whether it is a write when there is only one shard
+   * @param changes whether it changes keys, scripts or functions
+   */
+  public void queueForAllShards(CommandBatch batch, int command, boolean isWrite, boolean changes) {
+    needsAllShards = true;
+    changesAllShards |= changes;
+    queue(batch, command, Routing.ANY_SHARD, isWrite);
+  }
+
+  /** Queues a valid SELECT. The session's database changes only if EXEC succeeds. */
+  public void queueSelect(CommandBatch batch, int command, int database) {
+    selects = true;
+    deferred().addSelect(count, database);
+    queue(batch, command, Routing.ANY_SHARD, false);
+  }
+
+  /**
+   * Queues a command that the proxy runs after the block has succeeded.
+   *
+   * @param command starts it; it must reply to the session exactly once, now or later
+   * @param requestBytes counts towards {@link #MAX_BYTES}
+   */
+  public void defer(Runnable command, int requestBytes) {
+    if (hasRoomFor(requestBytes)) {
+      deferred().add(count, command, requestBytes);
+      replyQueued();
+    } else {
+      refuse(TOO_LARGE);
+    }
+  }
+
+  private DeferredCommands deferred() {
+    if (deferred == null) {
+      deferred = new DeferredCommands(core, session);
+    }
+    return deferred;
+  }
+
+  private boolean hasRoomFor(int bytes) {
+    long used = (block == null ? 0L : block.size()) + (deferred == null ? 0 : deferred.bytes());
+    return used + bytes <= MAX_BYTES;
+  }
+
+  private void replyQueued() {
+    session.info().queuedCommands++;
     ReplyBuffer reply = core.scratch();
     reply.clear();
     reply.queued();
     session.reply(reply);
-  }
-
-  private void refuse(String error) {
-    spoil();
-    session.error(error);
   }
 
   /**
@@ -176,15 +238,19 @@ public final class ProxyTransaction {
       reply.nullArray();
       session.reply(reply);
       watches.release();
+    } else if (deferred != null && session.hasUnanswered()) {
+      // Deferred commands must not overtake earlier commands that went to other shards.
+      return false;
     } else if (watches.isEmpty() && count == 0) {
-      ReplyBuffer reply = core.scratch();
-      reply.clear();
-      reply.array(0);
-      session.reply(reply);
+      execWithoutShards();
     } else if (publishes && !core.publishOrder().mayPublish(session, publisher(isAcross))) {
       return false;
     } else if (isAcross) {
-      if (!core.across().start(session, joint())) {
+      if (deferred != null) {
+        JointCommands joint = joint();
+        Kind kind = joint.writes() ? Kind.WRITE : Kind.READ;
+        core.across().run(session, deferred.beginBlock(kind, count), joint);
+      } else if (!core.across().start(session, joint())) {
         return false;
       }
       watches.releaseOfSeveral();
@@ -193,6 +259,17 @@ public final class ProxyTransaction {
     }
     close();
     return true;
+  }
+
+  private void execWithoutShards() {
+    if (deferred != null) {
+      deferred.beginWithoutBlock();
+      return;
+    }
+    ReplyBuffer reply = core.scratch();
+    reply.clear();
+    reply.array(0);
+    session.reply(reply);
   }
 
   /** The last one was void, for scripts in it need these keys of other shards as well. */
@@ -204,6 +281,8 @@ public final class ProxyTransaction {
   private boolean isAcross() {
     ShardLane only = watches.only();
     return shard == Routing.CROSS
+        || selects
+        || needsAllShards && core.routing().shards() > 1
         || roams
         || callsScripts && !lacked.isEmpty()
         || only == null && !watches.isEmpty()
@@ -230,7 +309,7 @@ public final class ProxyTransaction {
     return new JointCommands(
         requests,
         true,
-        writes,
+        writes || changesAllShards,
         callsScripts,
         callsScripts ? lacked : List.of(),
         null,
@@ -260,7 +339,8 @@ public final class ProxyTransaction {
     } else {
       lane = session.sharedLane(core.shard(Math.max(0, shard)));
     }
-    Pending pending = session.begin(kind, block.size());
+    Pending pending =
+        deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
     pending.blockReplies = count + 1;
     lane.add(pending, block.bytes(), 0, block.size());
     if (!watches.isEmpty()) {
@@ -274,6 +354,11 @@ public final class ProxyTransaction {
     publishes = false;
     callsScripts = false;
     roams = false;
+    flushesScripts = false;
+    needsAllShards = false;
+    changesAllShards = false;
+    selects = false;
+    deferred = null;
     writes = false;
     shard = Routing.ANY_SHARD;
     count = 0;
@@ -325,6 +410,7 @@ public final class ProxyTransaction {
 
   void onClosed() {
     block = null;
+    deferred = null;
     watches.drop();
   }
 

@@ -94,10 +94,8 @@ class ScatterTest {
 
   @Test
   void keysOfTwoShardsComeTogether() {
-    client.send("MULTI", "COPY foo bar DB 1", "DISCARD", "RENAME foo bar");
+    client.send("RENAME foo bar");
     proxy.accept();
-    assertThat(client.replies())
-        .isEqualTo("+OK|-CROSSSLOT Keys in request don't hash to the same slot|+OK");
     assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
   }
 

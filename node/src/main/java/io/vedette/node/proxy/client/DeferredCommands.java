@@ -1,0 +1,209 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.ReplyBytes;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+
+/**
+ * The commands of one transaction that the proxy runs itself, such as INFO or CLIENT SETNAME. They
+ * run one after another, and only after the shards have executed the block of the other commands.
+ * Their replies are inserted into the block's reply, and the client gets the array in one piece.
+ * Pure; confined to the session's event loop.
+ */
+final class DeferredCommands {
+  /** Approximate heap use of a step beyond its request. */
+  private static final int STEP_BYTES = 96;
+
+  private static final String MALFORMED =
+      "ERR EXEC ran, but the reply of the shards does not match the queued commands";
+
+  private enum State {
+    /** Between MULTI and EXEC. */
+    QUEUEING,
+    /** The block is at the shards. */
+    AWAITING_BLOCK,
+    /** The next step may start. */
+    READY,
+    /** A command is being started, and may reply at once. */
+    STARTING,
+    /** A command has started and replies later. */
+    AWAITING_COMMAND,
+    /** EXEC is answered. */
+    DONE
+  }
+
+  /**
+   * One action of the proxy.
+   *
+   * @param position how many commands of the block were queued before it
+   * @param hasReply false if the block's reply has the element for it
+   */
+  private record Step(int position, Runnable action, boolean hasReply) {}
+
+  private final ProxyCore core;
+  private final ProxySession session;
+  private final ArrayDeque<Step> steps = new ArrayDeque<>();
+  private final ReplyBuffer reply = new ReplyBuffer();
+
+  private State state = State.QUEUEING;
+  private int commands;
+  private long bytes;
+
+  /** EXEC's place in the client's order of replies. */
+  private Pending place;
+
+  private byte[] blockReply = {};
+
+  /** Where each element of {@link #blockReply} starts, and where the last one ends. */
+  private int[] offsets = {0};
+
+  /** How many of these elements are in {@link #reply}. */
+  private int copied;
+
+  private boolean overflowed;
+
+  DeferredCommands(ProxyCore core, ProxySession session) {
+    this.core = core;
+    this.session = session;
+  }
+
+  /** Adds a command that follows so many commands of the block. */
+  void add(int position, Runnable command, int requestBytes) {
+    steps.add(new Step(position, command, true));
+    commands++;
+    bytes += STEP_BYTES + requestBytes;
+  }
+
+  /** Adds the effect of a SELECT in the block; later deferred commands use its database. */
+  void addSelect(int position, int database) {
+    steps.add(new Step(position, () -> session.select(database), false));
+    bytes += STEP_BYTES;
+  }
+
+  /** The memory that the queued steps use. */
+  long bytes() {
+    return bytes;
+  }
+
+  /**
+   * Begins EXEC. The client's next commands wait for its reply.
+   *
+   * @param blockCommands number of commands in the block
+   * @return the request for the block, to give to a lane or to {@link AcrossShards#run}
+   */
+  Pending beginBlock(Kind kind, int blockCommands) {
+    begin(State.AWAITING_BLOCK);
+    Pending part = core.pool().take(session, kind);
+    part.db = place.db;
+    part.whole = place;
+    part.gather = (_, answer, from, to) -> onBlockReply(blockCommands, answer, from, to);
+    return part;
+  }
+
+  /** Begins EXEC of a transaction that has no block and watches no keys. */
+  void beginWithoutBlock() {
+    begin(State.READY);
+    reply.array(commands);
+    runSteps();
+  }
+
+  private void begin(State first) {
+    state = first;
+    place = session.begin(Kind.READ, 0);
+    session.waitForAnswers();
+  }
+
+  private void onBlockReply(int blockCommands, byte[] answer, int from, int to) {
+    if (answer[from] != '*' || ReplyBytes.isNullArray(answer, from)) {
+      state = State.DONE;
+      core.answer(place, answer, from, to);
+      return;
+    }
+    blockReply = Arrays.copyOfRange(answer, from, to);
+    if (!findElements(blockCommands)) {
+      state = State.DONE;
+      core.fail(place, MALFORMED);
+      return;
+    }
+    reply.array(blockCommands + commands);
+    continueLater();
+  }
+
+  private boolean findElements(int expected) {
+    if (ReplyBytes.numberOf(blockReply, 0) != expected) {
+      return false;
+    }
+    offsets = new int[expected + 1];
+    offsets[0] = ReplyBytes.afterLine(blockReply, 0);
+    ReplyScanner scanner = new ReplyScanner();
+    try {
+      for (int i = 0; i < expected; i++) {
+        offsets[i + 1] = scanner.scan(blockReply, offsets[i], blockReply.length);
+        if (offsets[i + 1] < 0) {
+          return false;
+        }
+      }
+      return true;
+    } catch (ProtocolException e) {
+      return false;
+    }
+  }
+
+  /** Replies also arrive while a lane closes or the topology changes: no command may start then. */
+  private void continueLater() {
+    state = State.READY;
+    session.continueLater(this::runSteps);
+  }
+
+  private void runSteps() {
+    while (!steps.isEmpty()) {
+      Step step = steps.remove();
+      copyElementsBefore(step.position());
+      if (!step.hasReply()) {
+        step.action().run();
+        continue;
+      }
+      state = State.STARTING;
+      session.runCaptured(step.action(), (_, answer, from, to) -> onCommandReply(answer, from, to));
+      if (state == State.STARTING) {
+        state = State.AWAITING_COMMAND;
+        return;
+      }
+    }
+    copyElementsBefore(offsets.length - 1);
+    state = State.DONE;
+    if (overflowed) {
+      core.fail(place, "ERR EXEC ran, but its reply exceeds the proxy's output limit");
+    } else {
+      core.answer(place, reply.bytes(), 0, reply.size());
+    }
+  }
+
+  private void onCommandReply(byte[] answer, int from, int to) {
+    append(answer, from, to);
+    switch (state) {
+      case STARTING -> state = State.READY;
+      case AWAITING_COMMAND -> continueLater();
+      case QUEUEING, AWAITING_BLOCK, READY, DONE ->
+          throw new IllegalStateException("unexpected reply of a deferred command in " + state);
+    }
+  }
+
+  private void copyElementsBefore(int position) {
+    append(blockReply, offsets[copied], offsets[position]);
+    copied = position;
+  }
+
+  /** Short requests such as INFO have long replies, so the size of the array needs a limit. */
+  private void append(byte[] source, int from, int to) {
+    overflowed |= (long) reply.size() + to - from > ProxySession.MAX_OUTPUT_BYTES;
+    if (!overflowed) {
+      reply.raw(source, from, to - from);
+    }
+  }
+}
