@@ -1,5 +1,6 @@
 package io.vedette.node.copy;
 
+import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.engine.Serving;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.access.AccessPart;
@@ -11,7 +12,6 @@ import io.vedette.node.part.control.ControlPart;
 import io.vedette.node.part.debug.DebugPart;
 import io.vedette.node.part.drill.DrillPart;
 import io.vedette.node.part.keyspace.KeyspacePart;
-import io.vedette.node.part.loan.LoanPart;
 import io.vedette.node.part.loss.LossPart;
 import io.vedette.node.part.memory.MemoryPart;
 import io.vedette.node.part.observe.ObservePart;
@@ -80,7 +80,7 @@ public final class CopyParts {
             ControlPart.SUBSYSTEM,
             SlotsPart.SUBSYSTEM,
             ClusterPart.SUBSYSTEM,
-            LoanPart.SUBSYSTEM,
+            TransactionPart.SUBSYSTEM,
             DrillPart.SUBSYSTEM,
             DatabaseConfigCommand.SUBSYSTEM));
   }

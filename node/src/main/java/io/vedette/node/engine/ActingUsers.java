@@ -17,7 +17,7 @@ import java.util.Map;
  * io.vedette.protocol.resp.ProxyCommands}. The proxy tells their rights with each command, so that
  * a change holds here as soon as there. Shard's thread only.
  */
-final class ActingUsers {
+public final class ActingUsers {
   /** Users whose rights need not be read again; the one unused for longest is forgotten. */
   private static final int REMEMBERED = 256;
 
@@ -62,12 +62,12 @@ final class ActingUsers {
   }
 
   /** Whether a command names a user and carries his command. */
-  static boolean areNamedBy(CommandSpec spec) {
+  public static boolean areNamedBy(CommandSpec spec) {
     return spec != null && spec.name().equals(FOR);
   }
 
   /** Leaves of such a command what it carries; answers its user. */
-  static Account takeFrom(CommandBatch batch, int command) {
+  public static Account takeFrom(CommandBatch batch, int command) {
     Account account = Users.with(text(batch, command, NAME), text(batch, command, RIGHTS));
     batch.dropFirst(command, COMMAND);
     return account;

@@ -1,5 +1,7 @@
 package io.vedette.node.engine;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import io.vedette.node.engine.blocking.BlockedClient;
 import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.figures.CopyStats;
@@ -48,6 +50,11 @@ public final class BlockedServing {
   private final Timer timer;
   private final BlockedClients blocked;
   private final ProxiedWaits proxied;
+private final LockAdmission locks;
+
+/** Clients that were passed over because a key of their command was locked. */
+private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
+
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
 
@@ -71,6 +78,7 @@ public final class BlockedServing {
     this.held = copy.held();
     this.clock = copy.clock();
     this.timer = copy.ports().timer();
+this.locks = copy.the(LockAdmission.class);
     this.blocked = new BlockedClients(keyspace);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());
@@ -127,6 +135,7 @@ public final class BlockedServing {
   /** Time passed; {@link #serve} follows. */
   void tick() {
     blocked.offers().tick(clock.monotonicMs());
+retryLockedOut();
   }
 
   /** Whether {@link #serve} has something to do. */
@@ -147,8 +156,20 @@ public final class BlockedServing {
     }
   }
 
+  /** Has the next {@link #serve} try the clients again that a lock kept waiting. */
+  void retryLockedOut() {
+    if (!lockedOut.isEmpty()) {
+      lockedOut.forEach(blocked::lookAtKeysOf);
+      lockedOut.clear();
+    }
+  }
+
   private boolean attempt(BlockedClient client) {
     Session session = client.session();
+    if (locks.lockedScope(session, client.spec(), client.command(), 0) != null) {
+      lockedOut.add(client);
+      return false;
+    }
     long shownByOthers = calls.takeShown();
     reply.clear();
     reply.protocol(session.protocol());

@@ -32,6 +32,8 @@ public final class CommandCalls {
   private final LeavingKeys leaving;
   private final Propagation propagation;
   private final ReplicaExpiry replicaExpiry;
+private final KeyAccessGuard guard;
+private final Speculation speculation;
 
   /** Whether the command that runs is a write. */
   private boolean writing;
@@ -52,6 +54,8 @@ public final class CommandCalls {
     this.leaving = new LeavingKeys(keyspace, commands, stream);
     this.propagation = new Propagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
+this.guard = copy.the(KeyAccessGuard.class);
+this.speculation = copy.the(Speculation.class);
   }
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */
@@ -129,9 +133,9 @@ public final class CommandCalls {
     }
     if (replicates) {
       settle(x);
-    } else {
-      count(x);
-    }
+    } else if (count(x)) {
+forward(x);
+}
   }
 
   /** A command that had to wait is answered; its time is counted from when its client asked. */
@@ -155,6 +159,10 @@ public final class CommandCalls {
     x.begin(batch, command, spec, session, nowMs);
     int before = x.reply().size();
     writing = spec.isWrite();
+boolean isGuarded = guard.isNeeded(spec);
+if (isGuarded) {
+guard.enter(session);
+}
     try {
       commands.handler(spec).execute(x);
     } catch (ErrorReply e) {
@@ -163,6 +171,9 @@ public final class CommandCalls {
       fail(x, before, HalfDoneError.answerTo(spec, e));
     }
     writing = false;
+if (isGuarded) {
+guard.exit();
+}
     // The reply to what changed data waits as a write's anyway.
     if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
       shown = Math.max(shown, confirmation.shownBy(spec, batch, command));
@@ -184,10 +195,25 @@ public final class CommandCalls {
    */
   boolean settle(Execution x) {
     boolean changed = count(x);
-    if (changed || x.isReplicated() && stream.isHeard()) {
+    if (changed ? !forward(x) : x.isReplicated() && stream.isHeard()) {
       propagation.append(x);
     }
     return changed;
+  }
+
+  /** Hands the effect over if it involves shipped keys; returns whether it did. */
+  private boolean forward(Execution x) {
+    return speculation.shipped() != null && (speculation.isDoomed() || speculation.shipped().forward(x));
+  }
+
+  /** Counts and logs an effect that was computed on another shard and applied here. */
+  void logApplied(int database, CommandBatch batch, int command) {
+    stats.changed(1);
+    int start = batch.rawStart(command);
+    stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
+    if (leaving.areRead()) {
+      leaving.explain(database, batch, command, commands.resolve(batch, command));
+    }
   }
 
   private boolean count(Execution x) {

@@ -1,5 +1,7 @@
 package io.vedette.node.engine;
 
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryListener;
@@ -23,31 +25,51 @@ final class ExpiryPropagation implements ExpiryListener {
   private final Keyspace keyspace;
   private final WriteStream stream;
   private final KeyspaceEvents events;
-  private final Trial trial;
+  private final Speculation speculation;
 
-  ExpiryPropagation(Keyspace keyspace, WriteStream stream, KeyspaceEvents events, Trial trial) {
+  ExpiryPropagation(Keyspace keyspace, WriteStream stream, KeyspaceEvents events, Speculation speculation) {
     this.keyspace = keyspace;
     this.stream = stream;
     this.events = events;
-    this.trial = trial;
+    this.speculation = speculation;
   }
 
   @Override
   public void onExpired(int database, byte[] key) {
-    tell(
-        () -> delete(database, key),
+    tell(database, key,
+() -> delete(database, key),
         () -> events.tell(EventClass.EXPIRED, "expired", database, key, 0, key.length));
   }
 
-  private void tell(Runnable toReplicas, Runnable toSubscribers) {
+  private void tell(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
     toReplicas.run();
     toSubscribers.run();
-    trial.expired(toReplicas, toSubscribers);
+    if (shipped(database, key) == null) {
+      speculation.onExpired(toReplicas, toSubscribers);
+    }
+  }
+
+  /** Returns the key if it is another shard's that was shipped here; otherwise null. */
+  private DatabaseKey shipped(int database, byte[] key) {
+    if (speculation.shipped() == null) {
+      return null;
+    }
+    DatabaseKey name = new DatabaseKey(database, key, 0, key.length);
+    return speculation.shipped().contains(name) ? name : null;
+  }
+
+  private void append(int database, byte[] key, byte[]... command) {
+    DatabaseKey shipped = shipped(database, key);
+    if (shipped == null) {
+      stream.appendCommand(database, command);
+    } else {
+      speculation.shipped().forwardExpiry(shipped, CommandText.ofBytes(command));
+    }
   }
 
   private void delete(int database, byte[] key) {
     try {
-      stream.appendCommand(database, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
+      append(database, key, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
     } catch (RuntimeException | VirtualMachineError e) {
       // Even where a mere read met the key.
       throw HalfDoneError.of("the deletion of an expired key", e);
@@ -56,8 +78,8 @@ final class ExpiryPropagation implements ExpiryListener {
 
   @Override
   public void onPartsExpired(int database, byte[] key, List<byte[]> fields, boolean all) {
-    tell(
-        () -> deleteFields(database, key, fields),
+    tell(database, key,
+() -> deleteFields(database, key, fields),
         () -> {
           events.tell(EventClass.HASH, "hexpired", database, key, 0, key.length);
           if (all) {
@@ -71,7 +93,7 @@ final class ExpiryPropagation implements ExpiryListener {
       for (int i = 0; i < fields.size(); i += FIELDS_PER_COMMAND) {
         List<byte[]> words = new ArrayList<>(List.of(DELETE_FIELDS, key));
         words.addAll(fields.subList(i, Math.min(fields.size(), i + FIELDS_PER_COMMAND)));
-        stream.appendCommand(database, words.toArray(byte[][]::new));
+        append(database, key, words.toArray(byte[][]::new));
       }
     } catch (RuntimeException | VirtualMachineError e) {
       throw HalfDoneError.of("the deletion of expired fields", e);

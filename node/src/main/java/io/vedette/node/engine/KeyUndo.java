@@ -1,5 +1,7 @@
 package io.vedette.node.engine;
 
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbException;
@@ -19,15 +21,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What keys were before they were written, so that nothing of that need be left. Large values are
- * kept as views that share their content. Shard's thread only.
+ * Keeps the state of keys before their first write, so that a {@link Speculation} can be rolled
+ * back. A large value is kept as a view that shares its content. Confined to the shard's thread.
  */
 final class KeyUndo {
-  /** They change keys of other databases than their own. */
-  private static final Set<String> FAR_REACHING = Set.of("move", "copy");
+  /** Whose key is written. */
+  enum Kind {
+    OWN,
+    /** Another shard's key, which is removed again even if the run completes. */
+    SHIPPED,
+    /** A key that is not available, so that the run is rolled back. */
+    MISSING
+  }
 
   /** How much was written at a moment. */
-  record Mark(int keys, int sweeps) {}
+  record Mark(int keys, int irreversibleWrites) {}
+
+  private record Saved(DatabaseKey key, Kind kind, Before before) {}
 
   /**
    * One key.
@@ -41,59 +51,64 @@ final class KeyUndo {
       Database database, byte[] key, byte[] packed, Value copy, Frozen frozen, long expiresAtMs) {}
 
   private final Keyspace keyspace;
-  private final List<Before> before = new ArrayList<>();
-  private final Set<HashedBytes> seen = new HashSet<>();
-  private int seenDatabase;
-
-  /** How many commands have changed more than the keys that they name. */
-  private int sweeps;
+  private final List<Saved> saved = new ArrayList<>();
+  private final Set<DatabaseKey> seen = new HashSet<>();
+  private int irreversibleWrites;
 
   KeyUndo(Keyspace keyspace) {
     this.keyspace = keyspace;
   }
 
-  /** Whether a command changes more than the keys that it names, which cannot be undone. */
-  static boolean isSweeping(CommandSpec spec) {
-    return spec.isWrite() && (spec.keySpecs().isEmpty() || FAR_REACHING.contains(spec.name()));
-  }
-
   /** Forgets everything. */
   void clear() {
-    sweeps = 0;
-    if (!before.isEmpty()) {
-      before.clear();
+    irreversibleWrites = 0;
+    if (!saved.isEmpty()) {
+      saved.clear();
       seen.clear();
     }
   }
 
-  /** What follows can be undone without what came before. */
+  /** Returns a point to which later writes can be undone. */
   Mark mark() {
     seen.clear();
-    return new Mark(before.size(), sweeps);
+    return new Mark(saved.size(), irreversibleWrites);
   }
 
-  /** A write is about to be executed. */
-  void note(CommandSpec spec, CommandBatch batch, int command, int database) {
-    if (isSweeping(spec)) {
-      sweeps++;
+  /** Saves a key that is about to be written, unless it was saved since the last mark. */
+  void save(Database database, DatabaseKey key, Kind kind) {
+    if (!seen.add(key)) {
       return;
     }
-    if (database != seenDatabase) {
-      // A key may be noted twice then: the older note is put back last.
-      seen.clear();
-      seenDatabase = database;
-    }
-    for (int key : spec.keysIn(batch, command, 0)) {
-      byte[] name = batch.copy(command, key, Integer.MAX_VALUE);
-      if (seen.add(new HashedBytes(name))) {
-        before.add(now(keyspace.database(database), name));
-      }
+    if (kind == Kind.OWN) {
+      saved.add(new Saved(key, kind, now(database, key.bytes())));
+    } else {
+      withoutExpiry(() -> saved.add(new Saved(key, kind, now(database, key.bytes()))));
     }
   }
 
-  /** Whether everything since then can be undone. */
+  /** An expired entry that this shard may not delete must be saved and restored like any other. */
+  private void withoutExpiry(Runnable access) {
+    ExpiryPolicy policy = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    try {
+      access.run();
+    } finally {
+      keyspace.expiryPolicy(policy);
+    }
+  }
+
+  /** Notes a write to a whole database, which cannot be undone. */
+  void markIrreversible() {
+    irreversibleWrites++;
+  }
+
+  /** Whether everything since the mark can be undone. */
   boolean canUndo(Mark mark) {
-    return sweeps == mark.sweeps;
+    return irreversibleWrites == mark.irreversibleWrites;
+  }
+
+  /** Returns the keys of this shard that were written. */
+  List<DatabaseKey> ownKeys() {
+    return saved.stream().filter(each -> each.kind == Kind.OWN).map(Saved::key).toList();
   }
 
   private static Before now(Database database, byte[] key) {
@@ -109,22 +124,29 @@ final class KeyUndo {
     };
   }
 
-  /** Puts everything back as it was then. */
+  /** Undoes every write since the mark. */
   void undo(Mark mark) {
-    List<Before> since = before.subList(mark.keys, before.size());
-    for (Before was : since.reversed()) {
-      byte[] key = was.key;
-      if (was.packed != null) {
-        was.database.putMoved(was.packed, key, 0, key.length, was.expiresAtMs);
-      } else if (was.copy != null || was.frozen != null) {
-        Value value = was.copy != null ? was.copy : thaw(was.frozen);
-        was.database.putValue(key, 0, key.length, value, was.expiresAtMs);
-      } else {
-        was.database.delete(key, 0, key.length);
-      }
-    }
+    List<Saved> since = saved.subList(mark.keys, saved.size());
+    withoutExpiry(() -> since.reversed().forEach(each -> restore(each.before)));
     since.clear();
     seen.clear();
+  }
+
+  /** Puts back what this shard had under the names of shipped keys. */
+  void removeShipped() {
+    withoutExpiry(() -> saved.stream().filter(each -> each.kind == Kind.SHIPPED).forEach(each -> restore(each.before)));
+  }
+
+  private void restore(Before was) {
+    byte[] key = was.key;
+    if (was.packed != null) {
+      was.database.putMoved(was.packed, key, 0, key.length, was.expiresAtMs);
+    } else if (was.copy != null || was.frozen != null) {
+      Value value = was.copy != null ? was.copy : thaw(was.frozen);
+      was.database.putValue(key, 0, key.length, value, was.expiresAtMs);
+    } else {
+      was.database.delete(key, 0, key.length);
+    }
   }
 
   private Value thaw(Frozen frozen) {

@@ -69,7 +69,8 @@ final class LeavingKeys {
     return batch;
   }
 
-  private void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
+  /** Explains one command of the stream. */
+void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.isWrite() || slots.share(batch, command, spec) != SlotStream.Share.MIXED) {
       return;
     }

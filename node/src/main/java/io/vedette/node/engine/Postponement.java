@@ -8,18 +8,16 @@ import io.vedette.store.command.Transaction;
 
 /**
  * Which commands must wait until the copy goes on: while it saves in the foreground, hands over, or
- * a script of another client is paused, during a CLIENT PAUSE, and while their keys are lent.
- *
- * @param lent null where no keys ever are
+ * a script of another client is paused, during a CLIENT PAUSE, and while their keys are locked.
  */
 record Postponement(
-    CopyState copy, ClientPause pause, ScriptTurn turn, CommandGate gate, LentKeys lent) {
+    CopyState copy, ClientPause pause, ScriptTurn turn, CommandGate gate, LockAdmission locks) {
 
   boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
     if (turn.isPaused()) {
       return turn.holds(spec);
     }
-    if (lent != null && lent.areAny() && lent.hold(session, spec, batch, command)) {
+    if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;
     }
     boolean holdsWrites = copy.holdsWrites() || copy.awaitsSuccessor() && session.proxy() == null;

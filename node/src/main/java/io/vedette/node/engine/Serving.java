@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.store.transaction.LockQueue;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
@@ -26,8 +27,11 @@ public final class Serving implements Part {
             copy.settings().get(DebugAccess.ENABLE_DEBUG_COMMAND),
             copy.the(AccessGuard.class),
             slots));
-    copy.offer(CommandCalls.class, new CommandCalls(copy));
-    copy.offer(Trial.class, new Trial(copy));
+    copy.offer(Speculation.class, new Speculation(copy));
+copy.offer(KeyAccessGuard.class, new KeyAccessGuard(copy));
+copy.offer(LockQueue.class, new LockQueue(copy.keyspace().locks()));
+copy.offer(LockAdmission.class, new LockAdmission(copy));
+copy.offer(CommandCalls.class, new CommandCalls(copy));
     this.blocking = new BlockedServing(copy);
     copy.offer(BlockedServing.class, blocking);
   }

@@ -58,8 +58,9 @@ public final class ShardCore {
   private final CommandCalls calls;
   private final BlockedServing blocking;
   private final ScriptTurn turn;
-  private final Trial trial;
-  private final LookAhead ahead = new LookAhead();
+  private final Speculation speculation;
+  private final LockAdmission locks;
+private final LookAhead ahead = new LookAhead();
   private final Postponement postponement;
   private final ActingUsers acting;
 
@@ -88,18 +89,20 @@ public final class ShardCore {
     this.blocking = of.the(BlockedServing.class);
     this.clock = of.clock();
     this.calls = of.the(CommandCalls.class);
-    this.trial = of.the(Trial.class);
-    this.turn = new ScriptTurn(of);
+    this.speculation = of.the(Speculation.class);
+    this.locks = of.the(LockAdmission.class);
+this.turn = new ScriptTurn(of);
     of.offer(ScriptTurn.class, turn);
     KeyspaceEvents events = of.events();
     this.postponement =
-        new Postponement(copy, pause, turn, gate, of.find(LentKeys.class).orElse(null));
+        new Postponement(copy, pause, turn, gate, locks);
     this.acting = new ActingUsers(commands);
     this.lane = Lane.of(keyspace, server, events, this::runQueued);
     turn.own(this, Lane.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
-    keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, trial));
+    keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
+of.offer(InternalCommands.class, new InternalCommands(of, this));
   }
 
   /** Has the commands that follow use another lane; the answer is the one before. */
@@ -297,7 +300,9 @@ public final class ShardCore {
     String refusal = gate.refusal(spec, session, batch, command);
     if (refusal == null && turn.isPaused()) {
       refusal = turn.refusal(spec, batch, command);
-    }
+} else if (refusal == null && locks.isNeeded()) {
+refusal = locks.refusal(session, spec, batch, command);
+}
     if (refusal != null) {
       // A container that lacks the subcommand was not meant.
       boolean isMeant = spec == null || !spec.isContainer() || batch.argumentCount(command) == 1;
@@ -394,43 +399,32 @@ public final class ShardCore {
     long nowMs = execution.nowMs();
     CommandBatch queued = transaction.commands();
     long offsetBefore = stream.offset();
+CommandError failure;
     try {
       stream.beginTransaction();
-      boolean isTried = transaction.runsScript();
-      if (isTried) {
-        trial.begin(session);
+      if (transaction.hasUndeclaredKeys()) {
+        speculation.begin(session);
       }
       execution.mayBlock(false);
       execution.reply().array(queued.size());
-      if (transaction.frame() != null) {
-        transaction.frame().begins();
-      }
+      
       if (transaction.user() != null) {
         session.actFor(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
         String refusal = gate.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (isTried) {
-          if (trial.isInVain() && !trial.isWorthwhile(transaction.spec(i))) {
-            break;
-          }
-          trial.noteBeside(transaction.spec(i), queued, i, session.db());
-        }
-        if (refusal == null) {
+        if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
+break;
+}
+if (refusal == null) {
           calls.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
         } else {
           stats.failed(outerSpec, refusal);
           execution.reply().error(refusal);
         }
       }
-      List<byte[]> lacked = isTried ? trial.end() : null;
-      transaction.lacked(lacked);
-      if (transaction.frame() != null && lacked == null) {
-        transaction.frame().ends();
-      } else if (transaction.frame() != null) {
-        transaction.frame().isInVain();
-      }
-      execution.mayBlock(true);
+      failure = speculation.end(session);
+execution.mayBlock(true);
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
       // Handlers' failures are answers: this is one of the replication log.
@@ -440,5 +434,8 @@ public final class ShardCore {
       session.lastWriteOffset(stream.offset());
     }
     execution.begin(outerBatch, outerCommand, outerSpec, session, nowMs);
+if (failure != null) {
+throw failure;
+}
   }
 }

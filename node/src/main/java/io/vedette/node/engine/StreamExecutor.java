@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.node.figures.CopyStats;
 import io.vedette.protocol.command.AbsentCommands;
 import io.vedette.protocol.command.CommandFlag;
@@ -17,7 +18,6 @@ import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.loan.LoanNews;
 import io.vedette.store.script.ScriptNews;
 import java.util.function.Consumer;
 
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public final class StreamExecutor implements MasterCommands, IncrementExecutor {
   private final Commands commands;
   private final ShardClock clock;
-  private final Session nobody = new Session(0, "", "", 0, new Nobody());
+  private final Session nobody = new Session(0, "", "", 0, NoSocket.INSTANCE);
   private Session master = nobody;
   private Consumer<Session> masters = session -> {};
 
@@ -118,7 +118,7 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
   @Override
   public void replconf(CommandBatch batch, int command) {
     ScriptNews.take(batch, command, keyspace);
-    LoanNews.take(batch, command, keyspace.loans());
+    TransactionRecords.apply(batch, command, keyspace.locks(), keyspace.commitRecords());
   }
 
   @Override
@@ -172,28 +172,5 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
   @Override
   public long failures() {
     return failures;
-  }
-
-  /** The stream is answered to nobody. */
-  private static final class Nobody implements ClientSocket {
-    @Override
-    public void send(byte[] bytes, int offset, int length) {
-      // No reply leaves a replica for its master.
-    }
-
-    @Override
-    public boolean isWritable() {
-      return true;
-    }
-
-    @Override
-    public void close() {
-      // The connection is the link's.
-    }
-
-    @Override
-    public void abort() {
-      // The connection is the link's.
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.node.engine;
 
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -56,9 +57,9 @@ public final class TransactionCommands {
     return error;
   }
 
-  /** Clients of Redis Cluster read from it whom to ask, and do so by themselves. */
+  /** Proxies and clients of Redis Cluster read from the error where or when to retry. */
   private static boolean leadsElsewhere(String error) {
-    return error.startsWith("MOVED ")
+    return error.startsWith(ProxyCommands.LOCKED) || error.startsWith("MOVED ")
         || error.startsWith("CROSSSLOT ")
         || error.startsWith("CLUSTERDOWN ");
   }
@@ -86,9 +87,7 @@ public final class TransactionCommands {
       x.reply().nullArray();
     } else {
       x.transactions().run(transaction);
-      if (transaction.lacked() != null) {
-        throw Trial.elsewhere(session, transaction.lacked());
-      }
+      
     }
   }
 

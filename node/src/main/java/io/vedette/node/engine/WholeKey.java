@@ -1,5 +1,8 @@
 package io.vedette.node.engine;
 
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
@@ -24,13 +27,14 @@ public final class WholeKey {
     stream.appendCommand(database, words(key, untilMs, DumpCommands.payload(entry, Types::value)));
   }
 
-  /**
-   * The command that does it.
-   *
-   * @param untilMs 0: it does not expire
-   * @param payload its value, as DUMP has it
-   */
-  public static byte[][] words(byte[] key, long untilMs, byte[] payload) {
+  /** Returns what a key holds. */
+  public static KeyValue read(Keyspace keyspace, DatabaseKey key) {
+    byte[] name = key.bytes();
+    Object entry = keyspace.database(key.database()).peek(name, 0, name.length);
+    return entry == null ? KeyValue.absent(key) : new KeyValue(key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
+  }
+
+  private static byte[][] words(byte[] key, long untilMs, byte[] payload) {
     return new byte[][] {RESTORE, key, ascii(Long.toString(untilMs)), payload, REPLACE, ABSTTL};
   }
 }

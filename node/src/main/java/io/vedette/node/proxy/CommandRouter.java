@@ -1,9 +1,10 @@
 package io.vedette.node.proxy;
 
+import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.await.MultiShardWaits;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.CommandStart;
-import io.vedette.node.proxy.client.JointCommands;
+import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
@@ -14,7 +15,6 @@ import io.vedette.node.proxy.lane.LaneWaits;
 import io.vedette.node.proxy.lane.Pending;
 import io.vedette.node.proxy.lane.Pending.Kind;
 import io.vedette.node.proxy.lane.ShardLane;
-import io.vedette.node.proxy.loan.Loans;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
@@ -54,7 +54,7 @@ final class CommandRouter implements CommandStart {
     this.scripts = new ScriptSpread(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
     core.homes(new KeyHomes(core, table, routes, scatter, pops, local.config()));
-    core.across(new Loans(core));
+    core.across(new TransactionForwarder(core));
   }
 
   @Override
@@ -197,15 +197,15 @@ final class CommandRouter implements CommandStart {
     return true;
   }
 
-  /** The keys come together at one of their shards. */
+  /** Has one of the keys' shards coordinate the command. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     CommandBatch judged =
         spec.runsScript() ? ProxyUsers.judged(session.info(), batch, command) : null;
     ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
-    JointCommands joint =
-        new JointCommands(
-            request.toByteArray(), false, writes, spec.runsScript(), List.of(), null, null);
+    CrossShardCommands joint =
+        new CrossShardCommands(
+            request.toByteArray(), false, writes, spec.runsScript(), List.of(), null);
     boolean isBegun = core.across().start(session, joint);
     if (isBegun && spec.runsScript()) {
       scripts.spread(batch, command, spec, Routing.CROSS, session);

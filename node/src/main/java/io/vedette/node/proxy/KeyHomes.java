@@ -2,7 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.await.MultiShardWaits;
 import io.vedette.node.proxy.client.Homes;
-import io.vedette.node.proxy.client.JointCommands;
+import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.Routing;
 import io.vedette.node.proxy.gather.Scatter;
@@ -144,7 +144,7 @@ final class KeyHomes implements Homes {
       return pops.goOn(stray, request, last, spec, from);
     }
     if (routes.of(spec) != Route.MANY_KEYS || config.isAtomic()) {
-      JointCommands joint = joint(request, stray.lacked);
+      CrossShardCommands joint = joint(request, stray.lacked);
       return joint != null && core.across().goOn(stray, joint, from);
     }
     ReplyBuffer preface = new ReplyBuffer();
@@ -157,7 +157,7 @@ final class KeyHomes implements Homes {
   }
 
   /** A command, or a transaction without its frame; null if it is neither, or can't be parted. */
-  private JointCommands joint(CommandBatch request, List<byte[]> lacked) {
+  private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
     // Whose it is was said to the shard where it was.
     int first = specOf(request, 0).name().equals(AS) ? 1 : 0;
     boolean isTransaction =
@@ -171,12 +171,6 @@ final class KeyHomes implements Homes {
     boolean callsScripts = false;
     for (int i = from; i < to; i++) {
       CommandSpec spec = specOf(request, i);
-      DatabaseCopy copy = DatabaseCopy.in(request, i, spec, config.databases());
-      if (copy != null) {
-        return isTransaction
-            ? null
-            : new JointCommands(copy.request(), false, true, false, List.of(), copy.target(), null);
-      }
       if (routes.of(spec) == Route.SORT
           && SortPatterns.refusal(core.routing(), request, i) != null) {
         return null;
@@ -185,7 +179,7 @@ final class KeyHomes implements Homes {
       ProxyCore.append(commands, request, i);
     }
     List<byte[]> found = lacked == null ? List.of() : lacked;
-    return new JointCommands(
-        commands.toByteArray(), isTransaction, true, callsScripts, found, null, null);
+    return new CrossShardCommands(
+        commands.toByteArray(), isTransaction, true, callsScripts, found, null);
   }
 }

@@ -1,5 +1,9 @@
 package io.vedette.node.engine;
 
+import java.util.ArrayDeque;
+import io.vedette.node.part.control.Membership;
+import io.vedette.node.part.transaction.PeerConnector;
+import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.CopyStats;
@@ -9,7 +13,6 @@ import io.vedette.node.part.access.AccessPart;
 import io.vedette.node.part.client.ClientPart;
 import io.vedette.node.part.confirm.ConfirmPart;
 import io.vedette.node.part.keyspace.KeyspacePart;
-import io.vedette.node.part.loan.LoanPart;
 import io.vedette.node.part.memory.MemoryLimit;
 import io.vedette.node.part.memory.MemoryPart;
 import io.vedette.node.part.memory.MemoryShare;
@@ -94,7 +97,17 @@ public final class ShardRig {
   private final ConfirmPart confirm;
   private long nextId;
 
+  /** Null unless the shard takes part in cross-shard transactions. */
+  public final TransactionPart transactions;
+
+  private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+
   public ShardRig(DebugAccess debugAccess) {
+    this(debugAccess, null, null);
+  }
+
+  /** A master of the named shard that reaches other masters through the connector. */
+  public ShardRig(DebugAccess debugAccess, String shard, PeerConnector peers) {
     config.put(DebugAccess.ENABLE_DEBUG_COMMAND, debugAccess);
     config.put(LoginDirectives.MAXCLIENTS, 3);
     Users users = authenticator.users();
@@ -102,7 +115,7 @@ public final class ShardRig {
         new Copy(
                 new CopySettings(config, Runnable::run),
                 new RigClock(),
-                new Random(3),
+                new Random(shard == null ? 3 : shard.hashCode()),
                 new ShardPorts(
                     null,
                     null,
@@ -132,7 +145,7 @@ public final class ShardRig {
                     MemoryPart.SUBSYSTEM,
                     PubSubPart.SUBSYSTEM,
                     TrackingPart.SUBSYSTEM,
-                    LoanPart.SUBSYSTEM,
+                    
                     Serving.SUBSYSTEM))
             .offer(ShardClock.class, new HastyClock())
             .join(List.of(ScriptPart.SUBSYSTEM));
@@ -156,6 +169,13 @@ public final class ShardRig {
     core = new ShardCore(copy);
     confirm = copy.the(ConfirmPart.class);
     confirm.joined();
+    if (shard == null) {
+      transactions = null;
+    } else {
+      copy.offer(Membership.class, new Membership(shard, null, 1, null, null, null, null)).offer(PeerConnector.class, peers).join(List.of(TransactionPart.SUBSYSTEM));
+      transactions = copy.the(TransactionPart.class);
+      transactions.joined();
+    }
   }
 
   private SlotGuard guard() {
@@ -260,13 +280,18 @@ public final class ShardRig {
   }
 
   /** Does something, then runs the clients that it woke: never within it, as at the actor. */
-  private void inTurn(Runnable task) {
+  public void inTurn(Runnable task) {
     running = true;
     task.run();
     confirm.behindEach().run();
+    if (transactions != null) {
+      transactions.behindEach().run();
+    }
     running = false;
     if (!resumed.isEmpty()) {
       run(resumed.removeFirst());
+    } else if (!tasks.isEmpty()) {
+      inTurn(tasks.remove());
     }
   }
 
@@ -300,11 +325,20 @@ public final class ShardRig {
     copy.the(MemoryPart.class).tick();
     confirm.tick();
     core.serveWoken();
-  }
+if (transactions != null) {
+inTurn(transactions::tick);
+}
+}
 
   /** Tests see pushes at once, since their connections do not wait for a flush. */
   private void later(Runnable task) {
-    task.run();
+    if (transactions == null) {
+      task.run();
+    } else if (running) {
+      tasks.add(task);
+    } else {
+      inTurn(task);
+    }
   }
 
   /** One client. */
@@ -403,10 +437,14 @@ public final class ShardRig {
 
     @Override
     public void close() {
-      if (!closed && !closesLate) {
-        closed = true;
-        clients.disconnected(client);
-      }
+if (!closed && !closesLate) {
+closed = true;
+if (transactions == null || running) {
+clients.disconnected(client);
+} else {
+inTurn(() -> clients.disconnected(client));
+}
+}
     }
   }
 

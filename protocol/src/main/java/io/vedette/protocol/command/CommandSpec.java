@@ -146,6 +146,16 @@ public final class CommandSpec {
     return has(CommandFlag.RUNS_SCRIPT);
   }
 
+  /** Whether it may access keys that its arguments do not name, as scripts and SORT do. */
+  public boolean hasUndeclaredKeys() {
+    return runsScript() || has(CommandFlag.MOVABLEKEYS) && keySpecs.stream().anyMatch(keys -> keys.place() instanceof KeyPlace.FromData);
+  }
+
+  /** Whether it reads or writes whole databases, as KEYS and FLUSHDB do. */
+  public boolean isForAllKeys() {
+    return keySpecs.isEmpty() && touchesData() && has(CommandCategory.KEYSPACE);
+  }
+
   /** Whether clients of copies and proxies have no such command. */
   public boolean isInternal() {
     return has(CommandFlag.INTERNAL) || has(CommandFlag.OF_SENTINELS);

@@ -69,6 +69,15 @@ package io.vedette.protocol.resp;
  *
  * <p>{@code VEDETTE SCRIPT <source>} has the shard know a script as if EVAL had brought it.
  *
+ * <p>{@code VEDETTE TRANSACT <id> <chunk>...} has the master coordinate the {@link TransactionRequest}
+ * in the concatenated chunks. It is answered by an error or by {@link #WAITING} and later by the push frame {@code
+ * >3 $4 wait :<id> <result>}. The result is an error, or {@code *3 :<used undeclared keys> *<n> <shards> <reply>}.
+ * A connection that watches keys for the transaction first sends {@code VEDETTE WATCHED <token>}.
+ *
+ * <p>After {@code VEDETTE LOCKS}, a command whose keys are locked is refused with {@link #LOCKED}, with the same effect on
+ * the connection as other refusals. The proxy then sends {@code VEDETTE RESERVE <id> <timeout ms> <key>...}, which is
+ * answered like {@code VEDETTE WAIT} when the keys are free. It sends the command again, followed by {@code VEDETTE RELEASE <id>}.
+ *
  * <p>{@code VEDETTE TRUNK} may be asked on a new connection, by replicas too, behind {@code AUTH}
  * at most. After {@code +TRUNK <loop> <door>} it carries frames instead of RESP, for any number of
  * connections to the copies of that event loop. After any other answer it is what it was.
@@ -125,32 +134,32 @@ public final class ProxyCommands {
   /** First element of the push frame that tells of other ones. */
   public static final String CONFIRM_PUSH = "confirm";
 
-  /** Subcommand that gives keys away for a command or transaction at another shard. */
-  public static final String LEND = "LEND";
+  /** Subcommand that has a master coordinate a {@link TransactionRequest}. */
+  public static final String TRANSACT = "TRANSACT";
 
-  /** Its argument where the keys may change there; else they are only read. */
-  public static final String FOR_WRITES = "WRITE";
+  /** Subcommand that lets a transaction check the keys that this connection watches. */
+public static final String WATCHED = "WATCHED";
 
-  /** The other one. */
-  public static final String FOR_READS = "READ";
+/** Subcommand that carries messages from one shard's master to another's. */
+  public static final String PEER = "PEER";
 
-  /** Subcommand that executes commands with borrowed keys. */
-  public static final String RUN = "RUN";
+  /** Subcommand by which a proxy announces that it understands {@link #LOCKED}. */
+  public static final String LOCKS = "LOCKS";
 
-  /** The same of commands that call scripts. */
-  public static final String RUN_SCRIPTS = "RUNSCRIPTS";
+  /** Subcommand that waits until keys are unlocked and keeps transactions off them. */
+  public static final String RESERVE = "RESERVE";
 
-  /** Subcommand that gives keys back. */
-  public static final String REPAY = "REPAY";
+  /** Subcommand that ends a reservation. */
+  public static final String RELEASE = "RELEASE";
 
-  /** Subcommand that asks what became of borrowed keys, and has it be nothing if nobody knows. */
-  public static final String OUTCOME = "OUTCOME";
+  /**
+   * Error prefix of a command whose keys are locked. The {@linkplain LackedKeys keys} follow, unless
+   * the command needs the whole shard.
+   */
+  public static final String LOCKED = "VEDETTELOCKED";
 
-  /** Subcommand that says that all lenders know an outcome. */
-  public static final String FORGET = "FORGET";
-
-  /** First element of the push frame that tells of a loan of which nothing is heard. */
-  public static final String LOAN_PUSH = "loan";
+  /** Error prefix of a transaction that the shard named after it should coordinate instead. */
+  public static final String REDIRECT = "REDIRECT";
 
   /** Error prefix of what is to be tried again from its beginning. */
   public static final String AGAIN = "TRYAGAIN";
@@ -162,14 +171,11 @@ public final class ProxyCommands {
    */
   public static final String ELSEWHERE = "ELSEWHERE";
 
-  /** The same of what {@link #RUN_SCRIPTS} carried; the connection goes on. */
-  public static final String LACKING = "LACKING";
-
   /** What a client hears of a script whose keys cannot be had. */
   public static final String FOREIGN_KEY =
       "Script attempted to access a non local key in a cluster node";
 
-  /** In place of a number of replicas: those that follow, up to half of the copies. */
+  /** Sent by proxies of data format 3 in place of a number: the connected replicas, up to a majority. */
   public static final long AS_MANY_AS_FOLLOW = -1;
 
   /** Status of a command that waits for keys. */

@@ -109,7 +109,14 @@ public final class BlockedClients {
     }
   }
 
-  /** The same of every key. */
+  /** Offers a client's keys once more, if it still waits. */
+public void lookAtKeysOf(BlockedClient client) {
+if (bySession.get(client.session()) == client) {
+client.keys.forEach(AwaitedKey::watchedKeyChanged);
+}
+}
+
+/** Offers every key once more. */
   void lookAtAll() {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);
   }

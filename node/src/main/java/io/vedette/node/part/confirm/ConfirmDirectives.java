@@ -22,7 +22,7 @@ public final class ConfirmDirectives {
   static final Directive<Boolean> READS = Directive.yesNo("confirm-reads", true);
 
   /** How long a reply waits before it is an error. */
-  static final Directive<Long> TIMEOUT =
+  public static final Directive<Long> TIMEOUT =
       Directive.number("confirm-timeout-ms", 1_000, 1, 3_600_000);
 
   /** What to do where it cannot be had for longer than that. */

@@ -1,5 +1,6 @@
 package io.vedette.node.part.control;
 
+import io.vedette.protocol.topology.Topology;
 import io.vedette.node.engine.BlockedServing;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
@@ -52,6 +53,7 @@ public final class ControlPart implements Part {
   private SlotDuties slots = SlotDuties.NONE;
   private Consumer<Published> listener = published -> {};
   private Runnable sealed = () -> {};
+private Consumer<Topology> topologyListener = _ -> {};
 
   /** The newest topology that came too early; null if none did. */
   private TopologyUpdate deferred;
@@ -143,7 +145,10 @@ public final class ControlPart implements Part {
     listener = delivers;
   }
 
-  /** Says what to do after each seal. */
+  /** Sets the listener that gets each topology after the copy has taken its role in it. */
+public void onTopology(Consumer<Topology> listener) { topologyListener = listener; }
+
+/** Says what to do after each seal. */
   public void onSealed(Runnable action) {
     sealed = action;
   }
@@ -201,6 +206,7 @@ public final class ControlPart implements Part {
           copy.clients().appointedAnew();
         }
         slots.onTopology(update.topology());
+topologyListener.accept(update.topology());
         writesHeld = control.awaitsFirstLease(clock);
       }
     }

@@ -26,7 +26,7 @@ public record HandshakeSettings(
     String historyPath) {
 
   /** The command that tells who it is; no bytes where there is no password. */
-  byte[] login() {
+  public byte[] login() {
     if (password.isEmpty()) {
       return new byte[0];
     }

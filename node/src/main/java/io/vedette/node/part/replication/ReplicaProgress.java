@@ -52,6 +52,7 @@ public final class ReplicaProgress {
   private boolean understandsMark;
   private boolean understandsPsync2;
   private boolean tellsEach;
+private boolean keepsTransactions;
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
@@ -80,6 +81,7 @@ public final class ReplicaProgress {
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
         tellsEach |= c.name().equals(Replconf.TELLS_EACH);
+keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
       case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
@@ -236,7 +238,10 @@ public final class ReplicaProgress {
     return tellsEach;
   }
 
-  /** Whether it wants a snapshot and then nothing. */
+  /** Whether it keeps locks and commit records, which earlier releases drop. */
+public boolean keepsTransactions() { return keepsTransactions; }
+
+/** Whether it wants a snapshot and then nothing. */
   public boolean wantsSnapshotOnly() {
     return wantsSnapshotOnly;
   }
@@ -266,7 +271,10 @@ public final class ReplicaProgress {
     return cameWithSync;
   }
 
-  /** Bytes that it has executed. */
+  /** Whether it has reported its offsets on this connection. */
+public boolean hasAcknowledged() { return acknowledged; }
+
+/** Bytes that it has executed. */
   public long appliedOffset() {
     return appliedOffset;
   }

@@ -1,11 +1,13 @@
 package io.vedette.node.part.script;
 
+import io.vedette.node.engine.KeyAccessGuard;
+import io.vedette.node.engine.NoSocket;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.protocol.access.AccessLog;
 import io.vedette.protocol.access.Denial;
 import io.vedette.protocol.command.CommandFlag;
@@ -20,7 +22,6 @@ import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.loan.LoanBook;
 import io.vedette.store.number.DoubleText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,11 +37,11 @@ final class ScriptCalls {
   private final CopyState copy;
   private final AccessGuard access;
   private final ScriptPort port;
-  private final Trial trial;
+  private final Speculation speculation;
   private final ScriptRun run;
   private final Execution execution;
   private final ReplyBuffer reply;
-  private final Session session = new Session(0, "lua", "", 0, new Nobody());
+  private final Session session = new Session(0, "lua", "", 0, NoSocket.INSTANCE);
   private final CommandBatch words = new CommandBatch();
   private final ReplyValues values = new ReplyValues();
 
@@ -52,14 +53,14 @@ final class ScriptCalls {
       CopyState copy,
       AccessGuard access,
       ScriptPort port,
-      Trial trial,
+      Speculation speculation,
       ScriptRun run,
       Execution execution) {
     this.commands = commands;
     this.copy = copy;
     this.access = access;
     this.port = port;
-    this.trial = trial;
+    this.speculation = speculation;
     this.run = run;
     this.execution = execution;
     this.reply = execution.reply();
@@ -93,12 +94,16 @@ final class ScriptCalls {
       foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
       return raised(error, raises);
     }
-    if (trial.isInVain() && !trial.isWorthwhile(spec)) {
+    String partial = speculation.isRetryable() ? AllKeysRule.refusal(copy, spec, words) : null;
+    if (partial != null) {
+      speculation.fail(partial);
+    }
+    if (speculation.isDoomed() && !speculation.tryContinue(spec)) {
       throw new ScriptKilled(FOREIGN_KEY);
     }
     if (spec.isWrite()) {
       run.hasWritten = true;
-      trial.note(spec, words, 0, session.db());
+      
     }
     if (run.timeMoved) {
       run.timeMoved = false;
@@ -187,39 +192,14 @@ final class ScriptCalls {
     if (run.isReadOnly() && spec.mayReplicate()) {
       return "ERR Write commands are not allowed from read-only scripts.";
     }
-    if (!copy.ownsAllSlots()) {
-      List<byte[]> foreign = foreignKeys(spec);
-      // Keys are borrowed in the database of who called.
-      boolean isElsewhere = session.db() != run.caller().session().db();
-      if (!foreign.isEmpty() && (isElsewhere || !trial.goesOnWithout(foreign))) {
-        return FOREIGN_KEY;
-      }
-    }
-    // Once it has written, a script is not stopped half way.
+    if (!speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
+return FOREIGN_KEY;
+}
+// Once it has written, a script is not stopped half way.
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }
     return refusalByCopy(spec);
-  }
-
-  /** The keys of the command that are not here. */
-  private List<byte[]> foreignKeys(CommandSpec spec) {
-    LoanBook loans = execution.keyspace().loans();
-    List<byte[]> foreign = List.of();
-    for (int key : spec.keysIn(words, 0, 0)) {
-      int offset = words.offset(0, key);
-      int length = words.length(0, key);
-      boolean isHere =
-          copy.owns(Slots.slotOf(words.bytes(), offset, length))
-              ? !loans.isLent(words.bytes(), offset, length, spec.isWrite())
-              : session.db() == run.caller().session().db()
-                  && loans.isBorrowed(words.bytes(), offset, length);
-      if (!isHere) {
-        foreign = foreign.isEmpty() ? new ArrayList<>() : foreign;
-        foreign.add(words.copy(0, key, Integer.MAX_VALUE));
-      }
-    }
-    return foreign;
   }
 
   private String refusalByCopy(CommandSpec spec) {
@@ -253,28 +233,5 @@ final class ScriptCalls {
       throw new LuaError(error);
     }
     return error;
-  }
-
-  /** Replies to a script's commands are read from their buffer. */
-  private static final class Nobody implements ClientSocket {
-    @Override
-    public void send(byte[] bytes, int offset, int length) {
-      // Nothing is sent to a script.
-    }
-
-    @Override
-    public boolean isWritable() {
-      return true;
-    }
-
-    @Override
-    public void close() {
-      // There is no connection.
-    }
-
-    @Override
-    public void abort() {
-      // There is no connection.
-    }
   }
 }

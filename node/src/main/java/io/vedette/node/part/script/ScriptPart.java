@@ -6,7 +6,7 @@ import io.vedette.node.engine.Part;
 import io.vedette.node.engine.RunningScripts;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.Subsystem;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.AccessGuard;
@@ -37,13 +37,8 @@ public final class ScriptPart implements Part {
             copy.commands(),
             copy.state(),
             copy.the(AccessGuard.class),
-            new ScriptTransaction(
-                copy.the(CommandCalls.class),
-                copy.the(WriteStream.class),
-                copy.stats(),
-                copy.state(),
-                copy.the(Trial.class)),
-            copy.the(Trial.class),
+            new ScriptTransaction(copy),
+copy.the(Speculation.class),
             execution,
             copy.the(ShardClock.class)::monotonicMs);
     copy.offer(RunningScripts.class, scripts);

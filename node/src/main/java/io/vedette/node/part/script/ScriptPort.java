@@ -24,7 +24,10 @@ public interface ScriptPort {
       long nowMs,
       boolean replicates);
 
-  /** Undoes what the script did, if that is possible. */
+  /** Whether all keys that a command names belong to this shard and are unlocked. */
+boolean hasKeysOf(CommandSpec spec, CommandBatch batch);
+
+/** Undoes what the script did, if that is possible. */
   void undo();
 
   /**

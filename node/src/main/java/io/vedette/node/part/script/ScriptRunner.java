@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -21,7 +21,7 @@ final class ScriptRunner {
 
   private final CopyState copy;
   private final ScriptPort port;
-  private final Trial trial;
+  private final Speculation speculation;
   private final ScriptRun run;
   private final ScriptCalls calls;
   private final ScriptWatch watch;
@@ -30,12 +30,12 @@ final class ScriptRunner {
   ScriptRunner(
       CopyState copy,
       ScriptPort port,
-      Trial trial,
+      Speculation speculation,
       ScriptRun run,
       ScriptCalls calls,
       ScriptWatch watch) {
     this.copy = copy;
-    this.trial = trial;
+    this.speculation = speculation;
     this.port = port;
     this.run = run;
     this.calls = calls;
@@ -134,7 +134,7 @@ final class ScriptRunner {
     CommandError inVain;
     try {
       Object result = LuaFunction.first(world.call(callee.body(), arguments));
-      if (!trial.isInVain()) {
+      if (!speculation.isDoomed()) {
         reply.write(x.reply(), result, run.protocol);
       }
     } catch (LuaError e) {
@@ -153,7 +153,7 @@ final class ScriptRunner {
   }
 
   private void fail(Execution x, LuaError error) {
-    if (trial.isInVain()) {
+    if (speculation.isDoomed()) {
       return;
     }
     if (calls.isForeign(error)) {

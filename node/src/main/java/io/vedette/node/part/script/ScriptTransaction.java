@@ -1,9 +1,11 @@
 package io.vedette.node.part.script;
 
+import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.KeyAccessGuard;
 import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.HalfDoneError;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.CopyStats;
 import io.vedette.protocol.command.CommandSpec;
@@ -22,18 +24,19 @@ public final class ScriptTransaction implements ScriptPort {
   private final CopyStats stats;
   private final CopyState copy;
 
-  private final Trial trial;
+  private final Speculation speculation;
+private final KeyAccessGuard guard;
 
   /** Where the present script began. */
-  private Trial.Mark before;
+  private Speculation.Mark before;
 
-  public ScriptTransaction(
-      CommandCalls calls, WriteStream stream, CopyStats stats, CopyState copy, Trial trial) {
-    this.trial = trial;
-    this.calls = calls;
-    this.copy = copy;
-    this.stream = stream;
-    this.stats = stats;
+  public ScriptTransaction(Copy of) {
+    this.speculation = of.the(Speculation.class);
+    this.guard = of.the(KeyAccessGuard.class);
+    this.calls = of.the(CommandCalls.class);
+    this.copy = of.state();
+    this.stream = of.the(WriteStream.class);
+    this.stats = of.stats();
   }
 
   /** Between MULTI and EXEC a transaction has begun already. */
@@ -50,10 +53,10 @@ public final class ScriptTransaction implements ScriptPort {
   public void begin(Execution caller) {
     if (isOutermost(caller)) {
       stream.beginTransaction();
-      trial.begin(caller.session());
-      before = trial.start();
+      speculation.begin(caller.session());
+      before = speculation.start();
     } else {
-      before = trial.mark();
+      before = speculation.mark();
     }
   }
 
@@ -69,8 +72,13 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
-  public void undo() {
-    trial.undo(before);
+  public boolean hasKeysOf(CommandSpec spec, CommandBatch batch) {
+return guard.hasKeysOf(spec, batch, 0);
+}
+
+@Override
+public void undo() {
+speculation.rollBack(before);
   }
 
   @Override
@@ -79,7 +87,7 @@ public final class ScriptTransaction implements ScriptPort {
       return null;
     }
     long before = stream.offset();
-    List<byte[]> lacked = trial.end();
+    CommandError failure = speculation.end(caller.session());
     try {
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
@@ -88,7 +96,7 @@ public final class ScriptTransaction implements ScriptPort {
     if (stream.offset() != before) {
       caller.session().lastWriteOffset(stream.offset());
     }
-    return lacked == null ? null : Trial.elsewhere(caller.session(), lacked);
+    return failure;
   }
 
   @Override

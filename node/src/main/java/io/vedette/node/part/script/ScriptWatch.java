@@ -1,7 +1,7 @@
 package io.vedette.node.part.script;
 
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -14,7 +14,7 @@ final class ScriptWatch implements LuaHost {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ScriptRun run;
-  private final Trial trial;
+  private final Speculation speculation;
   private final LongSupplier monotonicMs;
   private Runnable onInterval = () -> {};
   private long busyAfterMs = 5000;
@@ -22,9 +22,9 @@ final class ScriptWatch implements LuaHost {
   private long loadingEndsMs = NEVER;
   private boolean warned;
 
-  ScriptWatch(ScriptRun run, Trial trial, LongSupplier monotonicMs) {
+  ScriptWatch(ScriptRun run, Speculation speculation, LongSupplier monotonicMs) {
     this.run = run;
-    this.trial = trial;
+    this.speculation = speculation;
     this.monotonicMs = monotonicMs;
   }
 
@@ -60,7 +60,7 @@ final class ScriptWatch implements LuaHost {
     if (!run.isRunning()) {
       return;
     }
-    if (trial.isInVain()) {
+    if (speculation.isDoomed()) {
       throw new ScriptKilled("ERR " + ProxyCommands.FOREIGN_KEY);
     }
     startedMs = Math.min(startedMs, now);

@@ -2,7 +2,7 @@ package io.vedette.node.part.script;
 
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.RunningScripts;
-import io.vedette.node.engine.Trial;
+import io.vedette.node.engine.Speculation;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.login.AccessGuard;
@@ -45,13 +45,13 @@ public final class Scripts implements RunningScripts {
       CopyState copy,
       AccessGuard access,
       ScriptPort port,
-      Trial trial,
+      Speculation speculation,
       Execution execution,
       LongSupplier monotonicMs) {
     ScriptRun run = new ScriptRun();
-    ScriptWatch watch = new ScriptWatch(run, trial, monotonicMs);
-    ScriptCalls calls = new ScriptCalls(commands, copy, access, port, trial, run, execution);
-    ScriptRunner runner = new ScriptRunner(copy, port, trial, run, calls, watch);
+    ScriptWatch watch = new ScriptWatch(run, speculation, monotonicMs);
+    ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
+    ScriptRunner runner = new ScriptRunner(copy, port, speculation, run, calls, watch);
     RedisLibrary redis = new RedisLibrary(calls, run);
     KnownScripts cache = execution.keyspace().scripts();
     Functions functions = new Functions(redis, watch, execution.keyspace().libraries());

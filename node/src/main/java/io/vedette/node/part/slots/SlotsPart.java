@@ -1,5 +1,6 @@
 package io.vedette.node.part.slots;
 
+import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
@@ -12,7 +13,6 @@ import io.vedette.node.part.control.CopyControl;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.control.NodeIdentity;
 import io.vedette.node.part.control.SlotDuties;
-import io.vedette.node.part.loan.LoanPart;
 import io.vedette.node.part.replication.CopyWait;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.config.Directive;
@@ -290,7 +290,7 @@ public final class SlotsPart implements Part, SlotDuties {
 
   @Override
   public boolean mayHandOver() {
-    return moving.leaving().isEmpty() || copy.the(LoanPart.class).areHere(moving.leaving());
+    return copy.the(TransactionPart.class).drain(moving.leaving());
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.await;
 import io.vedette.node.proxy.await.MultiShardPop.End;
 import io.vedette.node.proxy.await.MultiShardPop.Look;
 import io.vedette.node.proxy.client.CommandErrors;
-import io.vedette.node.proxy.client.JointCommands;
+import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.lane.LaneWaits;
@@ -108,7 +108,7 @@ final class PopAsker extends StandIn implements MultiShardPop.World {
             endOffer.run();
             onMove(bytes, from, to);
           };
-      core.across().run(session, part, new JointCommands(command.whole(), true));
+      core.across().run(session, part, new CrossShardCommands(command.whole(), true));
       return;
     }
     part.blockReplies = QUEUED_REPLIES;

@@ -94,7 +94,7 @@ final class DeferredCommands {
    * Begins EXEC. The client's next commands wait for its reply.
    *
    * @param blockCommands number of commands in the block
-   * @return the request for the block, to give to a lane or to {@link AcrossShards#run}
+   * @return the request for the block, to give to a lane or to {@link CrossShardExecutor#run}
    */
   Pending beginBlock(Kind kind, int blockCommands) {
     begin(State.AWAITING_BLOCK);

@@ -176,7 +176,12 @@ public final class LoopTrackers {
     return session.info().tracking != null && session.info().tracking.wantsReads();
   }
 
-  /** Has a client drop these keys, as if they had changed. */
+  /** Has a client drop everything that it has cached. */
+public void dropAll(ProxySession session) {
+tell(session, EVERYTHING, 0, EVERYTHING.length);
+}
+
+/** Has a client drop these keys, as if they had changed. */
   public void drop(ProxySession session, List<byte[]> keys) {
     if (!keys.isEmpty()) {
       byte[] array = CommandText.ofBytes(keys.toArray(byte[][]::new));

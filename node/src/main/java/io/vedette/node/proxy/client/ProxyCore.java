@@ -76,7 +76,7 @@ public final class ProxyCore implements LaneHost {
   private final StrayRoutes strays = new StrayRoutes(this);
   private final RoamingScripts roamingScripts = new RoamingScripts();
   private Homes homes;
-  private AcrossShards across;
+  private CrossShardExecutor across;
 
   private List<ShardLane> dirty = new ArrayList<>();
   private List<ShardLane> flushing = new ArrayList<>();
@@ -176,11 +176,11 @@ public final class ProxyCore implements LaneHost {
   }
 
   /** Says who sees to commands whose keys belong to several shards. */
-  public void across(AcrossShards who) {
+  public void across(CrossShardExecutor who) {
     across = who;
   }
 
-  public AcrossShards across() {
+  public CrossShardExecutor across() {
     return across;
   }
 
@@ -231,7 +231,8 @@ public final class ProxyCore implements LaneHost {
     return replyTimes;
   }
 
-  public long nextWaitId() {
+  @Override
+public long nextWaitId() {
     return ++lastWaitId;
   }
 
@@ -339,7 +340,7 @@ public final class ProxyCore implements LaneHost {
 
   /** Time passed: lanes connect, and give up what waited too long. */
   public void tick() {
-    if (subscribers.tick() | across.tick() | maintenance.tick() | shards.tick()) {
+    if (subscribers.tick()  | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
     }
   }
@@ -406,7 +407,7 @@ public final class ProxyCore implements LaneHost {
 
   @Override
   public boolean tellOfChange(byte[] bytes, int from, int to) {
-    return trackers.onPush(bytes, from, to) || across.onPush(bytes, from, to);
+    return trackers.onPush(bytes, from, to) ;
   }
 
   @Override

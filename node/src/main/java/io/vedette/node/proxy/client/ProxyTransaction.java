@@ -247,7 +247,7 @@ public final class ProxyTransaction {
       return false;
     } else if (isAcross) {
       if (deferred != null) {
-        JointCommands joint = joint();
+        CrossShardCommands joint = joint();
         Kind kind = joint.writes() ? Kind.WRITE : Kind.READ;
         core.across().run(session, deferred.beginBlock(kind, count), joint);
       } else if (!core.across().start(session, joint())) {
@@ -294,25 +294,22 @@ public final class ProxyTransaction {
     if (!isAcross) {
       return Math.max(0, shard);
     }
-    List<byte[]> keys = new ArrayList<>(watches.keys());
-    keys.addAll(core.keysOf(KeptRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
-    return keys.stream()
-        .mapToInt(key -> core.routing().shardOf(key, 0, key.length))
-        .max()
-        .orElse(0);
+    List<byte[]> keys = new ArrayList<>(core.keysOf(KeptRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
+    keys.addAll(watches.keys());
+    byte[] first = keys.isEmpty() ? new byte[0] : keys.getFirst();
+    return core.routing().shardOf(first, 0, first.length);
   }
 
   /** What was queued, without the MULTI before it. */
-  private JointCommands joint() {
+  private CrossShardCommands joint() {
     byte[] requests =
         block == null ? new byte[0] : Arrays.copyOfRange(block.bytes(), MULTI.length, block.size());
-    return new JointCommands(
+    return new CrossShardCommands(
         requests,
         true,
         writes || changesAllShards,
         callsScripts,
         callsScripts ? lacked : List.of(),
-        null,
         watches.isEmpty() ? null : watches);
   }
 

@@ -8,8 +8,7 @@ import java.util.Arrays;
 
 /**
  * The scripts and functions that were seen to need keys of other shards which they do not declare:
- * it spares time to send them where keys can be borrowed at once. Whoever is taken for one by
- * mistake only takes longer. Confined to one event loop.
+ * it spares time to send them to a coordinator at once. A script that is taken for one by mistake only takes longer. Confined to one event loop.
  */
 public final class RoamingScripts {
   /** A power of two; of two scripts in one place the later counts. */
@@ -33,7 +32,7 @@ public final class RoamingScripts {
   }
 
   /**
-   * Commands with scripts were executed where keys can be borrowed.
+   * Commands with scripts were executed by a coordinator.
    *
    * @param roamed whether they needed more keys than they declare
    */

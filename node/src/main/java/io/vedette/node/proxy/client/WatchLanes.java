@@ -63,7 +63,12 @@ public final class WatchLanes {
     return lanes.size() == 1 ? lanes.values().iterator().next() : null;
   }
 
-  /** What is watched. */
+  /** Returns the connections on which keys are watched. */
+public List<ShardLane> lanes() {
+return List.copyOf(lanes.values());
+}
+
+/** What is watched. */
   public List<byte[]> keys() {
     return List.copyOf(keys);
   }

@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.lane;
 
+import io.vedette.protocol.resp.LackedKeys;
+import java.util.List;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
 
@@ -9,7 +11,8 @@ final class LaneErrors {
     word("READONLY"), word("LOADING"), word("MASTERDOWN"), word(ProxyCommands.STALE_PROXY)
   };
   private static final byte[] ELSEWHERE = word("-" + ProxyCommands.ELSEWHERE + " ");
-  private static final byte[] BUSY = word("-BUSY ");
+  private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
+private static final byte[] BUSY = word("-BUSY ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
   private static final byte[] EXEC_ABORT = word("-EXECABORT");
 
@@ -33,6 +36,16 @@ final class LaneErrors {
   /** Whether the error says that scripts need keys of other shards; nothing was executed. */
   static boolean isElsewhere(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(ELSEWHERE, bytes, from, to);
+  }
+
+  /** Whether the error says that a transaction locks the keys; nothing was executed. */
+  static boolean isLocked(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(LOCKED, bytes, from, to);
+  }
+
+  /** Returns the keys in such an error; none if the command needs the whole shard. */
+  static List<byte[]> lockedKeys(byte[] bytes, int from, int to) {
+    return bytes[from + LOCKED.length] == ' ' ? LackedKeys.in(bytes, from, to) : List.of();
   }
 
   /** Whether the error says that a command waits for keys no longer. */
@@ -67,6 +80,10 @@ final class LaneErrors {
         + " could not be reached for "
         + timeoutMs
         + " ms: the command was not executed.";
+  }
+
+  static String lockedTooLong(String shard, long timeoutMs) {
+    return ProxyCommands.AGAIN + " A cross-shard transaction has locked a key on " + shard + " for " + timeoutMs + " ms: the command was not executed.";
   }
 
   static String knowsNoPolicies(String shard) {

@@ -22,8 +22,8 @@ final class LaneStrays {
   private boolean expected;
   private boolean left;
 
-  /** Whether scripts were refused by a master with whom all is well. */
-  private boolean ofScripts;
+  /** Whether commands were refused for their keys, so that the lane can go on at once. */
+  private boolean isMasterHealthy;
 
   LaneStrays(LaneHost core, ShardLane lane) {
     this.core = core;
@@ -51,12 +51,20 @@ final class LaneStrays {
       holdClient(pending);
       expected = true;
     }
-    ofScripts = true;
+    isMasterHealthy = true;
   }
 
-  /** Whether there are such commands. */
-  boolean areOfScripts() {
-    return ofScripts;
+  /** A transaction locks keys of a command, which then waits as a {@link LockedCommand}. */
+  void locked(Pending pending, List<byte[]> keys) {
+    pending.lockedKeys = keys;
+    holdClient(pending);
+    expected = true;
+    isMasterHealthy = true;
+  }
+
+  /** Whether there are commands of either kind. */
+  boolean areFromHealthyMaster() {
+    return isMasterHealthy;
   }
 
   /**
@@ -66,7 +74,7 @@ final class LaneStrays {
    * @return those that the lane has left
    */
   PendingQueue takeOut(PendingQueue queue) {
-    ofScripts = false;
+    isMasterHealthy = false;
     if (!expected) {
       return queue;
     }
@@ -102,12 +110,16 @@ final class LaneStrays {
 
   private void send(List<Pending> all) {
     Map<Asker, List<Pending>> behind = new IdentityHashMap<>();
+List<LockedCommand> locked = new ArrayList<>();
     for (Pending pending : all) {
       List<Pending> waiting = pending.isOwn() ? null : behind.get(pending.client);
       boolean isVoid = isOfWatch(pending) && lane.watchBroken();
       if (waiting != null) {
         waiting.add(pending);
-      } else if (pending.lacked != null) {
+      } else if (pending.lockedKeys != null) {
+locked.add(new LockedCommand(core, lane, pending, this::send));
+behind.put(pending.client, locked.getLast().behind());
+} else if (pending.lacked != null) {
         List<Pending> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
@@ -122,8 +134,9 @@ final class LaneStrays {
         lane.release(pending);
         core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(lane.protocol()));
       } else {
-        core.sendHome(lane, pending);
-      }
-    }
+core.sendHome(lane, pending);
+}
+}
+locked.forEach(LockedCommand::reserve);
   }
 }

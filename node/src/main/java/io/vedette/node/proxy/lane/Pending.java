@@ -27,7 +27,9 @@ public final class Pending {
     WATCHED_READS,
     /** A {@code VEDETTE WAIT}, answered later by a push frame. */
     WAIT,
-    /** A write that may wait for keys; then it is answered later by a push frame. */
+    /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Never sent twice. */
+TRANSACTION,
+/** A write that may wait for keys; then it is answered later by a push frame. */
     BLOCKING,
     /** A read that may wait for keys: XREAD. */
     BLOCKING_READ,
@@ -91,7 +93,10 @@ public final class Pending {
   /** Keys of other shards that the scripts in it need beyond those it names; null: none known. */
   public List<byte[]> lacked;
 
-  /** What its client sent behind it to the same lane, which then waits for it; else null. */
+  /** The locked keys for which the shard refused it, empty for all keys; else null. */
+List<byte[]> lockedKeys;
+
+/** What its client sent behind it to the same lane, which then waits for it; else null. */
   public Runnable behind;
 
   /** The command of which this is the only part; null: it is one itself, or one part of many. */
@@ -157,7 +162,7 @@ public final class Pending {
   }
 
   boolean isWrite() {
-    return kind == Kind.WRITE || kind == Kind.WATCHED_EXEC || kind == Kind.BLOCKING;
+    return kind == Kind.WRITE || kind == Kind.WATCHED_EXEC || kind == Kind.BLOCKING || kind == Kind.TRANSACTION;
   }
 
   /** Whether the proxy asks for itself: nobody waits for the reply. */
@@ -232,6 +237,7 @@ public final class Pending {
       pending.skip = 0;
       pending.refused = false;
       pending.lacked = null;
+pending.lockedKeys = null;
       pending.behind = null;
       pending.whole = null;
       pending.next = null;

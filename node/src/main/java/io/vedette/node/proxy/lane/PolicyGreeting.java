@@ -11,8 +11,7 @@ import java.util.Map;
 
 /**
  * What a lane and its shard tell each other of confirmed writes, at first and later: which users
- * have policies of their own, and which one holds for all that comes over this connection. A copy
- * of an earlier release knows neither.
+ * have policies of their own, and which one holds for all that comes over this connection. The lane also announces that it retries commands whose keys are locked. A copy of an earlier release knows none of this.
  */
 final class PolicyGreeting {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +23,8 @@ final class PolicyGreeting {
   /** Null: the lane is for clients without a policy of their own. */
   private final ConfirmPolicy policy;
 
-  private boolean toldOfUsers;
+  private boolean toldOfLocks;
+private boolean toldOfUsers;
 
   /** Whether the shard cannot do for this lane what it is for. */
   private boolean isInVain;
@@ -36,25 +36,33 @@ final class PolicyGreeting {
 
   /** Writes what is to be said at first; answers the number of lines. */
   int write(ReplyBuffer out) {
-    toldOfUsers = false;
-    isInVain = false;
+    toldOfLocks = false;
+toldOfUsers = false;
+isInVain = false;
+out.array(2);
+out.bulk(ProxyCommands.VEDETTE);
+out.bulk(ProxyCommands.LOCKS);
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.CONFIRM);
     if (policy == null) {
-      return 1;
+      return 2;
     }
     out.array(3);
     out.bulk("CLIENT");
     out.bulk("CONFIRM");
     out.bulk(policy.word());
-    return 2;
+    return 3;
   }
 
   /** Takes the next answer to that; says whether the connection is of use. */
   boolean onReply(byte[] bytes, int from, int to) {
     boolean isUnknown = ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
-    if (!toldOfUsers) {
+    if (!toldOfLocks) {
+toldOfLocks = true;
+return bytes[from] != '-' || isUnknown;
+}
+if (!toldOfUsers) {
       toldOfUsers = true;
       if (bytes[from] == '$') {
         shard.users(policies(bytes, from));

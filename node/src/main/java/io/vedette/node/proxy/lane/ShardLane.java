@@ -372,8 +372,11 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     } else if (type == '-' && LaneErrors.isElsewhere(bytes, from, to)) {
       strays.lacks(pending, LackedKeys.in(bytes, from, to));
       refused(pending);
-    } else {
-      deliver(pending, bytes, from, to);
+} else if (type == '-' && LaneErrors.isLocked(bytes, from, to)) {
+strays.locked(pending, LaneErrors.lockedKeys(bytes, from, to));
+refused(pending);
+} else {
+deliver(pending, bytes, from, to);
     }
     endIfAnswered();
     return true;
@@ -409,7 +412,7 @@ public final class ShardLane implements SocketOwner, WaitPlace {
 
   private void deliver(Pending pending, byte[] bytes, int from, int to) {
     switch (pending.kind) {
-      case WAIT, BLOCKING, BLOCKING_READ -> {
+      case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
         if (waits.begins(pending, bytes[from])) {
           return;
         }
@@ -426,7 +429,7 @@ public final class ShardLane implements SocketOwner, WaitPlace {
    * for a moment still has what was written to it, so a later WAIT can confirm that.
    */
   private void holdRefused() {
-    boolean isSoundMaster = strays.areOfScripts();
+    boolean isSoundMaster = strays.areFromHealthyMaster();
     queue = strays.takeOut(fates.again(queue));
     if (shard.target().equals(greeted) && !isSoundMaster) {
       retry.refused(core.nowMs());

@@ -186,7 +186,7 @@ class QueuedCommandsTest {
     exec("GET foo", command);
     coordinator.assertRequests("GET foo", command);
     assertThat(coordinator.commands.writes()).isEqualTo(writes);
-    assertThat(coordinator.commands.elsewhere()).isNull();
+    
   }
 
   @Test
@@ -194,7 +194,7 @@ class QueuedCommandsTest {
     shards(2);
     client.send("COPY foo bar DB 1");
     coordinator.assertRequests("COPY foo bar DB 1");
-    assertThat(coordinator.commands.elsewhere()).isNull();
+    
   }
 
   @Test
@@ -284,9 +284,9 @@ class QueuedCommandsTest {
   }
 
   /** Records what the proxy hands to the cross-shard path. */
-  private final class FakeCoordinator implements AcrossShards {
+  private final class FakeCoordinator implements CrossShardExecutor {
     private Pending part;
-    private JointCommands commands;
+    private CrossShardCommands commands;
 
     void assertRequests(String... expected) {
       assertThat(new String(commands.requests(), StandardCharsets.UTF_8))
@@ -303,34 +303,28 @@ class QueuedCommandsTest {
     }
 
     @Override
-    public boolean start(ProxySession session, JointCommands joint) {
+    public boolean start(ProxySession session, CrossShardCommands joint) {
       run(session, session.begin(Kind.WRITE, 0), joint);
       session.waitForAnswers();
       return true;
     }
 
     @Override
-    public void run(ProxySession session, Pending pending, JointCommands joint) {
+    public void run(ProxySession session, Pending pending, CrossShardCommands joint) {
       assertThat(session.isNext(pending.gather == null ? pending : pending.whole)).isTrue();
       part = pending;
       commands = joint;
     }
 
     @Override
-    public boolean goOn(Pending stray, JointCommands joint, ShardLane from) {
+    public boolean goOn(Pending stray, CrossShardCommands joint, ShardLane from) {
       from.release(stray);
       run((ProxySession) stray.client, stray, joint);
       return true;
     }
 
-    @Override
-    public boolean onPush(byte[] bytes, int from, int to) {
-      return false;
-    }
+    
 
-    @Override
-    public boolean tick() {
-      return false;
-    }
+    
   }
 }

@@ -20,6 +20,7 @@ public final class ProxySocket {
   private boolean former;
   private long waitId = NO_WAIT;
   private boolean hearsOfPolicies;
+  private boolean retriesLockedKeys;
 
   /** A connection whose handshake was accepted. */
   public ProxySocket(String proxyName) {
@@ -51,13 +52,18 @@ public final class ProxySocket {
     return hearsOfPolicies;
   }
 
+  /** Notes that the proxy understands {@link ProxyCommands#LOCKED}. */
+  public void markRetriesLockedKeys() { retriesLockedKeys = true; }
+
+  public boolean retriesLockedKeys() { return retriesLockedKeys; }
+
   /** A command of this connection was refused with this error, code word first. */
   public void refused(String error) {
     broken |=
         error.startsWith("READONLY")
             || error.startsWith("LOADING")
             || error.startsWith("MASTERDOWN")
-            || error.startsWith(ProxyCommands.ELSEWHERE);
+            || error.startsWith(ProxyCommands.ELSEWHERE) || error.startsWith(ProxyCommands.LOCKED);
   }
 
   /** The master was appointed anew: it may have other slots, so the proxy must greet it first. */

@@ -29,45 +29,8 @@ public final class Transaction {
   private long queuedBytes;
   private boolean aborted;
 
-  /** Null for nothing. */
-  private Frame frame;
-
   /** Whose scripts it calls, if that is not the connection's own user; else null. */
   private Account user;
-
-  /** The keys for want of which its commands were undone; null if they were not. */
-  private List<byte[]> lacked;
-
-  /** What is done around its commands, as part of the same change. */
-  public interface Frame {
-    /** The first command is about to be executed. */
-    void begins();
-
-    /** The last one has been executed. */
-    void ends();
-
-    /** They have been undone, for scripts among them need more keys. */
-    void isInVain();
-  }
-
-  /** Has something done around its commands. */
-  public void frame(Frame around) {
-    frame = around;
-  }
-
-  public Frame frame() {
-    return frame;
-  }
-
-  /** Its commands were undone, for scripts among them need these keys of other shards. */
-  public void lacked(List<byte[]> keys) {
-    lacked = keys;
-  }
-
-  /** Keys of other shards without which nothing was executed; null if they were not lacking. */
-  public List<byte[]> lacked() {
-    return lacked;
-  }
 
   /**
    * Keeps a copy of a command.
@@ -147,6 +110,11 @@ public final class Transaction {
   /** Whether a queued command calls a script. */
   public boolean runsScript() {
     return specs.stream().anyMatch(CommandSpec::runsScript);
+  }
+
+  /** Whether a queued command may access keys that its arguments do not name. */
+  public boolean hasUndeclaredKeys() {
+    return specs.stream().anyMatch(CommandSpec::hasUndeclaredKeys);
   }
 
   /** Whether a queued command has the flag. */

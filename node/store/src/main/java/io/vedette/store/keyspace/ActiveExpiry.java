@@ -100,7 +100,7 @@ public final class ActiveExpiry {
     for (Object entry : segment.slots) {
       if (entry != null) {
         long expiresAtMs = Entry.expiresAtMs(entry);
-        if (expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && !keyspace.hides(entry)) {
+        if (expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && !keyspace.isPinned(entry)) {
           due[dueCount++] = entry;
           continue;
         }
@@ -110,7 +110,7 @@ public final class ActiveExpiry {
         PartlyExpiring value = segment.partlyExpiring == 0 ? null : PartExpiry.of(entry);
         if (value != null
             && value.earliestExpiryMs() <= keyspace.nowMs()
-            && !keyspace.hides(entry)) {
+            && !keyspace.isPinned(entry)) {
           partlyDue.add(entry);
         } else if (value != null) {
           earliest = Math.min(earliest, value.earliestExpiryMs());

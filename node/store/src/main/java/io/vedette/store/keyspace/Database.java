@@ -122,6 +122,7 @@ public final class Database {
 
   /** The entry of a living key or null; leaves no trace but the deletion of an expired key. */
   public Object peek(byte[] key, int offset, int length) {
+keyspace.beforeAccess(this, key, offset, length, false);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -134,6 +135,7 @@ public final class Database {
 
   /** The entry of a living key, to be changed in place and then {@link #changed}; or null. */
   public Object findForWrite(byte[] key, int offset, int length) {
+keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -164,7 +166,7 @@ public final class Database {
     if (segment.expiring == 0 || !isExpired(segment.slots[slot])) {
       return segment.partlyExpiring > 0 && PartExpiry.isGone(keyspace, this, segment, slot);
     }
-    if (keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.hides(segment.slots[slot])) {
+    if (keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(segment.slots[slot])) {
       expire(segment, slot);
     }
     return true;
@@ -209,8 +211,9 @@ public final class Database {
     }
     if (Decimal.isLong(value, at, bytes)) {
       putInteger(key, offset, length, Decimal.parse(value, at, bytes), expiresAtMs);
-      return;
-    }
+return;
+}
+keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -239,6 +242,7 @@ public final class Database {
 
   /** Sets a string to the decimal form of a number; expiry as for {@link #putString}. */
   public void putInteger(byte[] key, int offset, int length, long value, long expiresAtMs) {
+keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -267,6 +271,7 @@ public final class Database {
 
   /** The same, but watchers are not told, for content that stays. Returns the entry. */
   public Object putUntold(byte[] key, int offset, int length, Value value, long expiresAtMs) {
+keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -326,7 +331,8 @@ public final class Database {
       putValue(key, offset, length, entry.value(), expiresAtMs);
       return;
     }
-    byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expiresAtMs);
+    keyspace.beforeAccess(this, key, offset, length, true);
+byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expiresAtMs);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     put(hash, segment, segment.find(hash, key, offset, length), entry);
@@ -367,6 +373,7 @@ public final class Database {
 
   /** Removes a living key and returns its entry, which is now the caller's; null if none. */
   public Object remove(byte[] key, int offset, int length) {
+keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -430,6 +437,7 @@ public final class Database {
 
   /** Removes all keys by dropping the table at once. */
   public void clear() {
+keyspace.beforeReplacingDatabase();
     empty();
     keyspace.exchanged();
   }

@@ -30,7 +30,11 @@ public final class Eviction {
   /** A sample in which keys are rare is content with fewer after so many segments. */
   private static final int MANY_SEGMENTS = 16;
 
-  private final Keyspace keyspace;
+  /** Locked keys are never evicted; after meeting so many, eviction gives up for now. */
+private static final int MAX_LOCKED_CANDIDATES = 64;
+
+private int lockedCandidates;
+private final Keyspace keyspace;
   private final EvictionListener listener;
   private final EvictionPool pool = new EvictionPool();
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
@@ -92,7 +96,8 @@ public final class Eviction {
     }
     boolean random = policy.order == EvictionPolicy.Order.RANDOM;
     int samples = 0;
-    while (random ? sampleOne() : sampleAll()) {
+lockedCandidates = 0;
+    while (lockedCandidates < MAX_LOCKED_CANDIDATES && (random ? sampleOne() : sampleAll())) {
       if (!pool.isEmpty() && pool.bestRank() == SPARED && ++samples < SPARING_SAMPLES) {
         continue;
       }
@@ -175,7 +180,7 @@ public final class Eviction {
 
   /** The lower, the sooner an entry goes. */
   private long rank(Object entry) {
-    if (keyspace.hides(entry)) {
+    if (keyspace.isPinned(entry)) {
       return keyspace.isOfNoUse(entry) ? Long.MIN_VALUE : SPARED;
     }
     return switch (policy.order) {
@@ -192,7 +197,9 @@ public final class Eviction {
     Segment segment = database.table().segmentOf(hash);
     for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
       Object entry = segment.slots[slot];
-      if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
+      if (keyspace.isLocked(entry)) {
+lockedCandidates++;
+} else if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
         database.drop(segment, slot);
         keyspace.stats().evictedKeys++;
         int offset = Entry.keyOffset(entry);

@@ -1,8 +1,9 @@
 package io.vedette.store.keyspace;
 
+import io.vedette.store.transaction.CommitRecords;
+import io.vedette.store.transaction.LockTable;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.loan.LoanBook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,12 @@ public final class Keyspace {
   private final PackedLimits limits = new PackedLimits();
   private final Libraries libraries = new Libraries();
   private final KnownScripts scripts = new KnownScripts();
-  private final LoanBook loans = new LoanBook();
+  private final LockTable locks = new LockTable();
+  private final CommitRecords commitRecords = new CommitRecords();
+
+/** Null unless a command runs that must be checked. */
+private KeyGuard guard;
+
   private ExpiryListener expiryListener;
   private KeyListener keyListener;
   private final List<ChangeListener> changeListeners = new ArrayList<>(2);
@@ -171,12 +177,21 @@ public final class Keyspace {
 
   /** Whether a key is another shard's, so that nobody may see it here. */
   public boolean hides(byte[] key, int offset, int length) {
-    return hidden != null && hidden.has(key, offset, length);
+    return hidden != null && hidden.has(key, offset, length) && (guard == null || !guard.isShipped(key, offset, length));
   }
 
   /** The same of an entry. */
   public boolean hides(Object entry) {
-    return hidden != null && hidden.has(entry);
+    return hidden != null && hides(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+  }
+
+  /** Whether expiry and eviction must leave an entry alone: it is another shard's, or locked. */
+  boolean isPinned(Object entry) {
+    return hides(entry) || isLocked(entry);
+}
+
+boolean isLocked(Object entry) {
+return !locks.isEmpty() && locks.isLocked(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
   }
 
   /** Whether it makes no difference to anybody if an entry is deleted. */
@@ -274,9 +289,25 @@ public final class Keyspace {
     return libraries;
   }
 
-  /** Keys that are at other shards for a moment, and what became of such that were here. */
-  public LoanBook loans() {
-    return loans;
+  /** The keys that cross-shard transactions hold. */
+  public LockTable locks() { return locks; }
+
+  /** The commit records of transactions that this shard coordinates. */
+  public CommitRecords commitRecords() { return commitRecords; }
+
+  /** Sets the guard that sees every access to a key; null for none. */
+  public void guard(KeyGuard now) { guard = now; }
+
+  void beforeAccess(Database database, byte[] key, int offset, int length, boolean isWrite) {
+    if (guard != null) {
+      guard.beforeAccess(database, key, offset, length, isWrite);
+    }
+  }
+
+  void beforeReplacingDatabase() {
+    if (guard != null) {
+      guard.beforeReplacingDatabase();
+    }
   }
 
   /**
@@ -420,6 +451,7 @@ public final class Keyspace {
   /** Exchanges the contents of two databases. */
   public void swap(int first, int second) {
     if (first != second) {
+beforeReplacingDatabase();
       database(first).swapWith(database(second));
       exchanged();
     }
@@ -427,6 +459,7 @@ public final class Keyspace {
 
   /** Removes all keys of all databases; the work does not depend on their number. */
   public void clear() {
+beforeReplacingDatabase();
     for (Database database : databases) {
       if (database != null && database.size() > 0) {
         database.empty();
@@ -442,7 +475,8 @@ public final class Keyspace {
   public void adopt(Keyspace other) {
     libraries.replaceBy(other.libraries);
     scripts.replaceBy(other.scripts);
-    loans.replaceBy(other.loans);
+    locks.replaceBy(other.locks);
+commitRecords.replaceBy(other.commitRecords);
     for (int i = 0; i < databases.length; i++) {
       Database theirs = i < other.databases.length ? other.databases[i] : null;
       if (theirs != null && theirs.size() > 0) {

@@ -36,7 +36,7 @@ final class PartExpiry {
   }
 
   private static boolean deletes(Keyspace keyspace, Object entry) {
-    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.hides(entry);
+    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
   }
 
   /** An entry as who reads it may see it: without what is due but not for this copy to delete. */

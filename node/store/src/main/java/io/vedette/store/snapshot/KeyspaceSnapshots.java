@@ -1,5 +1,6 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.protocol.rdb.RdbSink;
@@ -10,7 +11,6 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.SnapshotCursor;
-import io.vedette.store.loan.LoanNews;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -196,7 +196,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       }
       keyspace.scripts().all().forEach(script -> out.script(script.source()));
       if (slots.isEmpty()) {
-        keyspace.loans().entries().forEach(entry -> out.aux(LoanNews.FIELD, entry));
+        TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords()).forEach(record -> out.aux(TransactionRecords.FIELD, record));
       }
       writeLibraries(out);
     }

@@ -1,5 +1,6 @@
 package io.vedette.store.snapshot;
 
+import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
@@ -11,7 +12,6 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.Value;
-import io.vedette.store.loan.LoanNews;
 import io.vedette.store.script.LibraryHeader;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
@@ -56,8 +56,8 @@ public final class SnapshotLoader implements RdbVisitor {
       if (keyspace.scripts().findSource(source, 0, source.length) == null) {
         keyspace.scripts().add(source, false);
       }
-    } else if (name.equals(LoanNews.FIELD)) {
-      LoanNews.take(value.getBytes(StandardCharsets.ISO_8859_1), keyspace.loans());
+    } else if (name.equals(TransactionRecords.FIELD)) {
+      TransactionRecords.apply(value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
     }
   }
 

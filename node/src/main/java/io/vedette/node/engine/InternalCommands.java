@@ -1,0 +1,158 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RequestParser;
+import io.vedette.protocol.resp.RespLimits;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Keyspace;
+
+/**
+ * Executes the commands of cross-shard transactions, which no connection is waiting for. The caller
+ * has done the admission checks. Confined to the shard's thread.
+ */
+public final class InternalCommands {
+  private final ShardCore core;
+  private final Keyspace keyspace;
+  private final CopyState state;
+  private final WriteStream stream;
+  private final ShardClock clock;
+  private final CommandCalls calls;
+  private final CommandGate gate;
+  private final ClientPause pause;
+  private final ScriptTurn turn;
+  private final BlockedServing blocking;
+  private final StreamExecutor replayer;
+  private final ReplyBuffer reply = ReplyBuffer.limited();
+  private final Execution execution;
+
+  InternalCommands(Copy copy, ShardCore core) {
+    this.core = core;
+    this.keyspace = copy.keyspace();
+    this.state = copy.state();
+    this.stream = copy.the(WriteStream.class);
+    this.clock = copy.clock();
+    this.calls = copy.the(CommandCalls.class);
+    this.gate = copy.the(CommandGate.class);
+    this.pause = copy.the(ClientPause.class);
+    this.turn = copy.the(ScriptTurn.class);
+    this.blocking = copy.the(BlockedServing.class);
+    this.replayer = new StreamExecutor(keyspace, copy.commands(), copy.server(), clock);
+    this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
+    execution.events(copy.events());
+  }
+
+  /** Parses complete commands; throws {@link CommandError} if they are malformed. */
+  public static CommandBatch parse(byte[] commands) {
+    CommandBatch batch = new CommandBatch();
+    batch.append(commands, 0, commands.length);
+    try {
+      new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    } catch (ProtocolException e) {
+      throw new CommandError("ERR " + e.getMessage());
+    }
+    if (batch.hasPartial()) {
+      throw new CommandError("ERR incomplete command in a transaction");
+    }
+    return batch;
+  }
+
+  /** Creates a session that has no connection. */
+  public static Session newSession(long id, String remoteAddress, String localAddress) {
+    Session session = new Session(id, remoteAddress, localAddress, 0, NoSocket.INSTANCE);
+    session.authenticated(true);
+    return session;
+  }
+
+  /** Whether a script is paused halfway, so that neither data nor locks may be touched. */
+  public boolean isScriptPaused() {
+    return turn.isPaused();
+  }
+
+  /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
+  public boolean mayRead() {
+    return stream.isMaster()
+        && !turn.isPaused()
+        && !state.isLoading()
+        && !state.holdsCommands()
+        && !pause.holdsAll()
+        && state.mayAcknowledge() && state.publishRefusal() == null;
+  }
+
+  /**
+   * Whether the replication stream may also be written. This can delay a commit. The checks that
+   * can refuse a write, such as {@code min-replicas-to-write}, are not part of it.
+   */
+  public boolean mayWrite() {
+    return mayRead() && !pause.holdsWrites() && !state.keepsExpired();
+  }
+
+  /**
+   * Runs {@code commands} as one transaction of the stream, serves the blocked clients that it
+   * woke, and then runs {@code done}.
+   *
+   * @param runsScript whether it may pause, so that this method returns before it has ended
+   */
+  public void run(Session session, boolean runsScript, Runnable commands, Runnable done) {
+    keyspace.advanceTo(clock.wallMs());
+    core.enter(session);
+    Runnable all =
+        () -> {
+          try {
+            stream.beginTransaction();
+            execution.mayBlock(false);
+            commands.run();
+            stream.endTransaction();
+          } catch (RuntimeException | VirtualMachineError e) {
+            // Handlers turn their failures into replies, so this one left the log incomplete.
+            throw HalfDoneError.of("a cross-shard transaction", e);
+          }
+          core.leave();
+          done.run();
+          serveBlocked();
+        };
+    if (runsScript) {
+      turn.begin(new Client(session, _ -> {}), all);
+    } else {
+      all.run();
+    }
+  }
+
+  /** Serves the blocked clients that a released lock has kept waiting. */
+  public void serveBlocked() {
+    blocking.retryLockedOut();
+    core.serveWoken();
+  }
+
+  /** Executes a client's command inside {@link #run} and returns its reply. */
+  public byte[] call(Session session, CommandBatch batch, int command, CommandSpec spec) {
+    reply.clear();
+    reply.protocol(session.protocol());
+    String refusal = gate.refusalAtExec(spec, session, batch, command);
+    if (refusal == null) {
+      calls.call(execution, session, batch, command, spec, keyspace.nowMs(), true);
+    }
+    if (refusal != null || reply.isOverfull()) {
+      reply.clear();
+      reply.error(refusal != null ? refusal : ShardCore.TOO_LARGE);
+    }
+    byte[] bytes = reply.toByteArray();
+    reply.clear();
+    return bytes;
+  }
+
+  /** Applies an effect as a replica would: nothing expires and no event is published. */
+  public void apply(int database, CommandBatch batch, int command) {
+    replayer.executeWithoutExpiry(batch, command, database);
+  }
+
+  /** Applies an effect in the same way and appends it to the replication stream. */
+  public void applyAndLog(int database, CommandBatch batch, int command) {
+    apply(database, batch, command);
+    calls.logApplied(database, batch, command);
+  }
+}

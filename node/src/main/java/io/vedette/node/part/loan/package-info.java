@@ -1,2 +1,0 @@
-/** Commands and transactions with keys of several shards, at these. */
-package io.vedette.node.part.loan;

@@ -1,0 +1,25 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.ShardLane;
+
+/** Has commands executed atomically whose keys belong to several shards. */
+public interface CrossShardExecutor {
+  /**
+   * Starts commands. The client's next commands wait until they are answered.
+   *
+   * @return false if they have to wait until all earlier commands are answered
+   */
+  boolean start(ProxySession session, CrossShardCommands commands);
+
+  /** Starts commands that are the only part of a client's command, which already has its place. */
+  void run(ProxySession session, Pending part, CrossShardCommands commands);
+
+  /**
+   * Takes over commands that were sent to one shard and turned out to need several.
+   *
+   * @param stray has their place; the lane releases it
+   * @return false if that is not possible
+   */
+  boolean goOn(Pending stray, CrossShardCommands commands, ShardLane from);
+}

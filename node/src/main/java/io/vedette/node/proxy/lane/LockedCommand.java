@@ -1,0 +1,71 @@
+package io.vedette.node.proxy.lane;
+
+import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A command that a shard refused because a cross-shard transaction locks its keys. It waits in the
+ * proxy, with what its client pipelined behind it, while the lane serves other clients.
+ */
+final class LockedCommand {
+  private final LaneHost core;
+  private final ShardLane lane;
+  private final Pending refused;
+  private final List<Pending> behind = new ArrayList<>();
+  private final Consumer<List<Pending>> resend;
+  private final long reservation;
+
+  /**
+   * Takes a refused command.
+   *
+   * @param resend puts commands back on their way, in order
+   */
+  LockedCommand(LaneHost core, ShardLane lane, Pending refused, Consumer<List<Pending>> resend) {
+    this.core = core;
+    this.lane = lane;
+    this.refused = refused;
+    this.resend = resend;
+    this.reservation = core.nextWaitId();
+  }
+
+  /** Returns the list for the client's later commands. */
+  List<Pending> behind() {
+    return behind;
+  }
+
+  /** Asks the shard to report when the keys are free, and to keep them free for the command. */
+  void reserve() {
+    Words words = new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.RESERVE);
+    words.add(reservation).add(Math.max(1, remainingMs()));
+    refused.lockedKeys.forEach(words::add);
+    refused.lockedKeys = null;
+    Pending wait = core.pool().take(new InternalAsker(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
+    wait.waitId = reservation;
+    wait.db = refused.db;
+    wait.gather = (_, bytes, from, _) -> resume(bytes[from] == ':' && bytes[from + 1] == '1');
+    byte[] request = words.toBytes();
+    lane.add(wait, null, request, 0, request.length);
+  }
+
+  private long remainingMs() {
+    return refused.sinceMs + core.parking().timeoutMs() - core.nowMs();
+  }
+
+  /** Without a reservation, as after a failover, the command is sent again all the same. */
+  private void resume(boolean isReserved) {
+    if (isReserved || remainingMs() > 0) {
+      behind.addFirst(refused);
+    } else {
+      lane.release(refused);
+      core.fail(refused, LaneErrors.lockedTooLong(lane.shard().name(), core.parking().timeoutMs()));
+    }
+    resend.accept(behind);
+    if (isReserved) {
+      lane.ask(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.RELEASE, reservation));
+    }
+  }
+}

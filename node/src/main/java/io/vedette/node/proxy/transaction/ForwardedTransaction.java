@@ -1,0 +1,245 @@
+package io.vedette.node.proxy.transaction;
+
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.lane.Asker;
+import io.vedette.node.proxy.lane.InternalAsker;
+import io.vedette.node.proxy.lane.KeptRequest;
+import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.ReplyBytes;
+import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.lane.UnconfirmedWrites;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.TransactionRequest;
+import io.vedette.protocol.resp.Words;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A client's cross-shard commands on their way to a coordinator, which is the shard of the first
+ * key unless that names a better one.
+ *
+ * <pre>
+ * WAITING --earlier commands are answered--> BINDING_WATCHES --all bound--> SUBMITTED
+ * SUBMITTED --result, or an error for the client--> DONE
+ * SUBMITTED --not executed--> BACKING_OFF --pause is over--> SUBMITTED
+ * </pre>
+ *
+ * <p>Confined to one event loop.
+ */
+final class ForwardedTransaction {
+  /** Less than the smallest {@code proto-max-bulk-len}. */
+  private static final int CHUNK_BYTES = 512 * 1024;
+
+  private static final int MAX_REDIRECTS = 3;
+  private static final long FIRST_PAUSE_MS = 2;
+  private static final long MAX_PAUSE_MS = 50;
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final String EARLIER_RELEASE =
+      ProxyCommands.AGAIN + " The cross-shard command was not executed: a master is of an earlier release.";
+
+  private enum State {
+    WAITING,
+    BINDING_WATCHES,
+    SUBMITTED,
+    BACKING_OFF,
+    DONE
+  }
+
+  private final ProxyCore core;
+  private final ProxySession session;
+  private final Pending place;
+  private final CrossShardCommands commands;
+  private final CommandBatch parsed;
+  private final Asker asker;
+
+  /** Named keys first, then undeclared and watched ones. */
+  private final List<byte[]> keys;
+
+  private final List<String> watchedKeys;
+
+  /** Whether the client caches what it reads. */
+  private final boolean isCached;
+
+  /** Sends what the client pipelined behind the commands; null if there is nothing. */
+  private final Runnable behind;
+
+  private State state = State.WAITING;
+  private String watchToken = "";
+  private int unboundWatches;
+  private ShardState coordinator;
+  private int redirects;
+  private long pauseMs = FIRST_PAUSE_MS;
+  private long failingSinceMs = NEVER;
+
+  ForwardedTransaction(ProxyCore core, ProxySession session, Pending place, CrossShardCommands commands) {
+    this.core = core;
+    this.session = session;
+    this.place = place;
+    this.commands = commands;
+    this.parsed = KeptRequest.parse(commands.requests(), 0, commands.requests().length, -1);
+    this.asker = new InternalAsker(session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
+    List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
+    this.watchedKeys = texts(watched);
+    this.keys = new ArrayList<>(core.keysOf(parsed));
+    keys.addAll(commands.found());
+    keys.addAll(watched);
+    this.isCached = core.trackers().keeps(session);
+    this.behind = place.behind;
+  }
+
+  private static List<String> texts(List<byte[]> keys) {
+    return keys.isEmpty() ? List.of() : keys.stream().map(Words::text).toList();
+  }
+
+  void start() {
+    on(null, 0, 0);
+  }
+
+  /**
+   * The only way in which the state changes.
+   *
+   * @param reply holds a shard's reply; null if time has passed
+   */
+  private void on(byte[] reply, int from, int to) {
+    switch (state) {
+      case WAITING -> {
+        if (session.isNext(place.whole == null ? place : place.whole)) {
+          bindWatches();
+        } else {
+          pause();
+        }
+      }
+      case BINDING_WATCHES -> {
+        // A failure shows later: the coordinator then finds the keys unwatched.
+        if (--unboundWatches == 0) {
+          submit(shardOfFirstKey());
+        }
+      }
+      case SUBMITTED -> {
+        if (reply[from] == '*') {
+          onResult(reply, from, to);
+        } else {
+          onError(reply, from, to);
+        }
+      }
+      case BACKING_OFF -> submit(shardOfFirstKey());
+      case DONE -> throw new IllegalStateException("an event after the end");
+    }
+  }
+
+  private void pause() {
+    core.after(pauseMs, () -> on(null, 0, 0));
+    pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
+  }
+
+  private void bindWatches() {
+    List<ShardLane> lanes = commands.watched() == null ? List.of() : commands.watched().lanes();
+    if (!watchedKeys.isEmpty()) {
+      watchToken = Long.toHexString(core.wallMicros()) + '.' + core.randomBelow(Integer.MAX_VALUE) + '.' + core.nextWaitId();
+    }
+    if (lanes.isEmpty()) {
+      submit(shardOfFirstKey());
+      return;
+    }
+    state = State.BINDING_WATCHES;
+    unboundWatches = lanes.size();
+    byte[] request = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.WATCHED, watchToken);
+    lanes.forEach(lane -> lane.add(part(Kind.WATCH), null, request, 0, request.length));
+  }
+
+  private Pending part(Kind kind) {
+    Pending part = core.pool().take(asker, kind);
+    part.db = place.db;
+    part.gather = (_, bytes, from, to) -> on(bytes, from, to);
+    return part;
+  }
+
+  private ShardState shardOfFirstKey() {
+    byte[] key = keys.isEmpty() ? new byte[0] : keys.getFirst();
+    return core.shard(core.routing().shardOf(key, 0, key.length));
+  }
+
+  private void submit(ShardState shard) {
+    state = State.SUBMITTED;
+    coordinator = shard;
+    Pending part = part(Kind.TRANSACTION);
+    part.waitId = core.nextWaitId();
+    byte[] payload =
+        new TransactionRequest(commands.requests(), commands.isTransaction(), texts(commands.found()), watchedKeys, watchToken, redirects < MAX_REDIRECTS).encode();
+    Words words = new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
+    for (int from = 0; from < payload.length; from += CHUNK_BYTES) {
+      words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
+    }
+    byte[] request = words.toBytes();
+    session.sharedLane(shard).add(part, null, request, 0, request.length);
+  }
+
+  private void onError(byte[] reply, int from, int to) {
+    String error = Words.text(reply, from + 1, to - from - 3);
+    if (error.startsWith(ProxyCommands.REDIRECT + " ")) {
+      redirects++;
+      submit(core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1)).orElseGet(this::shardOfFirstKey));
+    } else if (error.startsWith("ERR unknown subcommand")) {
+      retry(EARLIER_RELEASE);
+    } else if (error.startsWith(ProxyCommands.AGAIN + " ")
+        || error.startsWith("MASTERDOWN ") && core.shardNamed(coordinator.name()).isEmpty()) {
+      retry(error);
+    } else if (error.startsWith("UNKNOWN ") && !commands.writes()) {
+      retry(ProxyCommands.AGAIN + " The master of " + coordinator.name() + " failed: the command was not executed.");
+    } else {
+      core.answer(place, reply, from, to);
+      finish();
+    }
+  }
+
+  private void retry(String error) {
+    failingSinceMs = Math.min(failingSinceMs, core.nowMs());
+    if (core.nowMs() - failingSinceMs < core.parking().timeoutMs()) {
+      state = State.BACKING_OFF;
+      pause();
+    } else {
+      core.fail(place, error);
+      finish();
+    }
+  }
+
+  /** Takes {@code *3 :<used undeclared keys> *<n> <written shards> <reply>} apart. */
+  private void onResult(byte[] result, int from, int to) {
+    int at = ReplyBytes.afterLine(result, from);
+    boolean usedUndeclaredKeys = ReplyBytes.numberOf(result, at) != 0;
+    at = ReplyBytes.afterLine(result, at);
+    long shards = ReplyBytes.numberOf(result, at);
+    at = ReplyBytes.afterLine(result, at);
+    for (int i = 0; i < shards; i++) {
+      int length = (int) ReplyBytes.numberOf(result, at);
+      at = ReplyBytes.afterLine(result, at);
+      core.shardNamed(Words.text(result, at, length)).ifPresent(session.written()::addSent);
+      at += length + 2;
+    }
+    if (commands.callsScripts()) {
+      core.roamingScripts().seen(parsed, usedUndeclaredKeys);
+    }
+    core.answer(place, result, at, to);
+    // No shard tracks these reads, so the client must not keep them.
+    if (isCached && usedUndeclaredKeys) {
+      core.trackers().dropAll(session);
+    } else if (isCached) {
+      core.trackers().drop(session, keys);
+    }
+    finish();
+  }
+
+  private void finish() {
+    state = State.DONE;
+    if (behind != null) {
+      behind.run();
+    }
+  }
+}

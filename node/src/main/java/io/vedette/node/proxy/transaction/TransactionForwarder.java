@@ -1,0 +1,48 @@
+package io.vedette.node.proxy.transaction;
+
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.CrossShardExecutor;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.ShardLane;
+
+/**
+ * Starts the cross-shard commands of one event loop. The proxy holds no lock and no decision, so
+ * its failure never leaves a transaction in doubt.
+ */
+public final class TransactionForwarder implements CrossShardExecutor {
+  private final ProxyCore core;
+
+  public TransactionForwarder(ProxyCore core) {
+    this.core = core;
+  }
+
+  @Override
+  public boolean start(ProxySession session, CrossShardCommands commands) {
+    if (session.hasUnanswered()) {
+      return false;
+    }
+    Pending place = session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
+    session.waitForAnswers();
+    run(session, place, commands);
+    return true;
+  }
+
+  @Override
+  public void run(ProxySession session, Pending part, CrossShardCommands commands) {
+    new ForwardedTransaction(core, session, part, commands).start();
+  }
+
+  @Override
+  public boolean goOn(Pending stray, CrossShardCommands commands, ShardLane from) {
+    boolean isWhole = stray.gather == null || stray.whole != null;
+    if (!isWhole || !(stray.client instanceof ProxySession session)) {
+      return false;
+    }
+    from.release(stray);
+    run(session, stray, commands);
+    return true;
+  }
+}

@@ -1,0 +1,25 @@
+package io.vedette.store.transaction;
+
+import io.vedette.protocol.resp.Words;
+
+/**
+ * A key in a numbered database.
+ *
+ * @param name the key with one char per byte
+ */
+public record DatabaseKey(int database, String name) implements Comparable<DatabaseKey> {
+  public DatabaseKey(int database, byte[] key, int offset, int length) {
+    this(database, Words.text(key, offset, length));
+  }
+
+  public byte[] bytes() {
+    return Words.bytes(name);
+  }
+
+  /** An order keeps hash maps fast when a client chooses keys that collide. */
+  @Override
+  public int compareTo(DatabaseKey other) {
+    int byName = name.compareTo(other.name);
+    return byName != 0 ? byName : Integer.compare(database, other.database);
+  }
+}

@@ -1,0 +1,32 @@
+package io.vedette.store.transaction;
+
+import io.vedette.protocol.resp.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One step that a participant performs when its transaction commits.
+ *
+ * @param isEffect false for a client's command, whose reply the coordinator needs; true for the
+ *     effect of a command that ran on the coordinator, which is applied as a replica applies it
+ * @param database the database to use, or {@link #DATABASE_OF_LOCK}
+ * @param commands RESP; an effect may consist of several commands
+ */
+public record Operation(boolean isEffect, int database, byte[] commands) {
+  /** In place of a database: the one that the participant's lock names. */
+  public static final int DATABASE_OF_LOCK = -1;
+
+  public static byte[] encode(List<Operation> operations) {
+    Words words = new Words();
+    operations.forEach(each -> words.add(each.isEffect).add(each.database).add(each.commands));
+    return words.toBytes();
+  }
+
+  public static List<Operation> decode(byte[] bytes) {
+    List<Operation> operations = new ArrayList<>();
+    for (Words.Reader words = Words.Reader.of(bytes); words.hasWord(); ) {
+      operations.add(new Operation(words.flag(), words.integer(), words.word()));
+    }
+    return operations;
+  }
+}

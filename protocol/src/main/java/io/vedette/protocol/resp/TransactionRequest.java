@@ -1,0 +1,34 @@
+package io.vedette.protocol.resp;
+
+import java.util.List;
+
+/**
+ * Commands that a proxy hands to a coordinator, to be executed atomically.
+ *
+ * @param commands RESP, without MULTI and EXEC
+ * @param isMulti whether the reply is an array of all replies, or that of the only command
+ * @param undeclaredKeys keys that scripts among the commands are known to need
+ * @param watchedKeys keys that must not have changed since WATCH
+ * @param watchToken names the connections that watch those keys
+ * @param mayRedirect whether the coordinator may name another shard that holds more of the data
+ */
+public record TransactionRequest(
+    byte[] commands,
+    boolean isMulti,
+    List<String> undeclaredKeys,
+    List<String> watchedKeys,
+    String watchToken,
+    boolean mayRedirect) {
+
+  public byte[] encode() {
+    Words words = new Words().add(commands).add(isMulti).addList(undeclaredKeys);
+    return words.addList(watchedKeys).add(watchToken).add(mayRedirect).toBytes();
+  }
+
+  /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
+  public static TransactionRequest decode(byte[] bytes) {
+    Words.Reader words = Words.Reader.of(bytes);
+    return new TransactionRequest(
+        words.word(), words.flag(), words.list(), words.list(), words.text(), words.flag());
+  }
+}
