@@ -11,31 +11,35 @@ import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillPage;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
-import io.vedette.protocol.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code drill}: exit status 0 when the verdict is green, 1 when it is red. */
 @Command(
     name = "drill",
     description = "Hit a master under load, watch the failover, and read every write back.",
+    subcommands = ChaosCommand.class,
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
   @Mixin private AnyCluster cluster;
+  @Mixin private ReportOutput output;
 
   @Parameters(
       paramLabel = "FAULT",
+      arity = "0..1",
       description =
           "kill-master, pause-master, cut-master (no network), slow-disk, handover, which is"
               + " planned, leave, which takes a spare node, join, or reshard. Except for the last"
@@ -67,18 +71,6 @@ public final class MasterDrillCommand implements Callable<Integer> {
               + " majority-disk. No client says WAIT then (default: half of them do)")
   private String confirm;
 
-  @Option(
-      names = "--json",
-      paramLabel = "FILE",
-      description = "also write the figures there; - is the standard output, without the text")
-  private Path json;
-
-  @Option(
-      names = "--report",
-      paramLabel = "FILE",
-      description = "also draw the run there, as a page for a browser")
-  private Path page;
-
   /** The faults' names. */
   static final class Faults implements Iterable<String> {
     @Override
@@ -89,6 +81,9 @@ public final class MasterDrillCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (fault == null) {
+      throw new ParameterException(spec.commandLine(), "name a FAULT, or chaos");
+    }
     MasterFault wanted =
         Arrays.stream(MasterFault.values())
             .filter(one -> one.command().equals(fault))
@@ -96,26 +91,16 @@ public final class MasterDrillCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new ClusterException(
-                        "no drill '" + fault + "'; there are " + String.join(", ", new Faults())));
+                        "no drill '"
+                            + fault
+                            + "'; there are "
+                            + String.join(", ", new Faults())
+                            + ", chaos"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
-    if (page != null) {
-      // Rather now than after the drill; an earlier report stays until there is another.
-      save(page, "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    }
-    boolean toStandardOutput = json != null && json.toString().equals("-");
+    output.requireWritable();
     DrillReport report = wanted.isOfPower() ? withoutPower(options) : inUse(options);
-    if (page != null) {
-      save(page, DrillPage.of(report, ZonedDateTime.now()));
-    }
-    String figures = Json.write(report.figures());
-    if (toStandardOutput) {
-      System.out.println(figures);
-    } else {
-      System.out.print(DrillText.of(report));
-      if (json != null) {
-        save(json, figures + "\n");
-      }
-    }
+    output.write(
+        DrillText.of(report), report.figures(), () -> DrillPage.of(report, ZonedDateTime.now()));
     return report.green() ? 0 : 1;
   }
 
@@ -167,13 +152,5 @@ public final class MasterDrillCommand implements Callable<Integer> {
 
   private static void progress(String line) {
     System.err.println("  " + line);
-  }
-
-  private static void save(Path file, String text, OpenOption... how) {
-    try {
-      Files.writeString(file, text, how);
-    } catch (IOException e) {
-      throw new ClusterException("cannot write " + file + ": " + e.getMessage(), e);
-    }
   }
 }

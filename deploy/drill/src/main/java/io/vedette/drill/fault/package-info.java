@@ -1,2 +1,2 @@
-/** What happens to a master, and who does it: this machine, the node itself, or the sentinels. */
+/** The faults that drills inject: by signals, by commands to a node, or through the sentinels. */
 package io.vedette.drill.fault;

@@ -22,6 +22,11 @@ public final class ShardKeys {
     return new ShardKeys(slotRanges.stream().map(ShardKeys::tagWithin).toList());
   }
 
+  /** The hash tag of the keys that live on the shard. */
+  public String tag(int shard) {
+    return tags.get(shard);
+  }
+
   /** A key that lives on the shard. */
   String key(int shard, String rest) {
     return "drill:{" + tags.get(shard) + "}:" + rest;

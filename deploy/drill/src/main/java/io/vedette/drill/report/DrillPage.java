@@ -8,16 +8,9 @@ import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.Ledger;
 import io.vedette.drill.load.Registers;
 import io.vedette.drill.report.WritePlot.Moment;
-import io.vedette.protocol.page.WebPage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -25,8 +18,6 @@ import java.util.stream.Collectors;
 public final class DrillPage {
   private static final double LEAD_MS = 250;
   private static final double TAIL = 1.4;
-  private static final DateTimeFormatter WHEN =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT);
 
   private final DrillReport report;
   private final DrillOptions options;
@@ -49,39 +40,19 @@ public final class DrillPage {
 
   private String draw(ZonedDateTime at) {
     String title = options.fault().command() + " of shard-" + options.shard();
+    return ReportPage.of(
+        title, report.green(), report.oldMaster() + " → " + report.newMaster(), at, content());
+  }
+
+  private String content() {
     return fill(
         """
-        <!doctype html>
-        <html lang="en">
-        <head>
-        <meta charset="utf-8">
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <meta name="color-scheme" content="light dark">
-        <title>%s: %s</title>
-        <style>
-        %s%s</style>
-        </head>
-        <body>
-        <header><h1>%s</h1><p id="state" class="%s">%s</p><p id="source">%s</p></header>
-        <main>
         <ul id="troubles">%s</ul>
         %s
         <section><h2>Around the %s</h2>%s%s</section>
         <section><h2>The whole run</h2>%s</section>
         <div id="past">%s<div>%s%s</div></div>
-        </main>
-        </body>
-        </html>
         """,
-        text(title),
-        report.green() ? "green" : "red",
-        WebPage.style(),
-        style(),
-        text(title),
-        report.green() ? "well" : "bad",
-        report.green() ? "green" : "red",
-        element("span", report.oldMaster() + " → " + report.newMaster())
-            + element("span", WHEN.format(at)),
         report.failures().stream()
             .map(failure -> element("li", failure))
             .collect(Collectors.joining()),
@@ -98,14 +69,6 @@ public final class DrillPage {
   /** What happens to the master, in a word. */
   private String blow() {
     return options.fault() == MasterFault.HANDOVER ? "handover" : "fault";
-  }
-
-  private static String style() {
-    try (InputStream in = DrillPage.class.getResourceAsStream("report.css")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private String headlines() {
@@ -139,9 +102,7 @@ public final class DrillPage {
   }
 
   private static void headline(StringBuilder out, String name, String value, String beside) {
-    out.append(
-        fill(
-            "<div><dt>%s</dt><dd>%s</dd><small>%s</small></div>", text(name), value, text(beside)));
+    out.append(ReportPage.headline(name, value, beside));
   }
 
   private static String legend() {

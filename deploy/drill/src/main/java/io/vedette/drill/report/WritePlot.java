@@ -71,7 +71,7 @@ final class WritePlot {
     }
     out.append(latencies(viaProxy, viaSentinels));
     out.append(rates(List.of(viaProxy, viaSentinels)));
-    return out.append(ticks()).append("</figure>").toString();
+    return out.append(ticks(fromMs, toMs)).append("</figure>").toString();
   }
 
   private double percent(double atMs) {
@@ -168,7 +168,8 @@ final class WritePlot {
     return out.append(fill("</svg><small>%.0f/s</small></div>", most * 1e9 / spanNanos)).toString();
   }
 
-  private String ticks() {
+  /** The labels of a time axis. */
+  static String ticks(double fromMs, double toMs) {
     double least = (toMs - fromMs) / MOST_TICKS;
     double power = Math.pow(10, Math.floor(Math.log10(least)));
     double step = power;
@@ -177,7 +178,7 @@ final class WritePlot {
     }
     StringBuilder out = new StringBuilder("<figcaption>");
     for (double at = Math.ceil(fromMs / step) * step; at <= toMs; at += step) {
-      double percent = percent(at);
+      double percent = 100 * (at - fromMs) / (toMs - fromMs);
       if (percent > 4 && percent < 94) {
         out.append(fill("<span style=\"left:%.2f%%\">%s</span>", percent, time(at)));
       }

@@ -1,0 +1,123 @@
+package io.vedette.drill;
+
+import io.vedette.cluster.option.AnyCluster;
+import io.vedette.drill.fault.ChaosFault;
+import io.vedette.drill.fault.ChaosTarget;
+import io.vedette.drill.report.ChaosOptions;
+import io.vedette.drill.report.ChaosPage;
+import io.vedette.drill.report.ChaosReport;
+import java.time.ZonedDateTime;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code drill chaos}: exit status 0 when the verdict is green, 1 when it is red. */
+@Command(
+    name = "chaos",
+    description =
+        "Run cross-shard transactions under a random mix of faults, and check that none is torn,"
+            + " lost or applied twice. The faults affect every client of the cluster.",
+    mixinStandardHelpOptions = true)
+final class ChaosCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private AnyCluster cluster;
+  @Mixin private ReportOutput output;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "NUMBER",
+      description = "fixes the fault schedule and the clients' choices (default: random)")
+  private Long seed;
+
+  @Option(
+      names = "--seconds",
+      defaultValue = "60",
+      description = "time in which faults start, after a short warm-up (default: 60)")
+  private int seconds;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "OPERATIONS",
+      defaultValue = "1000",
+      description = "maximum operations per second (default: 1000)")
+  private int rate;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "KIND",
+      split = ",",
+      completionCandidates = FaultIds.class,
+      description = "any of ${COMPLETION-CANDIDATES} (default: all)")
+  private List<String> faults;
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "POLICY",
+      defaultValue = "",
+      description =
+          "majority or majority-disk, for the drill's connections (default: majority-disk if the"
+              + " database confirms writes on disk, otherwise majority)")
+  private String confirm;
+
+  @Option(
+      names = "--recovery-timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "120",
+      description = "time limit for a reshard and for recovery from a fault (default: 120)")
+  private int recoverySeconds;
+
+  /** The values of {@code --faults}, for the help text. */
+  static final class FaultIds implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return ChaosFault.ids().iterator();
+    }
+  }
+
+  @Override
+  public Integer call() {
+    // An ignored --dir or --sentinel would send the faults to the wrong cluster.
+    if (!spec.parent().commandLine().getParseResult().matchedArgs().isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "put all options after 'drill chaos'");
+    }
+    ChaosDrill drill =
+        new ChaosDrill(
+            new ChaosTarget(cluster::roster, cluster.local()), options(), System.err::println);
+    output.requireWritable();
+    // The JVM exits when its shutdown hooks return, so this one waits for the cleanup.
+    CompletableFuture<Void> finished = new CompletableFuture<>();
+    Runnable onSignal =
+        () -> {
+          if (!finished.isDone()) {
+            drill.stop();
+            finished.join();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(onSignal));
+    try {
+      ChaosReport report = drill.run();
+      output.write(report.text(), report.json(), () -> ChaosPage.of(report, ZonedDateTime.now()));
+      return report.isGreen() ? 0 : 1;
+    } finally {
+      finished.complete(null);
+    }
+  }
+
+  private ChaosOptions options() {
+    Set<ChaosFault> kinds =
+        (faults == null ? ChaosFault.ids() : faults)
+            .stream().map(ChaosFault::parse).collect(Collectors.toSet());
+    long chosen = seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed;
+    return new ChaosOptions(chosen, seconds, rate, kinds, confirm, recoverySeconds);
+  }
+}

@@ -1,0 +1,53 @@
+package io.vedette.drill;
+
+import io.vedette.cluster.Pause;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ShardView;
+import io.vedette.drill.check.Check;
+import io.vedette.drill.check.Findings;
+import io.vedette.drill.check.LockTables;
+import io.vedette.drill.check.Violation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Checks that every master empties its lock and commit record tables once the load has stopped. */
+final class LockTableProbe {
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
+  private static final int TIMEOUT_MS = 5_000;
+  private static final int POLL_MS = 100;
+
+  private LockTableProbe() {}
+
+  static void run(ClusterView view, Findings findings) {
+    long deadlineNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+    ClientAccess access = view.roster().access();
+    for (ShardView shard : view.shards()) {
+      Optional<String> problem = inspect(shard, access, findings);
+      while (problem.isPresent() && System.nanoTime() - deadlineNanos < 0) {
+        Pause.ms(POLL_MS);
+        problem = inspect(shard, access, findings);
+      }
+      problem.ifPresent(
+          what -> findings.add(new Violation(Check.LOCK_TABLES, shard.name() + " " + what)));
+    }
+  }
+
+  private static Optional<String> inspect(ShardView shard, ClientAccess access, Findings findings) {
+    try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
+      LockTables tables = LockTables.parse(client.require("INFO", "cluster").text());
+      if (!tables.isComplete()) {
+        findings.skip(
+            Check.LOCK_TABLES,
+            shard.name() + " does not report " + String.join(" and ", LockTables.FIELDS));
+      }
+      return tables.isEmpty()
+          ? Optional.empty()
+          : Optional.of("still reports " + String.join(", ", tables.lines()));
+    } catch (IOException e) {
+      return Optional.of("does not answer INFO: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.vedette.drill.check;
+
+/** A property that the chaos drill verifies. */
+public enum Check {
+  ATOMICITY("atomicity", "no torn transaction"),
+  DURABILITY("durability", "no lost confirmed write"),
+  AT_MOST_ONCE("at_most_once", "no write applied twice, or applied although refused"),
+  KEYS_WRITABLE("keys_writable", "every key is readable and writable at the end"),
+  LOCK_TABLES("lock_tables", "no lock or commit record is left at a master"),
+  RECOVERY("recovery", "the cluster recovers from every fault"),
+  COVERAGE("coverage", "enough operations and faults for a verdict");
+
+  private final String id;
+  private final String description;
+
+  Check(String id, String description) {
+    this.id = id;
+    this.description = description;
+  }
+
+  /** The name in JSON. */
+  public String id() {
+    return id;
+  }
+
+  public String description() {
+    return description;
+  }
+}

@@ -1,0 +1,45 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.RespClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A fault that one command to a shard copy starts and another one ends. */
+record CommandFault(
+    String victim, Address copy, ClientAccess access, List<String> start, List<String> end)
+    implements Blow {
+  private static final int TIMEOUT_MS = 5_000;
+  private static final Duration HEAL_RETRIES = Duration.ofSeconds(20);
+
+  @Override
+  public void strike() {
+    String error = send(start);
+    if (!error.isEmpty()) {
+      throw new ClusterException(error);
+    }
+  }
+
+  @Override
+  public void heal() {
+    AtomicReference<String> error = new AtomicReference<>();
+    if (!Await.until(HEAL_RETRIES, () -> error.updateAndGet(_ -> send(end)).isEmpty())) {
+      throw new ClusterException(error.get());
+    }
+  }
+
+  /** Returns the error, or an empty string. */
+  private String send(List<String> command) {
+    try (RespClient client = RespClient.connect(copy, TIMEOUT_MS, access)) {
+      client.require(command.toArray(String[]::new));
+      return "";
+    } catch (IOException e) {
+      return String.join(" ", command) + " failed at " + copy + ": " + e.getMessage();
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.vedette.drill.workload;
+
+import io.vedette.cluster.Pause;
+import io.vedette.cluster.Together;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.Reply;
+import io.vedette.drill.check.Check;
+import io.vedette.drill.check.Findings;
+import io.vedette.drill.check.Outcome;
+import io.vedette.drill.check.Violation;
+import io.vedette.drill.workload.Session.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** Runs all clients of the chaos drill, each on its own thread, and removes their keys. */
+public final class ChaosLoad {
+  private static final int INITIAL_BALANCE = 1_000;
+  private static final int ACCOUNTS_PER_SHARD = 4;
+  private static final int CLIENTS_PER_WORKLOAD = 2;
+
+  /** Longer than any fault: a command without a reply by then has an unknown outcome. */
+  private static final int LOAD_TIMEOUT_MS = 15_000;
+
+  private static final int FINAL_TIMEOUT_MS = 5_000;
+  private static final Duration FINAL_RETRIES = Duration.ofSeconds(10);
+  private static final int BACKOFF_MS = 50;
+
+  private final Session.Endpoint endpoint;
+  private final ChaosKeys keys;
+  private final Findings findings;
+  private final Statistics statistics;
+  private final LongSupplier elapsedMs;
+  private final List<Client> clients = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile boolean isStopped;
+
+  /**
+   * @param confirmPolicy the argument of {@code CLIENT CONFIRM} on every connection
+   */
+  public ChaosLoad(
+      Address proxy,
+      ClientAccess access,
+      String confirmPolicy,
+      ChaosKeys keys,
+      Findings findings,
+      Statistics statistics,
+      LongSupplier elapsedMs) {
+    this.endpoint = new Session.Endpoint(proxy, access, confirmPolicy);
+    this.keys = keys;
+    this.findings = findings;
+    this.statistics = statistics;
+    this.elapsedMs = elapsedMs;
+  }
+
+  /** Creates the keys and starts the clients. */
+  public void start(long seed, int ratePerSecond) {
+    List<String> accounts = keys.keys("account", ACCOUNTS_PER_SHARD);
+    List<String> counters = keys.keys("counter", 2);
+    List<String> lists = keys.keys("jobs", 2);
+    // With one job for each list, lists are often empty and BLMOVE blocks.
+    List<String> jobs = new ArrayList<>();
+    try (Session session = new Session(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+      for (String account : accounts) {
+        session.require("HSET", account, ReceiptClient.BALANCE, Integer.toString(INITIAL_BALANCE));
+      }
+      for (String list : lists) {
+        jobs.add("job-" + jobs.size());
+        session.require("LPUSH", list, jobs.getLast());
+      }
+    }
+    Random seeds = new Random(seed);
+    for (int i = 0; i < CLIENTS_PER_WORKLOAD; i++) {
+      addWriter(Workload.SINGLE_KEY, "write-" + i, counters, seeds);
+      addWriter(Workload.MULTI_TRANSFER, "multi-" + i, accounts, seeds);
+      addWriter(Workload.SCRIPT_TRANSFER, "script-" + i, accounts, seeds);
+      clients.add(new JobClient(keys, lists, new Random(seeds.nextLong())));
+    }
+    long total = (long) INITIAL_BALANCE * accounts.size();
+    clients.add(SnapshotClient.ofAccounts(accounts, total, findings));
+    clients.add(SnapshotClient.ofJobs(lists, jobs, findings));
+    clients.add(new RenameClient(keys, findings));
+    long intervalNanos = 1_000_000_000L * clients.size() / ratePerSecond;
+    for (Client client : clients) {
+      threads.add(Thread.ofPlatform().daemon().start(() -> run(client, intervalNanos)));
+    }
+  }
+
+  private void addWriter(Workload workload, String name, List<String> targets, Random seeds) {
+    Random random = new Random(seeds.nextLong());
+    clients.add(new ReceiptClient(workload, name, keys, targets, random, findings, elapsedMs));
+  }
+
+  private void run(Client client, long intervalNanos) {
+    try (Session session = new Session(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+      while (!isStopped) {
+        long nextNanos = System.nanoTime() + intervalNanos;
+        Optional<Outcome> outcome = client.step(session);
+        outcome.ifPresent(known -> statistics.addOperation(client.workload(), known));
+        if (outcome.isPresent() && outcome.get() != Outcome.CONFIRMED) {
+          Pause.ms(BACKOFF_MS);
+        }
+        LockSupport.parkNanos(nextNanos - System.nanoTime());
+      }
+    } catch (RuntimeException e) {
+      reportCrash(client, e);
+    }
+  }
+
+  /** A reply of an impossible shape must not end a client unnoticed. */
+  private void reportCrash(Client client, RuntimeException cause) {
+    findings.add(
+        new Violation(
+            Check.COVERAGE,
+            "a client of " + client.workload().description() + " failed: " + cause));
+  }
+
+  /** Waits until every client has finished its current operation. */
+  public void stop() {
+    isStopped = true;
+    while (threads.stream().anyMatch(Thread::isAlive)) {
+      Pause.ms(BACKOFF_MS);
+    }
+  }
+
+  /** Runs the final checks of all clients. Call it after {@link #stop}. */
+  public void verify() {
+    Together.each(clients, this::verify);
+  }
+
+  private boolean verify(Client client) {
+    try {
+      return retry("read back the " + client.workload().description(), client::verify);
+    } catch (RuntimeException e) {
+      reportCrash(client, e);
+      return false;
+    }
+  }
+
+  /**
+   * Deletes the drill's keys, which also proves that each is writable. Keys that do not exist can
+   * be locked too, so the clients' keys are deleted by name before the scan for others.
+   */
+  public void deleteKeys() {
+    List<String> known =
+        clients.stream().flatMap(client -> client.keys().stream()).distinct().toList();
+    List<Boolean> deleted =
+        Together.each(
+            known,
+            key -> retry("delete " + key, session -> session.call("DEL", key).isConfirmed()));
+    if (!deleted.contains(false)) {
+      retry("delete the keys " + keys.prefix() + "*", this::deleteByScan);
+    }
+  }
+
+  private boolean deleteByScan(Session session) {
+    String cursor = "0";
+    do {
+      Result page = session.call("SCAN", cursor, "MATCH", keys.prefix() + "*", "COUNT", "1000");
+      if (!page.isConfirmed()) {
+        return false;
+      }
+      for (Reply key : page.reply().items().getLast().items()) {
+        if (!session.call("DEL", key.text()).isConfirmed()) {
+          return false;
+        }
+      }
+      cursor = page.reply().items().getFirst().text();
+    } while (!cursor.equals("0"));
+    return true;
+  }
+
+  private boolean retry(String action, Predicate<Session> attempt) {
+    try (Session session = new Session(endpoint, FINAL_TIMEOUT_MS, statistics::addError)) {
+      boolean isDone = Await.until(FINAL_RETRIES, () -> attempt.test(session));
+      if (!isDone) {
+        findings.add(
+            new Violation(Check.KEYS_WRITABLE, "cannot " + action + ": " + session.lastError()));
+      }
+      return isDone;
+    }
+  }
+}
