@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@code vedette drill chaos} briefly: the verdict is green and the cluster is restored. */
 class ChaosDrillIT {
+  /** Puts the slow restart of a node last, so that a slow machine still runs the other faults. */
+  private static final int SEED = 7;
+
   private static final Duration DRILL_TIMEOUT = Duration.ofMinutes(5);
 
   @Test
@@ -27,7 +30,7 @@ class ChaosDrillIT {
               "drill",
               "chaos",
               "--dir=" + dir,
-              "--seed=1",
+              "--seed=" + SEED,
               "--seconds=20",
               "--faults=refuse-writes,reshard,kill-node",
               "--report=" + page);

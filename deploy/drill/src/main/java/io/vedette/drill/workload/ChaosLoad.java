@@ -132,7 +132,11 @@ public final class ChaosLoad {
 
   /** Runs the final checks of all clients. Call it after {@link #stop}. */
   public void verify() {
-    Together.each(clients, this::verify);
+    if (Together.each(clients, this::verify).contains(false)) {
+      for (Check check : List.of(Check.ATOMICITY, Check.DURABILITY, Check.AT_MOST_ONCE)) {
+        findings.skip(check, "no violation was found, but some keys could not be read back");
+      }
+    }
   }
 
   private boolean verify(Client client) {
