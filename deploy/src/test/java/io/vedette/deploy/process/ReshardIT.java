@@ -11,6 +11,7 @@ import io.vedette.cluster.local.ClusterState.Running;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.Program;
 import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,6 +85,12 @@ class ReshardIT {
       for (int i = 0; i < KEYS; i++) {
         assertThat(client.read()).isEqualTo(new Reply.Text("v" + i));
       }
+    }
+  }
+
+  private static void save(CopyInfo copy) throws IOException {
+    try (RespClient client = RespClient.connect(copy.address(), TIMEOUT_MS)) {
+      client.require("SAVE");
     }
   }
 
@@ -178,6 +185,40 @@ class ReshardIT {
     try (RespClient client = cluster.connect()) {
       for (String key : writer.acknowledged()) {
         assertThat(client.call("GET", key)).isEqualTo(new Reply.Text(key));
+      }
+    }
+  }
+
+  @Test
+  @Order(3)
+  void savedKeysAndScriptsSurviveACrashOfAllNodesAfterAReshard() throws Exception {
+    String sha;
+    Reply size;
+    try (RespClient client = cluster.connect()) {
+      sha = client.call("SCRIPT", "LOAD", "return redis.call('GET', KEYS[1])").text();
+      size = client.call("DBSIZE");
+    }
+    List<ShardView> before = ClusterView.look(cluster.state().roster()).shards();
+    for (ShardView shard : before) {
+      save(shard.master());
+      for (CopyInfo replica : shard.replicas()) {
+        save(replica);
+      }
+    }
+    int shards = before.size() + 1;
+    reshard("--shards", Integer.toString(shards));
+    ShardView added = awaitShards(shards).shards().getLast();
+    List<Running> nodes = new ArrayList<>();
+    nodes.add(cluster.state().nodeAt(added.master().address()).orElseThrow());
+    added.replicas().forEach(copy -> nodes.add(cluster.state().nodeAt(copy.address()).get()));
+    nodes.forEach(cluster::kill);
+    nodes.forEach(cluster::restart);
+    awaitShards(shards);
+    assertThatTheOldKeysAreThere();
+    try (RespClient client = cluster.connect()) {
+      assertThat(client.call("DBSIZE")).isEqualTo(size);
+      for (int i = 0; i < 100; i++) {
+        assertThat(client.call("EVALSHA", sha, "1", "old:" + i)).isEqualTo(new Reply.Text("v" + i));
       }
     }
   }

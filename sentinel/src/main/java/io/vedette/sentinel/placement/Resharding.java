@@ -204,9 +204,16 @@ public final class Resharding {
   private boolean isOver(Topology topology, SlotMove move) {
     return switch (move.phase()) {
       case PLANNED, COPYING -> false;
-      case CLEANING -> is(topology, move, move.from(), MoveProgress.Stage.CLEAN);
+      case CLEANING ->
+          is(topology, move, move.from(), MoveProgress.Stage.CLEAN) && isSaved(topology, move);
       case DROPPING -> is(topology, move, move.to(), MoveProgress.Stage.CLEAN);
     };
+  }
+
+  /** The new owner reports that it follows the move until it has persisted the last writes. */
+  private boolean isSaved(Topology topology, SlotMove move) {
+    return report(topology, move.to()).isPresent()
+        && !is(topology, move, move.to(), MoveProgress.Stage.FOLLOWING);
   }
 
   /** What moves to a shard shall have as many copies there as it had. */

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.protocol.message.Announce;
+import io.vedette.protocol.message.MoveProgress;
 import io.vedette.protocol.message.Opinions;
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.topology.Endpoint;
@@ -337,11 +338,17 @@ public final class CoreViews implements SentinelViews {
 
   private MoveView describe(SlotMove move) {
     String acting = move.phase() == SlotMove.Phase.CLEANING ? move.from() : move.to();
-    return needs
-        .resharding()
-        .progress(topology(), move, acting)
-        .map(told -> new MoveView(move, told.keys(), told.expectedKeys(), told.trouble()))
-        .orElse(new MoveView(move, 0, 0, ""));
+    Optional<MoveProgress> progress = needs.resharding().progress(topology(), move, acting);
+    // The new owner still saves while the old owner deletes.
+    String trouble =
+        progress
+            .filter(told -> !told.trouble().isEmpty())
+            .or(() -> needs.resharding().progress(topology(), move, move.to()))
+            .map(MoveProgress::trouble)
+            .orElse("");
+    return progress
+        .map(told -> new MoveView(move, told.keys(), told.expectedKeys(), trouble))
+        .orElse(new MoveView(move, 0, 0, trouble));
   }
 
   @Override

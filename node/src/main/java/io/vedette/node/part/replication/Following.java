@@ -77,6 +77,9 @@ final class Following {
   /** The master is told when everything up to here is fsynced; -1: it did not ask. */
   private long fsyncAskedAt = NOT_ASKED;
 
+  /** The last report that was sent on this link. */
+  private PersistenceReport reported;
+
   Following(Replication replication, Keyspace keyspace, StreamApplier applier) {
     this.replication = replication;
     this.keyspace = keyspace;
@@ -176,7 +179,7 @@ final class Following {
     pause();
     if (nowMs >= retryAtMs) {
       connect();
-    } else if (master.isUp() && nowMs >= nextAckMs) {
+    } else if (master.isUp() && !reportIfChanged(nowMs) && nowMs >= nextAckMs) {
       acknowledge(nowMs);
     }
   }
@@ -262,6 +265,10 @@ final class Following {
     if (applier.takeFsyncWanted()) {
       fsyncAndAcknowledge(nowMs);
     }
+    long saveOffset = applier.takeSaveWantedOffset();
+    if (saveOffset != StreamApplier.NO_SAVE) {
+      replication.persistence().saveUpTo(saveOffset);
+    }
     if (unsupported != null) {
       cut();
       replication
@@ -277,8 +284,23 @@ final class Following {
 
   private void acknowledge(long nowMs) {
     nextAckMs = nowMs + ACK_PERIOD_MS;
-    long fsynced = Math.min(replication.durableWaits().durableOffset(), log.offset());
-    replication.port().acknowledgeToMaster(log.offset(), fsynced);
+    replication.port().acknowledgeToMaster(log.offset(), fsyncedOffset());
+  }
+
+  /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */
+  private boolean reportIfChanged(long nowMs) {
+    PersistenceReport report = replication.persistence().report().orElse(null);
+    if (report == null || report.equals(reported)) {
+      return false;
+    }
+    reported = report;
+    nextAckMs = nowMs + ACK_PERIOD_MS;
+    replication.port().reportToMaster(log.offset(), fsyncedOffset(), report);
+    return true;
+  }
+
+  private long fsyncedOffset() {
+    return Math.min(replication.durableWaits().durableOffset(), log.offset());
   }
 
   private void fsyncAndAcknowledge(long nowMs) {
@@ -343,7 +365,10 @@ final class Following {
     master.changed(MasterView.Link.CONNECTED, nowMs);
     applier.from(session);
     replication.failover().linkUp();
-    acknowledge(nowMs);
+    reported = null;
+    if (!reportIfChanged(nowMs)) {
+      acknowledge(nowMs);
+    }
   }
 
   /** Our data belong to the master's epoch once we have what came before it, see there. */

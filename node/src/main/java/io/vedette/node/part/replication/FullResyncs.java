@@ -31,6 +31,7 @@ final class FullResyncs {
   private SnapshotTransfer transfer;
   private long dueMs;
   private long begun;
+  private Runnable slotSnapshotStarted = () -> {};
 
   /**
    * @param members the replicas by session; the owner's
@@ -50,6 +51,10 @@ final class FullResyncs {
     this.snapshots = snapshots;
     this.random = random;
     this.members = members;
+  }
+
+  void onSlotSnapshot(Runnable action) {
+    slotSnapshotStarted = action;
   }
 
   /** How many were begun so far; one for each replica. */
@@ -127,6 +132,9 @@ final class FullResyncs {
     }
     together.forEach(member -> begins(member, identity, nowMs));
     transfer.announce();
+    if (!slots.isEmpty()) {
+      slotSnapshotStarted.run();
+    }
     port.requestTick(0);
   }
 

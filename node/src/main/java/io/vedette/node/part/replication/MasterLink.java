@@ -36,6 +36,10 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   /** Tells the master how far the shard is, and how far its disk, unless that is negative. */
   public record Acknowledge(long appliedOffset, long fsyncedOffset) implements Message {}
 
+  /** Sends an acknowledgement together with the state of this replica's persistence. */
+  record Report(long appliedOffset, long fsyncedOffset, PersistenceReport persistence)
+      implements Message {}
+
   /** Goes on reading, or leaves what the master sends to the sockets. */
   public record Read(boolean on) implements Message {}
 
@@ -167,6 +171,11 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
       case Acknowledge ack -> {
         if (input.isStreaming() && !over) {
           send(Replconf.acknowledgement(ack.appliedOffset, ack.fsyncedOffset));
+        }
+      }
+      case Report report -> {
+        if (input.isStreaming() && !over) {
+          send(report.persistence.acknowledgement(report.appliedOffset, report.fsyncedOffset));
         }
       }
       case Read read -> socket.read(read.on);

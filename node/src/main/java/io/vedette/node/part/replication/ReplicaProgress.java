@@ -5,6 +5,7 @@ import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
+import java.util.Optional;
 
 /**
  * The master's view of one replica: what it announced, what it is sent, how far it has got.
@@ -65,6 +66,7 @@ private boolean keepsTransactions;
   private long lastAckMs;
   private boolean acknowledged;
   private LogReader reader;
+  private PersistenceReport persistence;
 
   public ReplicaProgress(long sessionId, String remoteHost, long nowMs) {
     this.sessionId = sessionId;
@@ -282,6 +284,20 @@ public boolean hasAcknowledged() { return acknowledged; }
   /** Bytes that it has fsynced, or {@link #UNKNOWN}. */
   public long fsyncedOffset() {
     return fsyncedOffset;
+  }
+
+  /** Whether it has sent an acknowledgement on this connection. */
+  boolean hasAcknowledged() {
+    return acknowledged;
+  }
+
+  /** Its last report; empty for Redis and for older releases. */
+  Optional<PersistenceReport> persistence() {
+    return Optional.ofNullable(persistence);
+  }
+
+  void persistence(PersistenceReport report) {
+    persistence = report;
   }
 
   /** Milliseconds since it was last heard of. */

@@ -30,6 +30,10 @@ public final class ReplicaRequests {
           return Optional.of("-" + refused.error());
         }
         case Replconf.Acknowledge ack -> {
+          ReplicaProgress replica = replication.replicas().progress(sessionId);
+          if (replica != null) {
+            PersistenceReport.parse(arguments.getLast()).ifPresent(replica::persistence);
+          }
           replication.acknowledged(sessionId, ack, nowMs);
           return Optional.empty();
         }

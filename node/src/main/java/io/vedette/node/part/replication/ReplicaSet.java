@@ -57,6 +57,11 @@ public final class ReplicaSet {
     catchUps.files(place);
   }
 
+  /** Sets the action that runs right after a snapshot of some slots has started. */
+  void onSlotSnapshot(Runnable action) {
+    fullResyncs.onSlotSnapshot(action);
+  }
+
   /** The replica behind a session, from its first word on. */
   ReplicaProgress member(long sessionId, String remoteHost, ReplicaOutput output, long nowMs) {
     return members.computeIfAbsent(

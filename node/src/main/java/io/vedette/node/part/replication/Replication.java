@@ -12,6 +12,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.KnownScript;
+import io.vedette.store.script.ScriptNews;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.util.Optional;
@@ -51,6 +53,7 @@ public final class Replication implements WriteStream {
   private final ReplicaRequests requests = new ReplicaRequests(this);
   private final ManualFailover failover = new ManualFailover(this);
   private final DurableWaits durableWaits = new DurableWaits(this);
+  private final ShardPersistence persistence = new ShardPersistence(this);
   private Consumer<Optional<Endpoint>> masterListener = master -> {};
 
   /** Epoch of the present role; 0 where no sentinel gave it. */
@@ -92,6 +95,7 @@ public final class Replication implements WriteStream {
     this.log = ReplicationLog.withoutBacklog(settings.backlogBytes);
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ReplicaSet(settings, log, history, port, snapshots, random);
+    replicas.onSlotSnapshot(this::announceToImporter);
     this.following = new Following(this, keyspace, new StreamApplier(log, executor));
   }
 
@@ -162,6 +166,11 @@ public final class Replication implements WriteStream {
   /** What is fsynced, and who waits for it. */
   public DurableWaits durableWaits() {
     return durableWaits;
+  }
+
+  /** What the shard's copies have on disk. */
+  public ShardPersistence persistence() {
+    return persistence;
   }
 
   Following following() {
@@ -293,6 +302,19 @@ public final class Replication implements WriteStream {
   /** Says which slots may be copied from here by those who want no others; none: at any time. */
   public void gives(Supplier<SlotSet> leaving) {
     given = leaving;
+  }
+
+  /**
+   * Appends what a snapshot of slots does not contain: whether this shard keeps data on disk, and
+   * which scripts come from SCRIPT LOAD and must not be evicted.
+   */
+  private void announceToImporter() {
+    if (isMaster()) {
+      persistence.announce();
+      keyspace.scripts().all().stream()
+          .filter(KnownScript::isKept)
+          .forEach(script -> log.appendAside(ScriptNews.of(script)));
+    }
   }
 
   /** Whether somebody may copy these slots, so that the stream is made plain for that. */

@@ -16,6 +16,7 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.part.aof.AofPart;
 import io.vedette.node.part.aof.backlog.BacklogEvent;
 import io.vedette.node.part.client.ClientDirectives;
+import io.vedette.node.part.snapshot.Saves;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
@@ -125,6 +126,9 @@ public final class ReplicationPart implements Part {
   public void joined() {
     snapshots.holdWhile(copy.the(ScriptTurn.class)::isPaused);
     replication.durableWaits().disk(copy.disk());
+    if (copy.the(CopyPlace.class).isMember()) {
+      copy.find(Saves.class).ifPresent(replication.persistence()::attach);
+    }
     copy.find(AofPart.class).ifPresent(aof -> replication.replicas().backlogFiles(aof::place));
   }
 

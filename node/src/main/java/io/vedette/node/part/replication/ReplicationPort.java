@@ -44,6 +44,11 @@ public interface ReplicationPort {
    */
   void acknowledgeToMaster(long appliedOffset, long fsyncedOffset);
 
+  /** Sends the master our offsets and a report. A port may leave the optional report out. */
+  default void reportToMaster(long appliedOffset, long fsyncedOffset, PersistenceReport report) {
+    acknowledgeToMaster(appliedOffset, fsyncedOffset);
+  }
+
   /** Everything is here that the master had when the link to it was made. */
   void synced();
 

@@ -112,6 +112,13 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
+  public void reportToMaster(long appliedOffset, long fsyncedOffset, PersistenceReport report) {
+    if (masterLink != null) {
+      masterLink.tell(new MasterLink.Report(appliedOffset, fsyncedOffset, report));
+    }
+  }
+
+  @Override
   public void synced() {
     synced.run();
   }

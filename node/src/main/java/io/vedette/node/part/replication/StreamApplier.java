@@ -21,7 +21,11 @@ import java.nio.charset.StandardCharsets;
  */
 public final class StreamApplier {
   private static final int KEEP_HELD_BYTES = 64 * 1024;
+  private static final int MAX_REQUEST_BYTES = 32;
   private static final long NO_MILESTONE = Long.MAX_VALUE;
+
+  /** The result of {@link #takeSaveWantedOffset} when no snapshot was requested. */
+  static final long NO_SAVE = -1;
 
   private final ReplicationLog log;
   private final MasterCommands executor;
@@ -31,6 +35,7 @@ public final class StreamApplier {
   private boolean acknowledgementWanted;
   private boolean eachWanted;
   private boolean fsyncWanted;
+  private long saveWantedOffset = NO_SAVE;
   private String unsupported;
 
   private final ReplyVisitor intoLog =
@@ -204,11 +209,27 @@ public final class StreamApplier {
         eachWanted |= is(batch, command, 2, "EACH");
         fsyncWanted |= fsync;
         acknowledgementWanted |= !fsync;
+        saveWantedOffset = Math.max(saveWantedOffset, saveOffset(batch, command));
       } else if (batch.argumentCount(command) == 3) {
         executor.replconf(batch, command);
       }
     } else if (!is(batch, command, 0, "PING")) {
       executor.execute(batch, command, database);
+    }
+  }
+
+  private static long saveOffset(CommandBatch batch, int command) {
+    int prefixLength = ShardPersistence.SAVE_PREFIX.length();
+    if (batch.length(command, 2) <= prefixLength) {
+      return NO_SAVE;
+    }
+    String text = new String(batch.copy(command, 2, MAX_REQUEST_BYTES), StandardCharsets.US_ASCII);
+    try {
+      return text.startsWith(ShardPersistence.SAVE_PREFIX)
+          ? Long.parseLong(text.substring(prefixLength))
+          : NO_SAVE;
+    } catch (NumberFormatException _) {
+      return NO_SAVE;
     }
   }
 
@@ -255,6 +276,13 @@ public final class StreamApplier {
     boolean wanted = fsyncWanted;
     fsyncWanted = false;
     return wanted;
+  }
+
+  /** Returns and clears the offset up to which the master has requested a snapshot. */
+  long takeSaveWantedOffset() {
+    long offset = saveWantedOffset;
+    saveWantedOffset = NO_SAVE;
+    return offset;
   }
 
   /** Whose stream it is from now on; null: nobody's. */

@@ -26,8 +26,20 @@ final class HiddenKeys {
   private final MovingSlots moving;
   private final SlotCleaning cleaning;
 
-  /** Deletes what a former shard of this name has left; null: there is nothing to do. */
+  /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
   private SlotCleaning rest;
+
+  /**
+   * Whether loaded data may contain keys of other shards. A snapshot can be older than the deletion
+   * that ended a move.
+   */
+  private boolean mayHaveStaleKeys = true;
+
+  private long exchanges;
+  private boolean wasReplica;
+
+  /** Persists the deletion after a cancelled first move; otherwise null. */
+  private Checkpoint deletion;
 
   private boolean counting;
 
@@ -48,14 +60,17 @@ final class HiddenKeys {
 
   /** Another topology holds, or another role. */
   void onTopology() {
+    noticeLoadedData();
     copy.keyspace().moving(present());
     List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
     List<Version> names = toClean.stream().map(SlotMove::since).toList();
     long epoch = moving.shard().map(Shard::epoch).orElse(0L);
     if (names.isEmpty()) {
       cleaning.end();
+      deletion = null;
     } else if (!names.equals(cleaned) || epoch != cleanedEpoch) {
       cleanOffset = -1;
+      deletion = null;
       cleaning.begin(toClean.stream().map(SlotMove::slots).reduce(SlotSet.NONE, SlotSet::with));
     }
     cleanRest(epoch != cleanedEpoch);
@@ -68,7 +83,8 @@ final class HiddenKeys {
   private void cleanRest(boolean isAppointed) {
     SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
     boolean isMaster = replication.isMaster() && moving.shard().isPresent();
-    boolean begins = isAppointed && own.isEmpty() && copy.keyspace().size() > 0;
+    boolean begins =
+        (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
     if (rest != null && (!isMaster || rest.isDone())) {
       rest.end();
       rest = null;
@@ -79,18 +95,51 @@ final class HiddenKeys {
     }
   }
 
+  /** Starts a search for stale keys after a full resynchronization. */
+  private void noticeLoadedData() {
+    long now = copy.keyspace().exchanges();
+    mayHaveStaleKeys |= wasReplica && now != exchanges;
+    exchanges = now;
+    wasReplica = !replication.isMaster();
+    // Until slots have moved, direct clients may store any key on any shard.
+    if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
+      mayHaveStaleKeys = false;
+    }
+  }
+
+  private SlotSet hiddenSlots() {
+    return moving
+        .shard()
+        .filter(_ -> mayHaveStaleKeys)
+        .map(shard -> SlotSet.even(0, 1).without(shard.slots()))
+        .orElse(moving.hidden());
+  }
+
   private MovingKeys present() {
-    if (!moving.hidden().isEmpty()) {
+    SlotSet hidden = hiddenSlots();
+    if (!hidden.isEmpty()) {
       boolean arrives = moving.arriving().isPresent();
-      return new MovingKeys(moving.hidden(), arrives ? Fate.ARRIVING : Fate.LEFT);
+      return new MovingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
     }
     return moving.leaving().isEmpty() ? null : new MovingKeys(moving.leaving(), Fate.LEAVING);
   }
 
   /** Counts on, if other data were loaded since. */
   void tick() {
+    noticeLoadedData();
+    if (mayHaveStaleKeys && moving.shard().isPresent()) {
+      copy.keyspace().moving(present());
+      count();
+      if (!counting && copy.keyspace().movingKeys() == 0) {
+        mayHaveStaleKeys = false;
+        copy.keyspace().moving(present());
+      }
+    }
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
       count();
+    }
+    if (deletion != null) {
+      deletion.tick();
     }
   }
 
@@ -119,7 +168,7 @@ final class HiddenKeys {
                     copy.keyspace().movingKeys(),
                     0,
                     -1,
-                    ""))
+                    deletion == null ? "" : deletion.trouble()))
         .toList();
   }
 
@@ -130,8 +179,14 @@ final class HiddenKeys {
     }
     if (cleanOffset < 0) {
       cleanOffset = replication.writtenOffset();
+      // Until slots have moved, a restart cannot tell imported keys from those of direct clients.
+      boolean hasSlots = moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
+      if (hasSlots && !moving.topology().hasMoved()) {
+        deletion = new Checkpoint(copy, moving);
+      }
     }
-    return replication.replicas().allHave(cleanOffset);
+    return replication.replicas().allHave(cleanOffset)
+        && (deletion == null || deletion.isComplete());
   }
 
   /** What INFO says while slots move. */

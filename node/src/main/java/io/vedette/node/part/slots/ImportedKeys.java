@@ -5,11 +5,14 @@ import io.vedette.node.engine.PiecedWrite;
 import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.engine.WholeKey;
 import io.vedette.node.engine.WriteStream;
+import io.vedette.node.figures.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.KnownScript;
+import io.vedette.store.script.ScriptNews;
 import io.vedette.store.type.string.StringBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,8 +32,12 @@ final class ImportedKeys {
   private final WriteStream stream;
   private final StreamExecutor executor;
 
+  /** Imported writes count as changes, so that save points apply to them. */
+  private final CopyStats stats;
+
   ImportedKeys(Copy copy) {
     this.keyspace = copy.keyspace();
+    this.stats = copy.stats();
     this.stream = copy.the(WriteStream.class);
     this.executor = new StreamExecutor(keyspace, copy.commands(), copy.server(), copy.clock());
   }
@@ -60,6 +67,7 @@ final class ImportedKeys {
       WholeKey.append(stream, database, key, entry);
     }
     keyspace.database(database).putMoved(entry, key, 0, key.length, expiresAtMs);
+    stats.changed(1);
     return true;
   }
 
@@ -70,6 +78,7 @@ final class ImportedKeys {
   /** Executes a command of the other master's stream, and has it in ours. */
   void execute(CommandBatch batch, int command, int database) {
     executor.executeWithoutExpiry(batch, command, database);
+    stats.changed(1);
     int start = batch.rawStart(command);
     int end = batch.rawEnd(command);
     if (start == end) {
@@ -81,6 +90,14 @@ final class ImportedKeys {
       stream.append(database, encoded.bytes(), 0, encoded.size());
     } else {
       batch.visit(start, end, new PiecedWrite(stream, database));
+    }
+  }
+
+  /** Adds a script of the other shard to the script cache, and passes it to replicas and files. */
+  void takeScript(KnownScript script) {
+    if (ScriptNews.learn(keyspace.scripts(), script)) {
+      byte[] news = ScriptNews.of(script);
+      stream.log().appendRaw(news, 0, news.length);
     }
   }
 

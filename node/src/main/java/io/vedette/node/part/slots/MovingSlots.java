@@ -5,6 +5,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.Version;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,6 +61,14 @@ public final class MovingSlots {
   Optional<SlotMove> arriving() {
     return topology.moves().stream()
         .filter(move -> move.phase() == Phase.COPYING && move.to().equals(shard))
+        .findFirst();
+  }
+
+  /** The move that has given slots to this shard and is not over yet. */
+  Optional<Version> received() {
+    return topology.moves().stream()
+        .filter(move -> move.phase() == Phase.CLEANING && move.to().equals(shard))
+        .map(SlotMove::since)
         .findFirst();
   }
 

@@ -4,6 +4,7 @@ import io.vedette.node.engine.SlotStream;
 import io.vedette.node.part.replication.LinkEvent;
 import io.vedette.node.part.replication.MasterView;
 import io.vedette.node.part.replication.PsyncDecision;
+import io.vedette.node.part.replication.SourcePersistence;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.KeySpec;
 import io.vedette.protocol.message.MoveProgress;
@@ -18,6 +19,7 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.script.ScriptNews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -73,6 +75,7 @@ final class SlotImport {
   }
 
   private static final String SELECT = "select";
+  private static final String REPLCONF = "replconf";
   private static final String FUNCTION = "function";
   private static final int SLICE_NS = 1_000_000;
   private static final int KEYS_AT_ONCE = 64;
@@ -96,6 +99,7 @@ final class SlotImport {
   private String historyId = PsyncDecision.NO_HISTORY;
   private long reachedOffset = -1;
   private int database;
+  private SourcePersistence sourcePersistence = SourcePersistence.UNKNOWN;
 
   /**
    * What a snapshot brought and is not taken yet; null without one. The stream goes on meanwhile,
@@ -284,6 +288,7 @@ final class SlotImport {
     stage = Stage.TAKING;
     aliveAtMs = nowMs;
     keys.takeLibraries(loaded);
+    loaded.scripts().all().forEach(keys::takeScript);
     surroundings.sliceSoon();
   }
 
@@ -359,6 +364,12 @@ final class SlotImport {
           (int) Decimal.parse(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
       return true;
     }
+    if (spec.name().equals(REPLCONF)) {
+      sourcePersistence = sourcePersistence.after(batch, command);
+      // SCRIPT FLUSH is not followed: the proxy sends it to this shard as well.
+      ScriptNews.scriptOf(batch, command).ifPresent(keys::takeScript);
+      return true;
+    }
     if (SlotStream.isWhole(spec)) {
       // Every shard is told of functions by whoever loads them.
       return spec.name().startsWith(FUNCTION);
@@ -425,6 +436,15 @@ final class SlotImport {
     return has;
   }
 
+  /** Whether all keys of the snapshot are copied, so that only the stream remains. */
+  boolean hasAllKeys() {
+    return stage == Stage.FOLLOWING;
+  }
+
+  SourcePersistence sourcePersistence() {
+    return sourcePersistence;
+  }
+
   long reachedOffset() {
     return reachedOffset;
   }
@@ -436,9 +456,10 @@ final class SlotImport {
   /**
    * How far it is.
    *
-   * @param safe whether replicas have nearly all of it
+   * @param safe whether a majority has nearly all of it, and has persisted the copied keys
+   * @param diskTrouble why the keys are not persisted; empty if there is no problem
    */
-  MoveProgress progress(boolean safe) {
+  MoveProgress progress(boolean safe, String diskTrouble) {
     return new MoveProgress(
         move.since(),
         stage == Stage.FOLLOWING && safe
@@ -447,6 +468,6 @@ final class SlotImport {
         taken,
         expected,
         reachedOffset,
-        paused ? "there is no memory for more keys: see maxmemory" : "");
+        paused ? "there is no memory for more keys: see maxmemory" : diskTrouble);
   }
 }

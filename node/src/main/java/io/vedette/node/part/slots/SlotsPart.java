@@ -15,6 +15,7 @@ import io.vedette.node.part.control.NodeIdentity;
 import io.vedette.node.part.control.SlotDuties;
 import io.vedette.node.part.replication.CopyWait;
 import io.vedette.node.part.replication.Replication;
+import io.vedette.node.part.replication.SourcePersistence;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CaughtUp;
@@ -48,9 +49,6 @@ public final class SlotsPart implements Part, SlotDuties {
 
   public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS, SlotsPart::new);
 
-  /** How long replicas may take to have what a leader asks for: it asks again before. */
-  private static final long REPLICAS_MS = 400;
-
   /** What replicas may lack of the copied keys when these are said to be here. */
   private static final long MOST_BEHIND_BYTES = 4L << 20;
 
@@ -62,6 +60,7 @@ public final class SlotsPart implements Part, SlotDuties {
   private final OwnSlots own;
   private final HiddenKeys hidden;
   private final SlotWeighing weighing;
+  private final ImportDurability durability;
 
   /** Slots that are copied from another master; null: none are. */
   private SlotImport arriving;
@@ -80,6 +79,7 @@ public final class SlotsPart implements Part, SlotDuties {
     this.own = new OwnSlots(copy, moving);
     this.hidden = new HiddenKeys(copy, moving);
     this.weighing = new SlotWeighing(copy);
+    this.durability = new ImportDurability(copy, moving);
     copy.offer(MovingSlots.class, moving);
     copy.offer(SlotGuard.class, own);
     replication.gives(moving::leaving);
@@ -135,6 +135,17 @@ public final class SlotsPart implements Part, SlotDuties {
     if (arriving != null) {
       arriving.tick(copy.clock().monotonicMs());
     }
+    durability.tick(
+        arriving != null && arriving.hasAllKeys(),
+        arriving == null ? SourcePersistence.UNKNOWN : arriving.sourcePersistence());
+    if (!moving.leaving().isEmpty()) {
+      replication.persistence().announceIfChanged();
+    }
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return durability::replyIfConfirmed;
   }
 
   private void lookAtData() {
@@ -158,6 +169,7 @@ public final class SlotsPart implements Part, SlotDuties {
     }
     own.onTopology();
     hidden.onTopology();
+    durability.onTopology();
     copy.the(CommandCalls.class).leaving(moving.leaving());
     boolean isHere =
         moving.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
@@ -210,6 +222,7 @@ public final class SlotsPart implements Part, SlotDuties {
   private void endImport() {
     if (arriving != null) {
       arriving.end();
+      durability.resetImport();
       arriving = null;
       asked = null;
     }
@@ -230,55 +243,21 @@ public final class SlotsPart implements Part, SlotDuties {
         || !arriving.promise(asked.replicationId(), asked.offset(), asked.epoch())) {
       return;
     }
-    int copies = moving.shard().map(shard -> shard.copies().size()).orElse(1);
-    replication.await(
-        new Answer(asked, arriving.reachedOffset()),
-        replication.writtenOffset(),
-        copies / 2,
-        REPLICAS_MS,
-        copy.clock().monotonicMs());
+    CatchUp request = asked;
     asked = null;
-  }
-
-  /** What is here must survive this process before anybody relies on it. */
-  private final class Answer implements CopyWait {
-    private final CatchUp asked;
-    private final long reachedOffset;
-    private final int replicasWanted;
-
-    Answer(CatchUp asked, long reachedOffset) {
-      this.asked = asked;
-      this.reachedOffset = reachedOffset;
-      this.replicasWanted = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
-    }
-
-    @Override
-    public void resolved(int local, int replicas) {
-      if (replicas >= replicasWanted) {
-        NodeIdentity node = membership.node();
-        copy.the(ControlPart.class)
-            .send(
-                asked.from(),
-                new CaughtUp(
-                    node.control(),
-                    membership.shard(),
-                    node.name(),
-                    node.incarnation(),
-                    asked.move(),
-                    asked.replicationId(),
-                    reachedOffset));
-      }
-    }
-
-    @Override
-    public void failed(String error) {
-      // This is no master any more, and has nothing to tell.
-    }
-
-    @Override
-    public long sessionId() {
-      return -1;
-    }
+    NodeIdentity node = membership.node();
+    CaughtUp reply =
+        new CaughtUp(
+            node.control(),
+            membership.shard(),
+            node.name(),
+            node.incarnation(),
+            request.move(),
+            request.replicationId(),
+            arriving.reachedOffset());
+    durability.onSource(arriving.sourcePersistence());
+    durability.confirm(
+        request.epoch(), () -> copy.the(ControlPart.class).send(request.from(), reply));
   }
 
   /** Slots change hands only when a majority has their keys: until then writes would wait. */
@@ -303,8 +282,10 @@ public final class SlotsPart implements Part, SlotDuties {
   public List<MoveProgress> progress() {
     List<MoveProgress> all = new ArrayList<>(hidden.progress());
     if (arriving != null) {
-      all.add(arriving.progress(areReplicasNear()));
+      boolean isSafe = areReplicasNear() && durability.isReadyForHandover();
+      all.add(arriving.progress(isSafe, durability.trouble()));
     }
+    durability.progressAfterHandover().ifPresent(all::add);
     return all;
   }
 }

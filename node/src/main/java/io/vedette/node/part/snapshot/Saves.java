@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * the foreground, which here means that the clients' commands wait and not that the thread does.
  * Confined to the shard's thread.
  */
-public final class Saves {
+public final class Saves implements SnapshotSaver {
   private static final String ANOTHER_CHILD =
       "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in"
           + " order to schedule a BGSAVE whenever possible.";
@@ -49,6 +49,13 @@ public final class Saves {
 
   /** Who waits for a save in the foreground; the first one's has begun if one is in progress. */
   private final Queue<Consumer<Optional<String>>> waiting = new ArrayDeque<>();
+
+  /** What the running save covers, and the last completed one; null before the first. */
+  private SnapshotIdentity started;
+
+  private SnapshotIdentity saved;
+  private String lastFailure = "";
+  private boolean isRecovered;
 
   public Saves(FileSnapshots snapshots, SaveSettings settings, Copy copy) {
     this.snapshots = snapshots;
@@ -123,15 +130,44 @@ public final class Saves {
   }
 
   private boolean begin(boolean background) {
+    SnapshotIdentity identity = copy.identity.get();
     boolean begun =
         snapshots.begin(
-            new SnapshotTarget(settings.path(), false),
-            copy.identity.get(),
-            new Ending(background));
+            new SnapshotTarget(settings.path(), false), identity, new Ending(background));
     if (begun) {
+      started = identity;
       saving.begins(background, copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
     }
     return begun;
+  }
+
+  @Override
+  public boolean isInUse() {
+    return !saving.points().isNone() || saved != null || isRecovered;
+  }
+
+  @Override
+  public long savedOffset(String historyId) {
+    return offsetOf(saved, historyId);
+  }
+
+  @Override
+  public void saveUpTo(String historyId, long offset) {
+    boolean isRunning = saving.isInProgress() && offsetOf(started, historyId) >= offset;
+    if (!isRunning && savedOffset(historyId) < offset) {
+      saving.schedule();
+    }
+  }
+
+  private static long offsetOf(SnapshotIdentity snapshot, String historyId) {
+    return snapshot != null && snapshot.replicationId().equals(historyId)
+        ? snapshot.offsetBytes()
+        : NOTHING;
+  }
+
+  @Override
+  public String lastFailure() {
+    return lastFailure;
   }
 
   /** Gives up the save in progress, if there is one. */
@@ -158,6 +194,11 @@ public final class Saves {
   /** The data were just read from disk: there is nothing to save. */
   public void loaded() {
     saving.loaded(copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
+  }
+
+  /** Records that the copy has started from files. */
+  void markRecovered() {
+    isRecovered = true;
   }
 
   /** Does what time asks for. */
@@ -209,6 +250,8 @@ public final class Saves {
 
     @Override
     public void completed(long bytes, long entries) {
+      saved = started;
+      lastFailure = "";
       saving.completed(
           snapshots.peakUnwrittenBytes(), copy.monotonicMs.getAsLong(), copy.wallMs.getAsLong());
       copy.log.accept("DB saved on disk: " + entries + " keys, " + bytes + " bytes");
@@ -218,6 +261,7 @@ public final class Saves {
     @Override
     public void failed(String reason) {
       if (saving.isInProgress()) {
+        lastFailure = reason;
         saving.failed(copy.monotonicMs.getAsLong());
         copy.log.accept("Error trying to save the DB to " + settings.path() + ": " + reason);
       } else {

@@ -4,12 +4,14 @@ import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyPlace;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.Part;
+import io.vedette.node.engine.Recovered;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +69,11 @@ public final class SnapshotPart implements Part {
 
   private void slice() {
     snapshots.slice();
+  }
+
+  @Override
+  public void begins(Optional<Recovered> data) {
+    data.ifPresent(_ -> saves.markRecovered());
   }
 
   @Override

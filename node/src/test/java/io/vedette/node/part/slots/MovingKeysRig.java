@@ -86,6 +86,11 @@ final class MovingKeysRig {
     topology(true, "shard-1", "shard-0", Phase.CLEANING, true);
   }
 
+  /** The database's first move is cancelled. */
+  void dropping() {
+    topology(false, "shard-1", "shard-0", Phase.DROPPING, false);
+  }
+
   /** The sentinels have heard that all is clean. */
   void over() {
     topology(false, "shard-0", "shard-1", null, true);

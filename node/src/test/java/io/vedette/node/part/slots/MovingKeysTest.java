@@ -5,6 +5,7 @@ import static io.vedette.node.part.slots.MovingKeysRig.out;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig.Connection;
+import io.vedette.node.part.snapshot.FakeSnapshotSaver;
 import io.vedette.protocol.message.MoveProgress.Stage;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ProxySocket;
@@ -69,6 +70,37 @@ class MovingKeysTest {
     assertThat(stream).contains("UNLINK", " " + in(0) + " ").doesNotContain(" " + out(0) + " ");
     rig.over();
     assertThat(rig.hidden.progress()).isEmpty();
+  }
+
+  @Test
+  void keysOfAFinishedMoveInAnOldSnapshotAreHiddenAndDeleted() {
+    // The data that a restarted copy loads before it gets its first topology.
+    client.send("MSET " + in(0) + " 1 " + out(0) + " 1");
+    long before = rig.shard.log.offset();
+    rig.over();
+    rig.hidden.tick();
+    assertThat(client.send("DBSIZE")).isEqualTo(":1");
+    assertThat(client.send("KEYS *")).startsWith("*1 ").endsWith(out(0));
+    assertThat(client.send("SCAN 0")).startsWith("*2 $1 0 *1 ");
+    rig.passMs(10);
+    rig.hidden.tick();
+    assertThat(rig.shard.keyspace.size()).isOne();
+    assertThat(rig.shard.logged(before)).contains("UNLINK").endsWith(in(0));
+    assertThat(client.send("DBSIZE")).isEqualTo(":1");
+  }
+
+  @Test
+  void aCancelledFirstMoveEndsWhenItsDeletionIsSaved() {
+    FakeSnapshotSaver saver = new FakeSnapshotSaver();
+    rig.shard.replication.persistence().attach(saver);
+    client.send("SET " + in(0) + " 1");
+    rig.dropping();
+    rig.passMs(10);
+    assertThat(rig.shard.keyspace.size()).isZero();
+    assertThat(rig.hidden.progress().getFirst().stage()).isEqualTo(Stage.DELETING);
+    rig.hidden.tick();
+    saver.complete();
+    assertThat(rig.hidden.progress().getFirst().stage()).isEqualTo(Stage.CLEAN);
   }
 
   @Test

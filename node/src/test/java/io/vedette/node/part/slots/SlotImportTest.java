@@ -19,6 +19,7 @@ import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.Version;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.KnownScript;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,7 @@ class SlotImportTest {
     Keyspace data = new Keyspace(16, new Random(1), (database, key) -> {});
     put(data.database(0), in(0), Database.NO_EXPIRY);
     put(data.database(3), in(1), rig.shard.nowMs + 1);
+    data.scripts().add("return 1".getBytes(ISO_8859_1), false);
     copying.onLink(
         new LinkEvent.Loaded(link, new SnapshotIdentity(HISTORY, 100, 0), data, null),
         rig.shard.nowMs);
@@ -130,7 +132,7 @@ class SlotImportTest {
 
   @Test
   void keysAreCopiedAndFollowed() {
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.FOLLOWING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     assertThat(client.send("DBSIZE")).isEqualTo(":1");
     assertThat(rig.shard.keyspace.size()).isEqualTo(3);
     String set = resp("SET", in(2), "x");
@@ -147,16 +149,35 @@ class SlotImportTest {
   }
 
   @Test
+  void scriptsAreCopiedAndPassedOn() {
+    stream(resp("REPLCONF", "capa", "vedette-kept-script:return 1"));
+    stream(resp("REPLCONF", "capa", "vedette-script:return 2") + resp("REPLCONF", "GETACK", "*"));
+    List<KnownScript> scripts = rig.shard.keyspace.scripts().all();
+    assertThat(scripts).extracting(KnownScript::isKept).containsExactly(true, false);
+    assertThat(client.send("EVALSHA " + scripts.getFirst().sha() + " 0")).isEqualTo(":1");
+    assertThat(client.send("EVALSHA " + scripts.getLast().sha() + " 0")).isEqualTo(":2");
+    assertThat(rig.shard.logged(0))
+        .contains("vedette-script:return 1", "kept-script:return 1", "vedette-script:return 2")
+        .doesNotContain("GETACK");
+  }
+
+  @Test
+  void importedWritesCountTowardsSavePoints() {
+    stream(resp("SET", in(2), "x"));
+    assertThat(rig.shard.stats.changes()).as("two by the client, three imported").isEqualTo(5);
+  }
+
+  @Test
   void keysComeNoFasterThanReplicasTakeThem() {
     copying.flushed();
     areReplicasBehind = true;
     load();
     assertThat(rig.shard.keyspace.size()).isEqualTo(1);
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.COPYING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.COPYING);
     areReplicasBehind = false;
     copying.tick(rig.shard.nowMs);
     assertThat(rig.shard.keyspace.size()).isEqualTo(3);
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.FOLLOWING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
   }
 
   /** Else the other master would have to keep what it writes meanwhile. */
@@ -187,10 +208,10 @@ class SlotImportTest {
     client.send("FLUSHALL");
     asked.clear();
     copying.flushed();
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.COPYING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.COPYING);
     load();
     assertThat(asked).containsExactly("disconnect", "connect -1");
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.FOLLOWING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
   }
 
   @Test
@@ -198,11 +219,11 @@ class SlotImportTest {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
     copying.flushed();
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.FOLLOWING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     assertThat(copying.promise(HISTORY, 100, 7)).isFalse();
     copying.follow(new Endpoint("127.0.0.1", 7001), 6, rig.shard.nowMs);
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.FOLLOWING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     copying.follow(new Endpoint("127.0.0.1", 7001), 7, rig.shard.nowMs);
-    assertThat(copying.progress(true).stage()).isEqualTo(Stage.COPYING);
+    assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.COPYING);
   }
 }

@@ -7,6 +7,7 @@ import io.vedette.store.keyspace.KnownScript;
 import io.vedette.store.keyspace.KnownScripts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * What a master's stream says of scripts that EVALSHA finds, so that a replica that takes over
@@ -54,17 +55,39 @@ public final class ScriptNews {
     }
   }
 
+  /** Returns the script that a REPLCONF announces; empty if it is about something else. */
+  public static Optional<KnownScript> scriptOf(CommandBatch batch, int command) {
+    if (batch.argumentCount(command) != 3) {
+      return Optional.empty();
+    }
+    byte[] news = batch.copy(command, 2, Integer.MAX_VALUE);
+    boolean kept = startsWith(KEPT, news, 0, news.length);
+    if (!kept && !startsWith(EVALUATED, news, 0, news.length)) {
+      return Optional.empty();
+    }
+    int from = kept ? KEPT.length : EVALUATED.length;
+    return Optional.of(new KnownScript(Arrays.copyOfRange(news, from, news.length), kept));
+  }
+
+  /** Adds a script to a cache, or exempts it from eviction; returns whether the cache changed. */
+  public static boolean learn(KnownScripts scripts, KnownScript script) {
+    return learn(scripts, script.source(), 0, script.source().length, script.isKept());
+  }
+
   private static boolean startsWith(byte[] head, byte[] bytes, int from, int to) {
     return to - from >= head.length
         && Arrays.equals(head, 0, head.length, bytes, from, from + head.length);
   }
 
-  private static void learn(KnownScripts scripts, byte[] bytes, int from, int to, boolean kept) {
+  private static boolean learn(KnownScripts scripts, byte[] bytes, int from, int to, boolean kept) {
     KnownScript known = scripts.findSource(bytes, from, to - from);
     if (known == null) {
       scripts.add(Arrays.copyOfRange(bytes, from, to), kept);
     } else if (kept && !known.isKept()) {
       scripts.keep(known);
+    } else {
+      return false;
     }
+    return true;
   }
 }
