@@ -1,6 +1,5 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.engine.Serving;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.access.AccessPart;
@@ -25,6 +24,7 @@ import io.vedette.node.part.slots.SlotsPart;
 import io.vedette.node.part.snapshot.SnapshotPart;
 import io.vedette.node.part.standalone.StandalonePart;
 import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.transaction.TransactionPart;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

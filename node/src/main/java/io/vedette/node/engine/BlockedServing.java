@@ -1,7 +1,5 @@
 package io.vedette.node.engine;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import io.vedette.node.engine.blocking.BlockedClient;
 import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.figures.CopyStats;
@@ -17,7 +15,9 @@ import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.Server;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Keyspace;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Serves clients that wait for keys: executes their commands again when {@link BlockedClients} says
@@ -50,10 +50,10 @@ public final class BlockedServing {
   private final Timer timer;
   private final BlockedClients blocked;
   private final ProxiedWaits proxied;
-private final LockAdmission locks;
+  private final LockAdmission locks;
 
-/** Clients that were passed over because a key of their command was locked. */
-private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
+  /** Clients that were passed over because a key of their command was locked. */
+  private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
 
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
@@ -78,7 +78,7 @@ private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
     this.held = copy.held();
     this.clock = copy.clock();
     this.timer = copy.ports().timer();
-this.locks = copy.the(LockAdmission.class);
+    this.locks = copy.the(LockAdmission.class);
     this.blocked = new BlockedClients(keyspace);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());
@@ -135,7 +135,7 @@ this.locks = copy.the(LockAdmission.class);
   /** Time passed; {@link #serve} follows. */
   void tick() {
     blocked.offers().tick(clock.monotonicMs());
-retryLockedOut();
+    retryLockedOut();
   }
 
   /** Whether {@link #serve} has something to do. */

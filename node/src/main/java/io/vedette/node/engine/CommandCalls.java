@@ -32,8 +32,8 @@ public final class CommandCalls {
   private final LeavingKeys leaving;
   private final Propagation propagation;
   private final ReplicaExpiry replicaExpiry;
-private final KeyAccessGuard guard;
-private final Speculation speculation;
+  private final KeyAccessGuard guard;
+  private final Speculation speculation;
 
   /** Whether the command that runs is a write. */
   private boolean writing;
@@ -54,8 +54,8 @@ private final Speculation speculation;
     this.leaving = new LeavingKeys(keyspace, commands, stream);
     this.propagation = new Propagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
-this.guard = copy.the(KeyAccessGuard.class);
-this.speculation = copy.the(Speculation.class);
+    this.guard = copy.the(KeyAccessGuard.class);
+    this.speculation = copy.the(Speculation.class);
   }
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */
@@ -134,8 +134,8 @@ this.speculation = copy.the(Speculation.class);
     if (replicates) {
       settle(x);
     } else if (count(x)) {
-forward(x);
-}
+      forward(x);
+    }
   }
 
   /** A command that had to wait is answered; its time is counted from when its client asked. */
@@ -159,10 +159,10 @@ forward(x);
     x.begin(batch, command, spec, session, nowMs);
     int before = x.reply().size();
     writing = spec.isWrite();
-boolean isGuarded = guard.isNeeded(spec);
-if (isGuarded) {
-guard.enter(session);
-}
+    boolean isGuarded = guard.isNeeded(spec);
+    if (isGuarded) {
+      guard.enter(session);
+    }
     try {
       commands.handler(spec).execute(x);
     } catch (ErrorReply e) {
@@ -171,9 +171,9 @@ guard.enter(session);
       fail(x, before, HalfDoneError.answerTo(spec, e));
     }
     writing = false;
-if (isGuarded) {
-guard.exit();
-}
+    if (isGuarded) {
+      guard.exit();
+    }
     // The reply to what changed data waits as a write's anyway.
     if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
       shown = Math.max(shown, confirmation.shownBy(spec, batch, command));
@@ -203,7 +203,8 @@ guard.exit();
 
   /** Hands the effect over if it involves shipped keys; returns whether it did. */
   private boolean forward(Execution x) {
-    return speculation.shipped() != null && (speculation.isDoomed() || speculation.shipped().forward(x));
+    return speculation.shipped() != null
+        && (speculation.isDoomed() || speculation.shipped().forward(x));
   }
 
   /** Counts and logs an effect that was computed on another shard and applied here. */

@@ -1,11 +1,11 @@
 package io.vedette.node.engine;
 
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryListener;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.transaction.DatabaseKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,8 @@ final class ExpiryPropagation implements ExpiryListener {
   private final KeyspaceEvents events;
   private final Speculation speculation;
 
-  ExpiryPropagation(Keyspace keyspace, WriteStream stream, KeyspaceEvents events, Speculation speculation) {
+  ExpiryPropagation(
+      Keyspace keyspace, WriteStream stream, KeyspaceEvents events, Speculation speculation) {
     this.keyspace = keyspace;
     this.stream = stream;
     this.events = events;
@@ -36,8 +37,10 @@ final class ExpiryPropagation implements ExpiryListener {
 
   @Override
   public void onExpired(int database, byte[] key) {
-    tell(database, key,
-() -> delete(database, key),
+    tell(
+        database,
+        key,
+        () -> delete(database, key),
         () -> events.tell(EventClass.EXPIRED, "expired", database, key, 0, key.length));
   }
 
@@ -78,8 +81,10 @@ final class ExpiryPropagation implements ExpiryListener {
 
   @Override
   public void onPartsExpired(int database, byte[] key, List<byte[]> fields, boolean all) {
-    tell(database, key,
-() -> deleteFields(database, key, fields),
+    tell(
+        database,
+        key,
+        () -> deleteFields(database, key, fields),
         () -> {
           events.tell(EventClass.HASH, "hexpired", database, key, 0, key.length);
           if (all) {

@@ -80,7 +80,8 @@ public final class InternalCommands {
         && !state.isLoading()
         && !state.holdsCommands()
         && !pause.holdsAll()
-        && state.mayAcknowledge() && state.publishRefusal() == null;
+        && state.mayAcknowledge()
+        && state.publishRefusal() == null;
   }
 
   /**

@@ -113,7 +113,9 @@ public final class KeyAccessGuard implements KeyGuard {
     }
     if (isWrite) {
       keyspace.guard(null);
-      speculation.undo().save(database, name, isAvailable ? KeyUndo.Kind.OWN : KeyUndo.Kind.MISSING);
+      speculation
+          .undo()
+          .save(database, name, isAvailable ? KeyUndo.Kind.OWN : KeyUndo.Kind.MISSING);
       keyspace.guard(this);
     }
   }

@@ -1,19 +1,16 @@
 package io.vedette.node.engine;
 
-import io.vedette.store.keyspace.ExpiryPolicy;
-import io.vedette.store.transaction.DatabaseKey;
-import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbException;
-import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Frozen;
-import io.vedette.store.keyspace.HashedBytes;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PartlyExpiring;
 import io.vedette.store.keyspace.Value;
+import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.type.Types;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -134,7 +131,11 @@ final class KeyUndo {
 
   /** Puts back what this shard had under the names of shipped keys. */
   void removeShipped() {
-    withoutExpiry(() -> saved.stream().filter(each -> each.kind == Kind.SHIPPED).forEach(each -> restore(each.before)));
+    withoutExpiry(
+        () ->
+            saved.stream()
+                .filter(each -> each.kind == Kind.SHIPPED)
+                .forEach(each -> restore(each.before)));
   }
 
   private void restore(Before was) {

@@ -70,7 +70,7 @@ final class LeavingKeys {
   }
 
   /** Explains one command of the stream. */
-void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
+  void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.isWrite() || slots.share(batch, command, spec) != SlotStream.Share.MIXED) {
       return;
     }

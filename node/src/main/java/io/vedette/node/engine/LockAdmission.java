@@ -87,7 +87,9 @@ final class LockAdmission {
       return null;
     }
     List<byte[]> keys = scope.keys().stream().map(Words::bytes).toList();
-    return scope.isWholeShard() ? ProxyCommands.LOCKED : LackedKeys.error(ProxyCommands.LOCKED, keys);
+    return scope.isWholeShard()
+        ? ProxyCommands.LOCKED
+        : LackedKeys.error(ProxyCommands.LOCKED, keys);
   }
 
   /** Returns all keys that a command needs if any of them is locked; otherwise null. */

@@ -1,8 +1,8 @@
 package io.vedette.node.engine;
 
-import io.vedette.store.transaction.LockQueue;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.transaction.LockQueue;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,10 +28,10 @@ public final class Serving implements Part {
             copy.the(AccessGuard.class),
             slots));
     copy.offer(Speculation.class, new Speculation(copy));
-copy.offer(KeyAccessGuard.class, new KeyAccessGuard(copy));
-copy.offer(LockQueue.class, new LockQueue(copy.keyspace().locks()));
-copy.offer(LockAdmission.class, new LockAdmission(copy));
-copy.offer(CommandCalls.class, new CommandCalls(copy));
+    copy.offer(KeyAccessGuard.class, new KeyAccessGuard(copy));
+    copy.offer(LockQueue.class, new LockQueue(copy.keyspace().locks()));
+    copy.offer(LockAdmission.class, new LockAdmission(copy));
+    copy.offer(CommandCalls.class, new CommandCalls(copy));
     this.blocking = new BlockedServing(copy);
     copy.offer(BlockedServing.class, blocking);
   }

@@ -19,7 +19,6 @@ import io.vedette.store.command.Transaction;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Keyspace;
-import java.util.List;
 
 /**
  * Executes what clients sent: one client at a time, its commands in order, its replies in one
@@ -60,7 +59,7 @@ public final class ShardCore {
   private final ScriptTurn turn;
   private final Speculation speculation;
   private final LockAdmission locks;
-private final LookAhead ahead = new LookAhead();
+  private final LookAhead ahead = new LookAhead();
   private final Postponement postponement;
   private final ActingUsers acting;
 
@@ -91,18 +90,17 @@ private final LookAhead ahead = new LookAhead();
     this.calls = of.the(CommandCalls.class);
     this.speculation = of.the(Speculation.class);
     this.locks = of.the(LockAdmission.class);
-this.turn = new ScriptTurn(of);
+    this.turn = new ScriptTurn(of);
     of.offer(ScriptTurn.class, turn);
     KeyspaceEvents events = of.events();
-    this.postponement =
-        new Postponement(copy, pause, turn, gate, locks);
+    this.postponement = new Postponement(copy, pause, turn, gate, locks);
     this.acting = new ActingUsers(commands);
     this.lane = Lane.of(keyspace, server, events, this::runQueued);
     turn.own(this, Lane.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
-of.offer(InternalCommands.class, new InternalCommands(of, this));
+    of.offer(InternalCommands.class, new InternalCommands(of, this));
   }
 
   /** Has the commands that follow use another lane; the answer is the one before. */
@@ -300,9 +298,9 @@ of.offer(InternalCommands.class, new InternalCommands(of, this));
     String refusal = gate.refusal(spec, session, batch, command);
     if (refusal == null && turn.isPaused()) {
       refusal = turn.refusal(spec, batch, command);
-} else if (refusal == null && locks.isNeeded()) {
-refusal = locks.refusal(session, spec, batch, command);
-}
+    } else if (refusal == null && locks.isNeeded()) {
+      refusal = locks.refusal(session, spec, batch, command);
+    }
     if (refusal != null) {
       // A container that lacks the subcommand was not meant.
       boolean isMeant = spec == null || !spec.isContainer() || batch.argumentCount(command) == 1;
@@ -399,7 +397,7 @@ refusal = locks.refusal(session, spec, batch, command);
     long nowMs = execution.nowMs();
     CommandBatch queued = transaction.commands();
     long offsetBefore = stream.offset();
-CommandError failure;
+    CommandError failure;
     try {
       stream.beginTransaction();
       if (transaction.hasUndeclaredKeys()) {
@@ -407,16 +405,16 @@ CommandError failure;
       }
       execution.mayBlock(false);
       execution.reply().array(queued.size());
-      
+
       if (transaction.user() != null) {
         session.actFor(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
         String refusal = gate.refusalAtExec(transaction.spec(i), session, queued, i);
         if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
-break;
-}
-if (refusal == null) {
+          break;
+        }
+        if (refusal == null) {
           calls.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
         } else {
           stats.failed(outerSpec, refusal);
@@ -424,7 +422,7 @@ if (refusal == null) {
         }
       }
       failure = speculation.end(session);
-execution.mayBlock(true);
+      execution.mayBlock(true);
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
       // Handlers' failures are answers: this is one of the replication log.
@@ -434,8 +432,8 @@ execution.mayBlock(true);
       session.lastWriteOffset(stream.offset());
     }
     execution.begin(outerBatch, outerCommand, outerSpec, session, nowMs);
-if (failure != null) {
-throw failure;
-}
+    if (failure != null) {
+      throw failure;
+    }
   }
 }

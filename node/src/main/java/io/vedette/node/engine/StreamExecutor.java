@@ -1,6 +1,5 @@
 package io.vedette.node.engine;
 
-import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.node.figures.CopyStats;
 import io.vedette.protocol.command.AbsentCommands;
 import io.vedette.protocol.command.CommandFlag;
@@ -8,7 +7,6 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
-import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.CommandHandler;
 import io.vedette.store.command.Commands;
@@ -19,6 +17,7 @@ import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.ScriptNews;
+import io.vedette.store.transaction.TransactionRecords;
 import java.util.function.Consumer;
 
 /**

@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -59,7 +59,8 @@ public final class TransactionCommands {
 
   /** Proxies and clients of Redis Cluster read from the error where or when to retry. */
   private static boolean leadsElsewhere(String error) {
-    return error.startsWith(ProxyCommands.LOCKED) || error.startsWith("MOVED ")
+    return error.startsWith(ProxyCommands.LOCKED)
+        || error.startsWith("MOVED ")
         || error.startsWith("CROSSSLOT ")
         || error.startsWith("CLUSTERDOWN ");
   }
@@ -87,7 +88,6 @@ public final class TransactionCommands {
       x.reply().nullArray();
     } else {
       x.transactions().run(transaction);
-      
     }
   }
 

@@ -1,9 +1,9 @@
 package io.vedette.node.engine;
 
+import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
-import io.vedette.store.keyspace.Entry;
 import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,10 @@ public final class WholeKey {
   public static KeyValue read(Keyspace keyspace, DatabaseKey key) {
     byte[] name = key.bytes();
     Object entry = keyspace.database(key.database()).peek(name, 0, name.length);
-    return entry == null ? KeyValue.absent(key) : new KeyValue(key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
+    return entry == null
+        ? KeyValue.absent(key)
+        : new KeyValue(
+            key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
   }
 
   private static byte[][] words(byte[] key, long untilMs, byte[] payload) {

@@ -1,6 +1,5 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.node.proxy.await.MultiShardWaits;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.CommandStart;
@@ -15,6 +14,7 @@ import io.vedette.node.proxy.lane.LaneWaits;
 import io.vedette.node.proxy.lane.Pending;
 import io.vedette.node.proxy.lane.Pending.Kind;
 import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;

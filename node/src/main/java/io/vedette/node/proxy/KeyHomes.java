@@ -1,8 +1,8 @@
 package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.await.MultiShardWaits;
-import io.vedette.node.proxy.client.Homes;
 import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.Homes;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.Routing;
 import io.vedette.node.proxy.gather.Scatter;

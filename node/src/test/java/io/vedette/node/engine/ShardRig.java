@@ -1,9 +1,5 @@
 package io.vedette.node.engine;
 
-import java.util.ArrayDeque;
-import io.vedette.node.part.control.Membership;
-import io.vedette.node.part.transaction.PeerConnector;
-import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.CopyStats;
@@ -12,6 +8,7 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.part.access.AccessPart;
 import io.vedette.node.part.client.ClientPart;
 import io.vedette.node.part.confirm.ConfirmPart;
+import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.keyspace.KeyspacePart;
 import io.vedette.node.part.memory.MemoryLimit;
 import io.vedette.node.part.memory.MemoryPart;
@@ -29,6 +26,8 @@ import io.vedette.node.part.script.ScriptPart;
 import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.node.part.tracking.Tracking;
 import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.transaction.PeerConnector;
+import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.protocol.access.SharedAccounts;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandSpec;
@@ -50,6 +49,7 @@ import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -145,7 +145,6 @@ public final class ShardRig {
                     MemoryPart.SUBSYSTEM,
                     PubSubPart.SUBSYSTEM,
                     TrackingPart.SUBSYSTEM,
-                    
                     Serving.SUBSYSTEM))
             .offer(ShardClock.class, new HastyClock())
             .join(List.of(ScriptPart.SUBSYSTEM));
@@ -172,7 +171,9 @@ public final class ShardRig {
     if (shard == null) {
       transactions = null;
     } else {
-      copy.offer(Membership.class, new Membership(shard, null, 1, null, null, null, null)).offer(PeerConnector.class, peers).join(List.of(TransactionPart.SUBSYSTEM));
+      copy.offer(Membership.class, new Membership(shard, null, 1, null, null, null, null))
+          .offer(PeerConnector.class, peers)
+          .join(List.of(TransactionPart.SUBSYSTEM));
       transactions = copy.the(TransactionPart.class);
       transactions.joined();
     }
@@ -325,10 +326,10 @@ public final class ShardRig {
     copy.the(MemoryPart.class).tick();
     confirm.tick();
     core.serveWoken();
-if (transactions != null) {
-inTurn(transactions::tick);
-}
-}
+    if (transactions != null) {
+      inTurn(transactions::tick);
+    }
+  }
 
   /** Tests see pushes at once, since their connections do not wait for a flush. */
   private void later(Runnable task) {
@@ -437,14 +438,14 @@ inTurn(transactions::tick);
 
     @Override
     public void close() {
-if (!closed && !closesLate) {
-closed = true;
-if (transactions == null || running) {
-clients.disconnected(client);
-} else {
-inTurn(() -> clients.disconnected(client));
-}
-}
+      if (!closed && !closesLate) {
+        closed = true;
+        if (transactions == null || running) {
+          clients.disconnected(client);
+        } else {
+          inTurn(() -> clients.disconnected(client));
+        }
+      }
     }
   }
 

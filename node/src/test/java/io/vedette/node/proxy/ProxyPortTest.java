@@ -59,6 +59,7 @@ class ProxyPortTest {
             "AUTH secret",
             "HELLO 2 SETNAME proxy:proxy-1",
             "VEDETTE PROXY proxy-1 shard-1 1",
+            "VEDETTE LOCKS",
             "VEDETTE CONFIRM",
             "SET foo 1");
   }

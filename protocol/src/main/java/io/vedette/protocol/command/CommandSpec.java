@@ -148,7 +148,9 @@ public final class CommandSpec {
 
   /** Whether it may access keys that its arguments do not name, as scripts and SORT do. */
   public boolean hasUndeclaredKeys() {
-    return runsScript() || has(CommandFlag.MOVABLEKEYS) && keySpecs.stream().anyMatch(keys -> keys.place() instanceof KeyPlace.FromData);
+    return runsScript()
+        || has(CommandFlag.MOVABLEKEYS)
+            && keySpecs.stream().anyMatch(keys -> keys.place() instanceof KeyPlace.FromData);
   }
 
   /** Whether it reads or writes whole databases, as KEYS and FLUSHDB do. */

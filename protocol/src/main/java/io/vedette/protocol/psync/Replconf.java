@@ -56,9 +56,9 @@ public sealed interface Replconf {
   String EPOCH_OPTION = "vedette-epoch";
 
   /** The capability to keep the locks and commit records of data format 4. */
-String TRANSACTIONS = "vedette-transactions";
+  String TRANSACTIONS = "vedette-transactions";
 
-/** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */
+  /** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */
   String TELLS_EACH = "vedette-each";
 
   /** Name of the option by which Vedette copies tell who they are. */

@@ -69,14 +69,16 @@ package io.vedette.protocol.resp;
  *
  * <p>{@code VEDETTE SCRIPT <source>} has the shard know a script as if EVAL had brought it.
  *
- * <p>{@code VEDETTE TRANSACT <id> <chunk>...} has the master coordinate the {@link TransactionRequest}
- * in the concatenated chunks. It is answered by an error or by {@link #WAITING} and later by the push frame {@code
- * >3 $4 wait :<id> <result>}. The result is an error, or {@code *3 :<used undeclared keys> *<n> <shards> <reply>}.
- * A connection that watches keys for the transaction first sends {@code VEDETTE WATCHED <token>}.
+ * <p>{@code VEDETTE TRANSACT <id> <chunk>...} has the master coordinate the {@link
+ * TransactionRequest} in the concatenated chunks. It is answered by an error or by {@link #WAITING}
+ * and later by the push frame {@code >3 $4 wait :<id> <result>}. The result is an error, or {@code
+ * *3 :<used undeclared keys> *<n> <shards> <reply>}. A connection that watches keys for the
+ * transaction first sends {@code VEDETTE WATCHED <token>}.
  *
- * <p>After {@code VEDETTE LOCKS}, a command whose keys are locked is refused with {@link #LOCKED}, with the same effect on
- * the connection as other refusals. The proxy then sends {@code VEDETTE RESERVE <id> <timeout ms> <key>...}, which is
- * answered like {@code VEDETTE WAIT} when the keys are free. It sends the command again, followed by {@code VEDETTE RELEASE <id>}.
+ * <p>After {@code VEDETTE LOCKS}, a command whose keys are locked is refused with {@link #LOCKED},
+ * with the same effect on the connection as other refusals. The proxy then sends {@code VEDETTE
+ * RESERVE <id> <timeout ms> <key>...}, which is answered like {@code VEDETTE WAIT} when the keys
+ * are free. It sends the command again, followed by {@code VEDETTE RELEASE <id>}.
  *
  * <p>{@code VEDETTE TRUNK} may be asked on a new connection, by replicas too, behind {@code AUTH}
  * at most. After {@code +TRUNK <loop> <door>} it carries frames instead of RESP, for any number of
@@ -138,9 +140,9 @@ public final class ProxyCommands {
   public static final String TRANSACT = "TRANSACT";
 
   /** Subcommand that lets a transaction check the keys that this connection watches. */
-public static final String WATCHED = "WATCHED";
+  public static final String WATCHED = "WATCHED";
 
-/** Subcommand that carries messages from one shard's master to another's. */
+  /** Subcommand that carries messages from one shard's master to another's. */
   public static final String PEER = "PEER";
 
   /** Subcommand by which a proxy announces that it understands {@link #LOCKED}. */
@@ -153,8 +155,8 @@ public static final String WATCHED = "WATCHED";
   public static final String RELEASE = "RELEASE";
 
   /**
-   * Error prefix of a command whose keys are locked. The {@linkplain LackedKeys keys} follow, unless
-   * the command needs the whole shard.
+   * Error prefix of a command whose keys are locked. The {@linkplain LackedKeys keys} follow,
+   * unless the command needs the whole shard.
    */
   public static final String LOCKED = "VEDETTELOCKED";
 
@@ -175,7 +177,10 @@ public static final String WATCHED = "WATCHED";
   public static final String FOREIGN_KEY =
       "Script attempted to access a non local key in a cluster node";
 
-  /** Sent by proxies of data format 3 in place of a number: the connected replicas, up to a majority. */
+  /**
+   * Sent by proxies of data format 3 in place of a number: the connected replicas, up to a
+   * majority.
+   */
   public static final long AS_MANY_AS_FOLLOW = -1;
 
   /** Status of a command that waits for keys. */

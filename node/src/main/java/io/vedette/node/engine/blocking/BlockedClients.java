@@ -110,13 +110,13 @@ public final class BlockedClients {
   }
 
   /** Offers a client's keys once more, if it still waits. */
-public void lookAtKeysOf(BlockedClient client) {
-if (bySession.get(client.session()) == client) {
-client.keys.forEach(AwaitedKey::watchedKeyChanged);
-}
-}
+  public void lookAtKeysOf(BlockedClient client) {
+    if (bySession.get(client.session()) == client) {
+      client.keys.forEach(AwaitedKey::watchedKeyChanged);
+    }
+  }
 
-/** Offers every key once more. */
+  /** Offers every key once more. */
   void lookAtAll() {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);
   }

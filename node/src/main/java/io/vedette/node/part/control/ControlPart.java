@@ -1,6 +1,5 @@
 package io.vedette.node.part.control;
 
-import io.vedette.protocol.topology.Topology;
 import io.vedette.node.engine.BlockedServing;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
@@ -27,6 +26,7 @@ import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ public final class ControlPart implements Part {
   private SlotDuties slots = SlotDuties.NONE;
   private Consumer<Published> listener = published -> {};
   private Runnable sealed = () -> {};
-private Consumer<Topology> topologyListener = _ -> {};
+  private Consumer<Topology> topologyListener = _ -> {};
 
   /** The newest topology that came too early; null if none did. */
   private TopologyUpdate deferred;
@@ -146,9 +146,11 @@ private Consumer<Topology> topologyListener = _ -> {};
   }
 
   /** Sets the listener that gets each topology after the copy has taken its role in it. */
-public void onTopology(Consumer<Topology> listener) { topologyListener = listener; }
+  public void onTopology(Consumer<Topology> listener) {
+    topologyListener = listener;
+  }
 
-/** Says what to do after each seal. */
+  /** Says what to do after each seal. */
   public void onSealed(Runnable action) {
     sealed = action;
   }
@@ -206,7 +208,7 @@ public void onTopology(Consumer<Topology> listener) { topologyListener = listene
           copy.clients().appointedAnew();
         }
         slots.onTopology(update.topology());
-topologyListener.accept(update.topology());
+        topologyListener.accept(update.topology());
         writesHeld = control.awaitsFirstLease(clock);
       }
     }

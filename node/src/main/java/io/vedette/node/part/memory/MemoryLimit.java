@@ -173,7 +173,10 @@ public final class MemoryLimit implements Room {
 
   /** The collector's own tables take about an eighth of what it looks after. */
   private long countedBytes() {
-    long data = keyspace.memoryBytes() + keyspace.locks().memoryBytes() + keyspace.commitRecords().memoryBytes();
+    long data =
+        keyspace.memoryBytes()
+            + keyspace.locks().memoryBytes()
+            + keyspace.commitRecords().memoryBytes();
     return data + (data >> 3) + clientBytes;
   }
 

@@ -163,7 +163,16 @@ public final class MasterHandshake {
 
   private byte[] capabilities() {
     return settings.slots().isEmpty()
-        ? CommandText.of("REPLCONF", "capa", "eof", "capa", "psync2", "capa", Replconf.TELLS_EACH, "capa", Replconf.TRANSACTIONS)
+        ? CommandText.of(
+            "REPLCONF",
+            "capa",
+            "eof",
+            "capa",
+            "psync2",
+            "capa",
+            Replconf.TELLS_EACH,
+            "capa",
+            Replconf.TRANSACTIONS)
         : CommandText.of(
             "REPLCONF",
             "capa",

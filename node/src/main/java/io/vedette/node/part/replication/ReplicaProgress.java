@@ -53,7 +53,7 @@ public final class ReplicaProgress {
   private boolean understandsMark;
   private boolean understandsPsync2;
   private boolean tellsEach;
-private boolean keepsTransactions;
+  private boolean keepsTransactions;
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
@@ -83,7 +83,7 @@ private boolean keepsTransactions;
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
         tellsEach |= c.name().equals(Replconf.TELLS_EACH);
-keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
+        keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
       case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
@@ -241,9 +241,11 @@ keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
   }
 
   /** Whether it keeps locks and commit records, which earlier releases drop. */
-public boolean keepsTransactions() { return keepsTransactions; }
+  public boolean keepsTransactions() {
+    return keepsTransactions;
+  }
 
-/** Whether it wants a snapshot and then nothing. */
+  /** Whether it wants a snapshot and then nothing. */
   public boolean wantsSnapshotOnly() {
     return wantsSnapshotOnly;
   }
@@ -274,9 +276,11 @@ public boolean keepsTransactions() { return keepsTransactions; }
   }
 
   /** Whether it has reported its offsets on this connection. */
-public boolean hasAcknowledged() { return acknowledged; }
+  public boolean hasAcknowledged() {
+    return acknowledged;
+  }
 
-/** Bytes that it has executed. */
+  /** Bytes that it has executed. */
   public long appliedOffset() {
     return appliedOffset;
   }

@@ -1,12 +1,11 @@
 package io.vedette.node.part.script;
 
-import io.vedette.node.engine.KeyAccessGuard;
-import io.vedette.node.engine.NoSocket;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.NoSocket;
 import io.vedette.node.engine.Speculation;
 import io.vedette.protocol.access.AccessLog;
 import io.vedette.protocol.access.Denial;
@@ -16,16 +15,12 @@ import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ClientKind;
-import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.number.DoubleText;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 
 /** What {@code redis.call} and {@code redis.pcall} do: commands on behalf of a script. */
 final class ScriptCalls {
@@ -103,7 +98,6 @@ final class ScriptCalls {
     }
     if (spec.isWrite()) {
       run.hasWritten = true;
-      
     }
     if (run.timeMoved) {
       run.timeMoved = false;
@@ -193,9 +187,9 @@ final class ScriptCalls {
       return "ERR Write commands are not allowed from read-only scripts.";
     }
     if (!speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
-return FOREIGN_KEY;
-}
-// Once it has written, a script is not stopped half way.
+      return FOREIGN_KEY;
+    }
+    // Once it has written, a script is not stopped half way.
     if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }

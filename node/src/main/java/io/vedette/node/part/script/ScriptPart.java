@@ -1,13 +1,11 @@
 package io.vedette.node.part.script;
 
-import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.RunningScripts;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.Speculation;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.Subsystem;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -38,7 +36,7 @@ public final class ScriptPart implements Part {
             copy.state(),
             copy.the(AccessGuard.class),
             new ScriptTransaction(copy),
-copy.the(Speculation.class),
+            copy.the(Speculation.class),
             execution,
             copy.the(ShardClock.class)::monotonicMs);
     copy.offer(RunningScripts.class, scripts);

@@ -25,9 +25,9 @@ public interface ScriptPort {
       boolean replicates);
 
   /** Whether all keys that a command names belong to this shard and are unlocked. */
-boolean hasKeysOf(CommandSpec spec, CommandBatch batch);
+  boolean hasKeysOf(CommandSpec spec, CommandBatch batch);
 
-/** Undoes what the script did, if that is possible. */
+  /** Undoes what the script did, if that is possible. */
   void undo();
 
   /**

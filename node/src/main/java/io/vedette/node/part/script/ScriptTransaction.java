@@ -1,10 +1,10 @@
 package io.vedette.node.part.script;
 
-import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.KeyAccessGuard;
 import io.vedette.node.engine.CommandCalls;
+import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.HalfDoneError;
+import io.vedette.node.engine.KeyAccessGuard;
 import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.CopyStats;
@@ -15,7 +15,6 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.KnownScript;
 import io.vedette.store.script.ScriptNews;
-import java.util.List;
 
 /** The commands of scripts: executed as a client's, their effects as one transaction. */
 public final class ScriptTransaction implements ScriptPort {
@@ -25,7 +24,7 @@ public final class ScriptTransaction implements ScriptPort {
   private final CopyState copy;
 
   private final Speculation speculation;
-private final KeyAccessGuard guard;
+  private final KeyAccessGuard guard;
 
   /** Where the present script began. */
   private Speculation.Mark before;
@@ -73,12 +72,12 @@ private final KeyAccessGuard guard;
 
   @Override
   public boolean hasKeysOf(CommandSpec spec, CommandBatch batch) {
-return guard.hasKeysOf(spec, batch, 0);
-}
+    return guard.hasKeysOf(spec, batch, 0);
+  }
 
-@Override
-public void undo() {
-speculation.rollBack(before);
+  @Override
+  public void undo() {
+    speculation.rollBack(before);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
@@ -13,9 +12,9 @@ import io.vedette.node.part.control.CopyControl;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.control.NodeIdentity;
 import io.vedette.node.part.control.SlotDuties;
-import io.vedette.node.part.replication.CopyWait;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.SourcePersistence;
+import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CaughtUp;

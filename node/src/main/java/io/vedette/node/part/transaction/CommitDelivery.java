@@ -37,7 +37,8 @@ final class CommitDelivery {
     private boolean isDurable;
     private long resendAtMs;
 
-    Delivery(CommitRecord record, Map<String, byte[]> operations, int protocol, ConfirmPolicy policy) {
+    Delivery(
+        CommitRecord record, Map<String, byte[]> operations, int protocol, ConfirmPolicy policy) {
       this.id = record.id();
       this.protocol = protocol;
       this.policy = policy;
@@ -91,7 +92,9 @@ final class CommitDelivery {
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
     delivery.pending.forEach(
         (shard, operations) ->
-            context.peers.send(shard, new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations)));
+            context.peers.send(
+                shard,
+                new Commit(delivery.id, true, delivery.protocol, delivery.policy, operations)));
   }
 
   void onAcknowledged(String participant, String id) {
@@ -116,7 +119,8 @@ final class CommitDelivery {
     boolean isCommitted = record != null && operationsOf(record).containsKey(participant);
     if (!isCommitted && context.commands.mayWrite() && context.durability.hasMajority()) {
       context.logBarrier();
-      context.durability.awaitMajority(ConfirmPolicy.NO, () -> context.peers.send(participant, new Abort(id)));
+      context.durability.awaitMajority(
+          ConfirmPolicy.NO, () -> context.peers.send(participant, new Abort(id)));
     }
   }
 
@@ -124,14 +128,16 @@ final class CommitDelivery {
   void onUnreachable(String participant) {
     for (Delivery delivery : deliveries.values()) {
       if (delivery.pending.containsKey(participant)) {
-        delivery.resendAtMs = Math.min(delivery.resendAtMs, context.nowMs() + delivery.resendAfterMs - RESEND_MS);
+        delivery.resendAtMs =
+            Math.min(delivery.resendAtMs, context.nowMs() + delivery.resendAfterMs - RESEND_MS);
       }
     }
   }
 
   /** Takes up inherited records and repeats what was not acknowledged. */
   void tick() {
-    List<CommitRecord> inherited = records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
+    List<CommitRecord> inherited =
+        records.all().stream().filter(record -> !deliveries.containsKey(record.id())).toList();
     if (!inherited.isEmpty() && context.commands.mayWrite()) {
       context.logBarrier();
       inherited.forEach(record -> start(record, RESP2, ConfirmPolicy.NO, () -> {}));

@@ -107,7 +107,9 @@ final class CoordinatedTransaction {
     this.context = coordinator.context;
     this.call = call;
     this.steps = steps;
-    call.request().undeclaredKeys().forEach(key -> undeclared.add(new DatabaseKey(call.database(), key)));
+    call.request()
+        .undeclaredKeys()
+        .forEach(key -> undeclared.add(new DatabaseKey(call.database(), key)));
   }
 
   /** The only way in which the state changes. */
@@ -176,7 +178,8 @@ final class CoordinatedTransaction {
   private void whileLocking(Event event) {
     switch (event) {
       case Event.OwnLockGranted granted when granted.id().equals(id) -> {
-        if (plan.shareOf(context.shard()).isWatched() && !context.watches.isIntact(call.request().watchToken())) {
+        if (plan.shareOf(context.shard()).isWatched()
+            && !context.watches.isIntact(call.request().watchToken())) {
           throw new CommandError(Refusals.WATCH_BROKEN);
         }
         lockNext();
@@ -185,12 +188,18 @@ final class CoordinatedTransaction {
         locks.onPrepared(shard, vote);
         lockNext();
       }
-      case Event.Received(String _, Refused refused) when refused.error().equals(Refusals.CONFLICT) -> beginAttempt();
+      case Event.Received(String _, Refused refused)
+          when refused.error().equals(Refusals.CONFLICT) ->
+          beginAttempt();
       case Event.Received(String _, Refused refused) -> fail(refused.error());
-      case Event.Unreachable(String shard) when locks.awaits(shard) -> fail(Refusals.retry(shard + " is unreachable or of an earlier release"));
-      case Event.Drain _, Event.Demoted _ -> fail(Refusals.retry(context.shard() + " is handing over"));
+      case Event.Unreachable(String shard) when locks.awaits(shard) ->
+          fail(Refusals.retry(shard + " is unreachable or of an earlier release"));
+      case Event.Drain _, Event.Demoted _ ->
+          fail(Refusals.retry(context.shard() + " is handing over"));
       case Event.Tick _ when context.nowMs() >= deadlineMs ->
-          fail(Refusals.retry("keys on " + locks.awaited() + " stayed locked, or its replicas did not answer"));
+          fail(
+              Refusals.retry(
+                  "keys on " + locks.awaited() + " stayed locked, or its replicas did not answer"));
       default -> {}
     }
   }
@@ -208,7 +217,8 @@ final class CoordinatedTransaction {
     }
     enter(State.EXECUTING);
     Session proxy = call.proxy();
-    Session session = InternalCommands.newSession(proxy.id(), proxy.remoteAddress(), proxy.localAddress());
+    Session session =
+        InternalCommands.newSession(proxy.id(), proxy.remoteAddress(), proxy.localAddress());
     session.protocol(call.protocol());
     session.account(steps.actor());
     session.confirmedBy(call.policy());
@@ -239,12 +249,15 @@ final class CoordinatedTransaction {
   private void runSteps(Session session) {
     Lock own = context.locks.get(id);
     context.unlock(id);
-    execution = LocalExecution.run(context, session, steps, plan, locks.shipped(), locks.fullShards());
+    execution =
+        LocalExecution.run(context, session, steps, plan, locks.shipped(), locks.fullShards());
     if (!execution.result().isComplete()) {
       locks.relockOwn(own, execution.writtenKeys());
     } else if (steps.isWrite() && !execution.operations().isEmpty()) {
       Map<String, byte[]> operations = new LinkedHashMap<>();
-      execution.operations().forEach((shard, list) -> operations.put(shard, Operation.encode(list)));
+      execution
+          .operations()
+          .forEach((shard, list) -> operations.put(shard, Operation.encode(list)));
       record = new CommitRecord.Current(id, operations);
       coordinator.delivery.log(record);
     }
@@ -265,7 +278,8 @@ final class CoordinatedTransaction {
       fail(Refusals.retry("slots are moving"));
     } else if (++rounds > MAX_ROUNDS || undeclared.size() > MAX_UNDECLARED_KEYS) {
       fail("ERR " + ProxyCommands.FOREIGN_KEY);
-    } else if (missing.stream().anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))) {
+    } else if (missing.stream()
+        .anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))) {
       // Another transaction holds a key here, which can only be waited for in shard order.
       beginAttempt();
     } else {
@@ -286,7 +300,8 @@ final class CoordinatedTransaction {
       coordinator.delivery.start(record, call.protocol(), call.policy(), durable);
     } else if (!context.copy.state().mayAcknowledge()) {
       giveUp(context.shard() + " lost its lease");
-    } else if (call.policy() != ConfirmPolicy.NO || !writtenShards.isEmpty() && context.copy.state().holdsReplies()) {
+    } else if (call.policy() != ConfirmPolicy.NO
+        || !writtenShards.isEmpty() && context.copy.state().holdsReplies()) {
       context.durability.awaitPolicy(call.policy(), durable);
     } else {
       durable.run();
@@ -312,9 +327,11 @@ final class CoordinatedTransaction {
         answerIfComplete();
       }
       // The participant has committed, but its replies were lost with a connection or a master.
-      case Event.Received(String shard, Acknowledged _) when awaited.remove(shard) -> answerIfComplete();
+      case Event.Received(String shard, Acknowledged _) when awaited.remove(shard) ->
+          answerIfComplete();
       case Event.Received(String _, Refused refused) when !steps.isWrite() -> fail(refused.error());
-      case Event.Unreachable(String shard) when !steps.isWrite() && awaited.contains(shard) -> giveUp(shard + " is unreachable");
+      case Event.Unreachable(String shard) when !steps.isWrite() && awaited.contains(shard) ->
+          giveUp(shard + " is unreachable");
       case Event.Demoted _ -> giveUp(context.shard() + " has a new master");
       case Event.Tick _ when context.nowMs() >= deadlineMs -> {
         if (state == State.COLLECTING && steps.isWrite()) {

@@ -39,13 +39,21 @@ final class Coordinator {
   private long lastId;
   private long timeoutMs;
 
-  Coordinator(TransactionContext context, CommitDelivery delivery, OperationRunner runner, ProxyResults results) {
+  Coordinator(
+      TransactionContext context,
+      CommitDelivery delivery,
+      OperationRunner runner,
+      ProxyResults results) {
     this.context = context;
     this.delivery = delivery;
     this.runner = runner;
     this.results = results;
-    this.idPrefix = Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
-    context.copy.settings().follow(ConfirmDirectives.TIMEOUT, ms -> timeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
+    this.idPrefix =
+        Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
+    context
+        .copy
+        .settings()
+        .follow(ConfirmDirectives.TIMEOUT, ms -> timeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */
@@ -64,11 +72,21 @@ final class Coordinator {
       throw new CommandError(Refusals.retry(context.shard() + " has no slots"));
     }
     TransactionSteps steps =
-        new TransactionSteps(request.commands(), proxy.db(), x.keyspace().databases(), context.copy.commands(), context.topology());
+        new TransactionSteps(
+            request.commands(),
+            proxy.db(),
+            x.keyspace().databases(),
+            context.copy.commands(),
+            context.topology());
     Confirmation confirmation = context.copy.the(Confirmation.class);
     ClientCall call =
-        new ClientCall(proxy, waitId, proxy.db(), proxy.protocol(),
-            steps.isWrite() ? confirmation.ofWrites(proxy) : confirmation.ofReads(proxy), request);
+        new ClientCall(
+            proxy,
+            waitId,
+            proxy.db(),
+            proxy.protocol(),
+            steps.isWrite() ? confirmation.ofWrites(proxy) : confirmation.ofReads(proxy),
+            request);
     CoordinatedTransaction transaction = new CoordinatedTransaction(this, call, steps);
     context.post(() -> transaction.on(new Event.Start()));
     x.reply().simple(ProxyCommands.WAITING);

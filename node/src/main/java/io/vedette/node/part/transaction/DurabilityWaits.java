@@ -152,7 +152,8 @@ final class DurabilityWaits {
     long offset = needsDisk(level) ? disk.durableOffset() : Long.MAX_VALUE;
     int confirming = level.policy.replicas(copies);
     if (confirming > 0) {
-      offset = Math.min(offset, replication.replicas().heldBy(confirming, level.policy.wantsDisk()));
+      offset =
+          Math.min(offset, replication.replicas().heldBy(confirming, level.policy.wantsDisk()));
     }
     return level.needsMajority ? Math.min(offset, majorityOffset(needsDisk(level))) : offset;
   }
@@ -176,12 +177,15 @@ final class DurabilityWaits {
   }
 
   private static List<ReplicaProgress> withFile(List<ReplicaProgress> replicas) {
-    return replicas.stream().filter(each -> each.fsyncedOffset() >= 0 || !each.hasAcknowledged()).toList();
+    return replicas.stream()
+        .filter(each -> each.fsyncedOffset() >= 0 || !each.hasAcknowledged())
+        .toList();
   }
 
   private static long highestHeld(List<ReplicaProgress> replicas, int count, boolean onDisk) {
     long[] offsets = new long[replicas.size()];
-    Arrays.setAll(offsets, i -> onDisk ? replicas.get(i).fsyncedOffset() : replicas.get(i).appliedOffset());
+    Arrays.setAll(
+        offsets, i -> onDisk ? replicas.get(i).fsyncedOffset() : replicas.get(i).appliedOffset());
     Arrays.sort(offsets);
     return offsets[offsets.length - count];
   }

@@ -43,7 +43,11 @@ final class EffectRouter implements ShippedKeys {
    *
    * @param fullShards the participants that are out of memory
    */
-  EffectRouter(TransactionContext context, TransactionSteps steps, Set<DatabaseKey> shipped, Set<String> fullShards) {
+  EffectRouter(
+      TransactionContext context,
+      TransactionSteps steps,
+      Set<DatabaseKey> shipped,
+      Set<String> fullShards) {
     this.context = context;
     this.steps = steps;
     this.shipped = shipped;
@@ -107,7 +111,8 @@ final class EffectRouter implements ShippedKeys {
   }
 
   private String ownerOf(Execution x, int argument) {
-    return ownerOf(new DatabaseKey(x.session().db(), x.bytes(), x.offset(argument), x.length(argument)));
+    return ownerOf(
+        new DatabaseKey(x.session().db(), x.bytes(), x.offset(argument), x.length(argument)));
   }
 
   private byte[] effectOf(Execution x) {
@@ -144,7 +149,9 @@ final class EffectRouter implements ShippedKeys {
     } else if (shard.equals(context.shard())) {
       context.copy.the(WriteStream.class).append(database, commands, 0, commands.length);
     } else {
-      operations.computeIfAbsent(shard, _ -> new ArrayList<>()).add(new Operation(isEffect, database, commands));
+      operations
+          .computeIfAbsent(shard, _ -> new ArrayList<>())
+          .add(new Operation(isEffect, database, commands));
     }
   }
 

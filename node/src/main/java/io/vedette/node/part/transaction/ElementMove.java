@@ -19,7 +19,8 @@ record ElementMove(byte[] remove, byte[] add) {
   private static final int MEMBER = 3;
   private static final int FROM_END = 3;
   private static final int TO_END = 4;
-  private static final Set<String> NAMES = Set.of("lmove", "blmove", "rpoplpush", "brpoplpush", "smove");
+  private static final Set<String> NAMES =
+      Set.of("lmove", "blmove", "rpoplpush", "brpoplpush", "smove");
 
   static boolean isMove(CommandSpec spec) {
     return NAMES.contains(spec.name());

@@ -74,7 +74,10 @@ final class KeyReservations {
   }
 
   void onClosed(Session connection) {
-    reservations.keySet().stream().filter(each -> each.connection == connection).toList().forEach(this::remove);
+    reservations.keySet().stream()
+        .filter(each -> each.connection == connection)
+        .toList()
+        .forEach(this::remove);
   }
 
   boolean isEmpty() {

@@ -1,5 +1,6 @@
 package io.vedette.node.part.transaction;
 
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.Words;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -7,11 +8,10 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
+import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import io.vedette.store.transaction.Lock;
-import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
  * Answers proxies of data format 3, which coordinate transactions themselves, during a rolling

@@ -5,7 +5,6 @@ import io.vedette.node.engine.Room;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Words;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.Lock;
@@ -56,11 +55,14 @@ final class OperationRunner {
   }
 
   private void perform(Lock lock, Operation operation, List<byte[]> replies) {
-    int database = operation.database() == Operation.DATABASE_OF_LOCK ? lock.database() : operation.database();
+    int database =
+        operation.database() == Operation.DATABASE_OF_LOCK ? lock.database() : operation.database();
     CommandBatch batch = InternalCommands.parse(operation.commands());
     for (int i = 0; i < batch.size(); i++) {
-      CommandSpec spec = operation.isEffect() ? commands.resolve(batch, i) : commands.resolveNamed(batch, i);
-      boolean isPossible = database < context.copy.keyspace().databases() && isForThisShard(spec, batch, i);
+      CommandSpec spec =
+          operation.isEffect() ? commands.resolve(batch, i) : commands.resolveNamed(batch, i);
+      boolean isPossible =
+          database < context.copy.keyspace().databases() && isForThisShard(spec, batch, i);
       if (!operation.isEffect()) {
         session.select(isPossible ? database : 0);
         replies.add(isPossible ? context.commands.call(session, batch, i, spec) : NOT_PERFORMED);
@@ -77,6 +79,8 @@ final class OperationRunner {
     }
     int[] keys = spec.keysIn(batch, command, 0);
     return keys.length == 0
-        || context.owns(Words.text(batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));
+        || context.owns(
+            Words.text(
+                batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));
   }
 }

@@ -1,6 +1,5 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.part.transaction.PeerMessage.Abort;
 import io.vedette.node.part.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.part.transaction.PeerMessage.Commit;
@@ -81,7 +80,8 @@ final class Participant {
     String id = message.id();
     State state = stateOf(id);
     switch (message) {
-      case Prepare prepare when state != (prepare.locking() == Locking.EXTEND ? State.LOCKED : State.UNKNOWN) ->
+      case Prepare prepare
+          when state != (prepare.locking() == Locking.EXTEND ? State.LOCKED : State.UNKNOWN) ->
           refuse(coordinator, id, lostLock());
       case Prepare prepare when prepare.locking() == Locking.WAIT -> enqueue(coordinator, prepare);
       case Prepare prepare -> {
@@ -116,7 +116,8 @@ final class Participant {
           queued.remove(prepare.id());
           prepare(coordinator, prepare);
         };
-    queued.put(prepare.id(), new Queued(coordinator, context.queue.addLock(prepare.scope(), granted)));
+    queued.put(
+        prepare.id(), new Queued(coordinator, context.queue.addLock(prepare.scope(), granted)));
   }
 
   private void prepare(String coordinator, Prepare prepare) {
@@ -136,7 +137,8 @@ final class Participant {
     Prepared vote = new Prepared(id, isWrite && runner.lacksMemory(0), values);
     if (isWrite) {
       context.log(TransactionRecords.prepare(lock));
-      context.durability.awaitMajority(prepare.policy(), () -> context.peers.send(coordinator, vote));
+      context.durability.awaitMajority(
+          prepare.policy(), () -> context.peers.send(coordinator, vote));
     } else {
       context.peers.send(coordinator, vote);
     }
@@ -178,11 +180,13 @@ final class Participant {
       release(commit.id());
       refuse(coordinator, commit.id(), lostLock());
     } else {
-      Committed result = new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
+      Committed result =
+          new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
       if (commit.policy() == ConfirmPolicy.NO) {
         context.peers.send(coordinator, result);
       } else {
-        context.durability.awaitPolicy(commit.policy(), () -> context.peers.send(coordinator, result));
+        context.durability.awaitPolicy(
+            commit.policy(), () -> context.peers.send(coordinator, result));
       }
     }
   }
@@ -207,10 +211,12 @@ final class Participant {
     Lock lock = context.locks.get(commit.id());
     if (lock == null) {
       context.logBarrier();
-      context.durability.awaitMajority(commit.policy(), () -> peers.send(coordinator, acknowledged));
+      context.durability.awaitMajority(
+          commit.policy(), () -> peers.send(coordinator, acknowledged));
       return;
     }
-    Committed result = new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
+    Committed result =
+        new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
     if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().holdsReplies()) {
       peers.send(coordinator, result);
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
@@ -250,7 +256,9 @@ final class Participant {
   }
 
   private List<Lock> locksOfOthers() {
-    return context.locks.all().stream().filter(lock -> !lock.coordinator().equals(context.shard())).toList();
+    return context.locks.all().stream()
+        .filter(lock -> !lock.coordinator().equals(context.shard()))
+        .toList();
   }
 
   /** Gives up whatever of a coordinator's transactions this shard has not promised to keep. */
@@ -277,7 +285,9 @@ final class Participant {
     queued.values().forEach(waiting -> context.queue.remove(waiting.request));
     queued.clear();
     decisions.clear();
-    List.copyOf(context.locks.all()).stream().filter(lock -> !lock.isPrepared()).forEach(lock -> context.unlock(lock.id()));
+    List.copyOf(context.locks.all()).stream()
+        .filter(lock -> !lock.isPrepared())
+        .forEach(lock -> context.unlock(lock.id()));
   }
 
   /** Returns how often a coordinator had to be asked for its decision. */

@@ -31,7 +31,9 @@ record PeerConnectorAdapter(
         sockets.asksForTrunks().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
     Socket socket = new Socket(listener);
     socket.hangUp =
-        sockets.dialer().dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), trunkLogin), socket);
+        sockets
+            .dialer()
+            .dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), trunkLogin), socket);
     return socket;
   }
 

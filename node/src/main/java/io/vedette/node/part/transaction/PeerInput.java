@@ -54,7 +54,8 @@ final class PeerInput {
       throw new CommandError("ERR this copy of " + context.shard() + " is not its master");
     }
     if (x.is(TYPE, PeerLinks.HELLO)) {
-      if (!x.text(DATA).equals(context.shard()) || context.topology().shard(x.text(FROM)).isEmpty()) {
+      if (!x.text(DATA).equals(context.shard())
+          || context.topology().shard(x.text(FROM)).isEmpty()) {
         throw new CommandError("ERR the topologies of the two shards differ");
       }
       peers.put(x.session(), new Peer(x.text(FROM)));

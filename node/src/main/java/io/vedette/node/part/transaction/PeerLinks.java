@@ -1,8 +1,8 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

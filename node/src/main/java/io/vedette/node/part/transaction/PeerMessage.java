@@ -131,7 +131,8 @@ sealed interface PeerMessage {
       }
       case "refused" -> new Refused(id, words.text());
       case "commit" ->
-          new Commit(id, words.flag(), words.integer(), ConfirmPolicy.valueOf(words.text()), words.word());
+          new Commit(
+              id, words.flag(), words.integer(), ConfirmPolicy.valueOf(words.text()), words.word());
       case "committed" -> {
         List<byte[]> replies = new ArrayList<>();
         while (words.hasWord()) {
@@ -154,6 +155,7 @@ sealed interface PeerMessage {
     for (int count = words.integer(); count > 0; count--) {
       ship.put(new DatabaseKey(words.integer(), words.text()), words.flag());
     }
-    return new Prepare(id, scope, locking, policy, ship, words.number(), words.text(), words.integer());
+    return new Prepare(
+        id, scope, locking, policy, ship, words.number(), words.text(), words.integer());
   }
 }

@@ -65,7 +65,12 @@ final class TransactionLocks {
 
   private Map<DatabaseKey, Boolean> missingValues(String shard) {
     Map<DatabaseKey, Boolean> missing = new LinkedHashMap<>(plan.shareOf(shard).values());
-    missing.entrySet().removeIf(each -> shipped.containsKey(each.getKey()) && (each.getValue() || !placeholders.contains(each.getKey())));
+    missing
+        .entrySet()
+        .removeIf(
+            each ->
+                shipped.containsKey(each.getKey())
+                    && (each.getValue() || !placeholders.contains(each.getKey())));
     return missing;
   }
 
@@ -104,7 +109,9 @@ final class TransactionLocks {
         });
     String token = plan.shareOf(awaited).isWatched() && !isHeld ? call.request().watchToken() : "";
     long redirectAbove = ship.isEmpty() ? Long.MAX_VALUE : redirectAboveBytes();
-    context.peers.send(awaited, new Prepare(id, scope, locking, call.policy(), ship, redirectAbove, token, handovers));
+    context.peers.send(
+        awaited,
+        new Prepare(id, scope, locking, call.policy(), ship, redirectAbove, token, handovers));
     return true;
   }
 
@@ -113,7 +120,8 @@ final class TransactionLocks {
       return Long.MAX_VALUE;
     }
     Share own = plan.shareOf(context.shard());
-    long ownBytes = own == null ? 0 : ValueShipping.memoryBytes(context.copy.keyspace(), own.values().keySet());
+    long ownBytes =
+        own == null ? 0 : ValueShipping.memoryBytes(context.copy.keyspace(), own.values().keySet());
     return Math.max(MIN_REDIRECT_BYTES, ownBytes);
   }
 

@@ -12,13 +12,12 @@ import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.ReplicationDirectives;
 import io.vedette.node.part.transaction.CoordinatedTransaction.Event;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.store.command.Session;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Lock;
 import java.util.List;
@@ -73,7 +72,14 @@ public final class TransactionPart implements Part {
   public void joined() {
     String shard = copy.the(Membership.class).shard();
     PeerConnector connector = copy.find(PeerConnector.class).orElseGet(this::sockets);
-    PeerLinks peers = new PeerLinks(shard, connector, this::login, copy.clock()::monotonicMs, this::schedule, this::onUnreachable);
+    PeerLinks peers =
+        new PeerLinks(
+            shard,
+            connector,
+            this::login,
+            copy.clock()::monotonicMs,
+            this::schedule,
+            this::onUnreachable);
     context = new TransactionContext(copy, shard, peers, this::schedule);
     OperationRunner runner = new OperationRunner(context);
     participant = new Participant(context, runner);
@@ -97,7 +103,9 @@ public final class TransactionPart implements Part {
 
   private PeerConnector sockets() {
     return new PeerConnectorAdapter(
-        copy.the(MasterLink.Sockets.class), this::login, () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
+        copy.the(MasterLink.Sockets.class),
+        this::login,
+        () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
   }
 
   private byte[] login() {
@@ -125,7 +133,8 @@ public final class TransactionPart implements Part {
             return;
           }
           switch (message) {
-            case PeerMessage.Prepare _, PeerMessage.Commit _, PeerMessage.Abort _ -> participant.on(shard, message);
+            case PeerMessage.Prepare _, PeerMessage.Commit _, PeerMessage.Abort _ ->
+                participant.on(shard, message);
             default -> coordinator.on(shard, message);
           }
         });
@@ -146,7 +155,9 @@ public final class TransactionPart implements Part {
       return;
     }
     context.onTopology(topology);
-    if (copy.find(CopyControl.class).filter(control -> control.role() != CopyRole.MASTER).isPresent()) {
+    if (copy.find(CopyControl.class)
+        .filter(control -> control.role() != CopyRole.MASTER)
+        .isPresent()) {
       reset();
     } else {
       context.post(this::recover);
@@ -247,14 +258,20 @@ public final class TransactionPart implements Part {
   }
 
   private boolean mayMove(SlotSet leaving) {
-    boolean areLastSlots = context.topology().shard(context.shard()).filter(own -> own.slots().without(leaving).isEmpty()).isPresent();
+    boolean areLastSlots =
+        context
+            .topology()
+            .shard(context.shard())
+            .filter(own -> own.slots().without(leaving).isEmpty())
+            .isPresent();
     return (!areLastSlots || copy.keyspace().commitRecords().all().isEmpty())
         && context.locks.all().stream().noneMatch(lock -> covers(lock, leaving));
   }
 
   private static boolean covers(Lock lock, SlotSet slots) {
     return lock.scope().isWholeShard()
-        || lock.scope().keys().stream().anyMatch(key -> slots.contains(Slots.slotOf(Words.bytes(key))));
+        || lock.scope().keys().stream()
+            .anyMatch(key -> slots.contains(Slots.slotOf(Words.bytes(key))));
   }
 
   // ---- work

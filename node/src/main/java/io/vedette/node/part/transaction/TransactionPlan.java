@@ -55,7 +55,10 @@ final class TransactionPlan {
    * @param undeclared keys that earlier runs have shown to be needed
    */
   TransactionPlan(
-      TransactionSteps steps, String self, Collection<DatabaseKey> undeclared, List<String> watched) {
+      TransactionSteps steps,
+      String self,
+      Collection<DatabaseKey> undeclared,
+      List<String> watched) {
     this.steps = steps;
     this.isOnCoordinator = new boolean[steps.all().size()];
     placeSteps(self, undeclared);
@@ -103,7 +106,8 @@ final class TransactionPlan {
         }
         if (self.equals(step.shard())) {
           isOnCoordinator[i] = true;
-        } else if (step.shard() == null || !shipped.isEmpty() && step.keys().stream().anyMatch(shipped::contains)) {
+        } else if (step.shard() == null
+            || !shipped.isEmpty() && step.keys().stream().anyMatch(shipped::contains)) {
           isOnCoordinator[i] = true;
           hasGrown |= shipped.addAll(step.keys());
         }
@@ -123,7 +127,8 @@ final class TransactionPlan {
   private void checkAllShardSteps(String self) {
     boolean mayShip =
         steps.hasUndeclaredKeys()
-            || shares.entrySet().stream().anyMatch(each -> !each.getKey().equals(self) && !each.getValue().values.isEmpty());
+            || shares.entrySet().stream()
+                .anyMatch(each -> !each.getKey().equals(self) && !each.getValue().values.isEmpty());
     for (Step step : mayShip ? steps.all() : List.<Step>of()) {
       CommandSpec spec = step.spec();
       if (step.keys().isEmpty() && (spec.isForAllKeys() || spec.isWrite())) {

@@ -26,8 +26,17 @@ final class TransactionSteps {
   /** Commands that every shard executes. */
   private static final Set<String> ON_ALL_SHARDS =
       Set.of(
-          "dbsize", "keys", "flushdb", "flushall", "swapdb", "script|load", "script|flush",
-          "function|load", "function|delete", "function|flush", "function|restore");
+          "dbsize",
+          "keys",
+          "flushdb",
+          "flushall",
+          "swapdb",
+          "script|load",
+          "script|flush",
+          "function|load",
+          "function|delete",
+          "function|flush",
+          "function|restore");
 
   private final Topology topology;
   private final List<Step> steps = new ArrayList<>();
@@ -100,14 +109,19 @@ final class TransactionSteps {
             || spec.name().startsWith("client|");
     if (needsConnection) {
       throw new CommandError(
-          "ERR " + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ') + " is not possible in a cross-shard transaction");
+          "ERR "
+              + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
+              + " is not possible in a cross-shard transaction");
     }
   }
 
   private static int selectedBy(CommandBatch batch, int command, int before, int databases) {
     int offset = batch.offset(command, 1);
     int length = batch.length(command, 1);
-    long index = Decimal.isLong(batch.bytes(), offset, length) ? Decimal.parse(batch.bytes(), offset, length) : -1;
+    long index =
+        Decimal.isLong(batch.bytes(), offset, length)
+            ? Decimal.parse(batch.bytes(), offset, length)
+            : -1;
     return index >= 0 && index < databases ? (int) index : before;
   }
 
@@ -128,7 +142,9 @@ final class TransactionSteps {
     String shard = null;
     boolean isOneShard = true;
     for (int position : positions) {
-      keys.add(Words.text(batch.bytes(), batch.offset(command, position), batch.length(command, position)));
+      keys.add(
+          Words.text(
+              batch.bytes(), batch.offset(command, position), batch.length(command, position)));
       String owner = ownerOf(keys.getLast());
       isOneShard &= shard == null || shard.equals(owner);
       shard = owner;
@@ -148,7 +164,13 @@ final class TransactionSteps {
         && (arguments - spec.firstKey()) % spec.keyStep() == 0;
   }
 
-  private void split(int command, int database, CommandSpec spec, CommandBatch batch, int[] positions, List<String> keys) {
+  private void split(
+      int command,
+      int database,
+      CommandSpec spec,
+      CommandBatch batch,
+      int[] positions,
+      List<String> keys) {
     pieces = pieces == null ? new CommandBatch() : pieces;
     for (int key = 0; key < positions.length; key++) {
       pieces.add(batch.copy(command, 0, Integer.MAX_VALUE));
@@ -157,7 +179,9 @@ final class TransactionSteps {
       }
       pieces.complete();
       String name = keys.get(key);
-      steps.add(new Step(command, database, spec, pieces, pieces.size() - 1, List.of(name), ownerOf(name)));
+      steps.add(
+          new Step(
+              command, database, spec, pieces, pieces.size() - 1, List.of(name), ownerOf(name)));
     }
   }
 
@@ -214,7 +238,9 @@ final class TransactionSteps {
     }
   }
 
-  /** An error wins, integers add up, arrays concatenate, and anything else is the same everywhere. */
+  /**
+   * An error wins, integers add up, arrays concatenate, and anything else is the same everywhere.
+   */
   private static void merge(List<byte[]> parts, ReplyBuffer out) {
     byte[] first = parts.getFirst();
     for (byte[] part : parts) {

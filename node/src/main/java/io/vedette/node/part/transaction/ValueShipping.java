@@ -28,7 +28,8 @@ final class ValueShipping {
       return List.of();
     }
     Keyspace keyspace = context.copy.keyspace();
-    List<DatabaseKey> whole = prepare.ship().keySet().stream().filter(key -> !prepare.ship().get(key)).toList();
+    List<DatabaseKey> whole =
+        prepare.ship().keySet().stream().filter(key -> !prepare.ship().get(key)).toList();
     long estimate = memoryBytes(keyspace, whole);
     if (estimate > prepare.redirectAboveBytes()) {
       throw new CommandError(Refusals.redirect(context.shard()));
@@ -39,7 +40,11 @@ final class ValueShipping {
     }
     List<KeyValue> values = new ArrayList<>();
     try {
-      prepare.ship().forEach((key, isType) -> values.add(isType ? placeholder(keyspace, key) : WholeKey.read(keyspace, key)));
+      prepare
+          .ship()
+          .forEach(
+              (key, isType) ->
+                  values.add(isType ? placeholder(keyspace, key) : WholeKey.read(keyspace, key)));
     } catch (OutOfMemoryError e) {
       throw new CommandError(CommandGate.OOM);
     }

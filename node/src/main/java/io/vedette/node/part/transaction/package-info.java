@@ -1,9 +1,9 @@
 /**
  * Cross-shard transactions: two-phase commit with presumed abort between shard masters.
  *
- * <p>A proxy hands the commands to one master, the {@link io.vedette.node.part.transaction.Coordinator}.
- * Every other shard with keys of the transaction is a {@link
- * io.vedette.node.part.transaction.Participant}. {@link io.vedette.node.part.transaction.PeerMessage}
- * lists what they send each other.
+ * <p>A proxy hands the commands to one master, the {@link
+ * io.vedette.node.part.transaction.Coordinator}. Every other shard with keys of the transaction is
+ * a {@link io.vedette.node.part.transaction.Participant}. {@link
+ * io.vedette.node.part.transaction.PeerMessage} lists what they send each other.
  */
 package io.vedette.node.part.transaction;

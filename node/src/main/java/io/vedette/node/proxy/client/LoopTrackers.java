@@ -177,11 +177,11 @@ public final class LoopTrackers {
   }
 
   /** Has a client drop everything that it has cached. */
-public void dropAll(ProxySession session) {
-tell(session, EVERYTHING, 0, EVERYTHING.length);
-}
+  public void dropAll(ProxySession session) {
+    tell(session, EVERYTHING, 0, EVERYTHING.length);
+  }
 
-/** Has a client drop these keys, as if they had changed. */
+  /** Has a client drop these keys, as if they had changed. */
   public void drop(ProxySession session, List<byte[]> keys) {
     if (!keys.isEmpty()) {
       byte[] array = CommandText.ofBytes(keys.toArray(byte[][]::new));

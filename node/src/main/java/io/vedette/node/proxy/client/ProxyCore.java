@@ -232,7 +232,7 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-public long nextWaitId() {
+  public long nextWaitId() {
     return ++lastWaitId;
   }
 
@@ -340,7 +340,7 @@ public long nextWaitId() {
 
   /** Time passed: lanes connect, and give up what waited too long. */
   public void tick() {
-    if (subscribers.tick()  | maintenance.tick() | shards.tick()) {
+    if (subscribers.tick() | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
     }
   }
@@ -407,7 +407,7 @@ public long nextWaitId() {
 
   @Override
   public boolean tellOfChange(byte[] bytes, int from, int to) {
-    return trackers.onPush(bytes, from, to) ;
+    return trackers.onPush(bytes, from, to);
   }
 
   @Override

@@ -294,7 +294,9 @@ public final class ProxyTransaction {
     if (!isAcross) {
       return Math.max(0, shard);
     }
-    List<byte[]> keys = new ArrayList<>(core.keysOf(KeptRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
+    List<byte[]> keys =
+        new ArrayList<>(
+            core.keysOf(KeptRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
     keys.addAll(watches.keys());
     byte[] first = keys.isEmpty() ? new byte[0] : keys.getFirst();
     return core.routing().shardOf(first, 0, first.length);

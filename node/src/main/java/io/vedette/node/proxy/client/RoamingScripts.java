@@ -8,7 +8,8 @@ import java.util.Arrays;
 
 /**
  * The scripts and functions that were seen to need keys of other shards which they do not declare:
- * it spares time to send them to a coordinator at once. A script that is taken for one by mistake only takes longer. Confined to one event loop.
+ * it spares time to send them to a coordinator at once. A script that is taken for one by mistake
+ * only takes longer. Confined to one event loop.
  */
 public final class RoamingScripts {
   /** A power of two; of two scripts in one place the later counts. */

@@ -64,11 +64,11 @@ public final class WatchLanes {
   }
 
   /** Returns the connections on which keys are watched. */
-public List<ShardLane> lanes() {
-return List.copyOf(lanes.values());
-}
+  public List<ShardLane> lanes() {
+    return List.copyOf(lanes.values());
+  }
 
-/** What is watched. */
+  /** What is watched. */
   public List<byte[]> keys() {
     return List.copyOf(keys);
   }

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.lane;
 
 import io.vedette.protocol.resp.LackedKeys;
-import java.util.List;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Errors of a shard that concern the proxy, and the proxy's own about a shard. */
 final class LaneErrors {
@@ -12,7 +12,7 @@ final class LaneErrors {
   };
   private static final byte[] ELSEWHERE = word("-" + ProxyCommands.ELSEWHERE + " ");
   private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
-private static final byte[] BUSY = word("-BUSY ");
+  private static final byte[] BUSY = word("-BUSY ");
   private static final byte[] UNBLOCKED = word("-UNBLOCKED");
   private static final byte[] EXEC_ABORT = word("-EXECABORT");
 
@@ -83,7 +83,12 @@ private static final byte[] BUSY = word("-BUSY ");
   }
 
   static String lockedTooLong(String shard, long timeoutMs) {
-    return ProxyCommands.AGAIN + " A cross-shard transaction has locked a key on " + shard + " for " + timeoutMs + " ms: the command was not executed.";
+    return ProxyCommands.AGAIN
+        + " A cross-shard transaction has locked a key on "
+        + shard
+        + " for "
+        + timeoutMs
+        + " ms: the command was not executed.";
   }
 
   static String knowsNoPolicies(String shard) {

@@ -13,8 +13,8 @@ public interface LaneHost {
 
   Parking parking();
 
-/** Returns a new id for a request that a push frame answers. */
-long nextWaitId();
+  /** Returns a new id for a request that a push frame answers. */
+  long nextWaitId();
 
   /** Starts a connection for a lane, which hears of its fate. */
   ShardSocket connect(SocketOwner lane);

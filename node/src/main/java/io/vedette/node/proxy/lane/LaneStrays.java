@@ -110,16 +110,16 @@ final class LaneStrays {
 
   private void send(List<Pending> all) {
     Map<Asker, List<Pending>> behind = new IdentityHashMap<>();
-List<LockedCommand> locked = new ArrayList<>();
+    List<LockedCommand> locked = new ArrayList<>();
     for (Pending pending : all) {
       List<Pending> waiting = pending.isOwn() ? null : behind.get(pending.client);
       boolean isVoid = isOfWatch(pending) && lane.watchBroken();
       if (waiting != null) {
         waiting.add(pending);
       } else if (pending.lockedKeys != null) {
-locked.add(new LockedCommand(core, lane, pending, this::send));
-behind.put(pending.client, locked.getLast().behind());
-} else if (pending.lacked != null) {
+        locked.add(new LockedCommand(core, lane, pending, this::send));
+        behind.put(pending.client, locked.getLast().behind());
+      } else if (pending.lacked != null) {
         List<Pending> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
@@ -134,9 +134,9 @@ behind.put(pending.client, locked.getLast().behind());
         lane.release(pending);
         core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(lane.protocol()));
       } else {
-core.sendHome(lane, pending);
-}
-}
-locked.forEach(LockedCommand::reserve);
+        core.sendHome(lane, pending);
+      }
+    }
+    locked.forEach(LockedCommand::reserve);
   }
 }

@@ -148,9 +148,9 @@ public final class LaneWaits {
       wait.client.waitEnded(wait);
       if (wait.mayWaitForKeys()) {
         core.fail(wait, LaneErrors.lostWhileWaiting(lane.shard().name()));
-} else if (wait.kind == Kind.TRANSACTION) {
-core.fail(wait, LaneErrors.unknownFate(lane.shard().name()));
-} else {
+      } else if (wait.kind == Kind.TRANSACTION) {
+        core.fail(wait, LaneErrors.unknownFate(lane.shard().name()));
+      } else {
         core.answer(wait, NONE);
       }
     }

@@ -43,7 +43,8 @@ final class LockedCommand {
     words.add(reservation).add(Math.max(1, remainingMs()));
     refused.lockedKeys.forEach(words::add);
     refused.lockedKeys = null;
-    Pending wait = core.pool().take(new InternalAsker(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
+    Pending wait =
+        core.pool().take(new InternalAsker(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
     wait.waitId = reservation;
     wait.db = refused.db;
     wait.gather = (_, bytes, from, _) -> resume(bytes[from] == ':' && bytes[from + 1] == '1');

@@ -28,8 +28,8 @@ public final class Pending {
     /** A {@code VEDETTE WAIT}, answered later by a push frame. */
     WAIT,
     /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Never sent twice. */
-TRANSACTION,
-/** A write that may wait for keys; then it is answered later by a push frame. */
+    TRANSACTION,
+    /** A write that may wait for keys; then it is answered later by a push frame. */
     BLOCKING,
     /** A read that may wait for keys: XREAD. */
     BLOCKING_READ,
@@ -94,9 +94,9 @@ TRANSACTION,
   public List<byte[]> lacked;
 
   /** The locked keys for which the shard refused it, empty for all keys; else null. */
-List<byte[]> lockedKeys;
+  List<byte[]> lockedKeys;
 
-/** What its client sent behind it to the same lane, which then waits for it; else null. */
+  /** What its client sent behind it to the same lane, which then waits for it; else null. */
   public Runnable behind;
 
   /** The command of which this is the only part; null: it is one itself, or one part of many. */
@@ -162,7 +162,10 @@ List<byte[]> lockedKeys;
   }
 
   boolean isWrite() {
-    return kind == Kind.WRITE || kind == Kind.WATCHED_EXEC || kind == Kind.BLOCKING || kind == Kind.TRANSACTION;
+    return kind == Kind.WRITE
+        || kind == Kind.WATCHED_EXEC
+        || kind == Kind.BLOCKING
+        || kind == Kind.TRANSACTION;
   }
 
   /** Whether the proxy asks for itself: nobody waits for the reply. */
@@ -237,7 +240,7 @@ List<byte[]> lockedKeys;
       pending.skip = 0;
       pending.refused = false;
       pending.lacked = null;
-pending.lockedKeys = null;
+      pending.lockedKeys = null;
       pending.behind = null;
       pending.whole = null;
       pending.next = null;

@@ -11,7 +11,9 @@ import java.util.Map;
 
 /**
  * What a lane and its shard tell each other of confirmed writes, at first and later: which users
- * have policies of their own, and which one holds for all that comes over this connection. The lane also announces that it retries commands whose keys are locked. A copy of an earlier release knows none of this.
+ * have policies of their own, and which one holds for all that comes over this connection. The lane
+ * also announces that it retries commands whose keys are locked. A copy of an earlier release knows
+ * none of this.
  */
 final class PolicyGreeting {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +26,7 @@ final class PolicyGreeting {
   private final ConfirmPolicy policy;
 
   private boolean toldOfLocks;
-private boolean toldOfUsers;
+  private boolean toldOfUsers;
 
   /** Whether the shard cannot do for this lane what it is for. */
   private boolean isInVain;
@@ -37,11 +39,11 @@ private boolean toldOfUsers;
   /** Writes what is to be said at first; answers the number of lines. */
   int write(ReplyBuffer out) {
     toldOfLocks = false;
-toldOfUsers = false;
-isInVain = false;
-out.array(2);
-out.bulk(ProxyCommands.VEDETTE);
-out.bulk(ProxyCommands.LOCKS);
+    toldOfUsers = false;
+    isInVain = false;
+    out.array(2);
+    out.bulk(ProxyCommands.VEDETTE);
+    out.bulk(ProxyCommands.LOCKS);
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.CONFIRM);
@@ -59,10 +61,10 @@ out.bulk(ProxyCommands.LOCKS);
   boolean onReply(byte[] bytes, int from, int to) {
     boolean isUnknown = ReplyBytes.startsWith(UNKNOWN, bytes, from, to);
     if (!toldOfLocks) {
-toldOfLocks = true;
-return bytes[from] != '-' || isUnknown;
-}
-if (!toldOfUsers) {
+      toldOfLocks = true;
+      return bytes[from] != '-' || isUnknown;
+    }
+    if (!toldOfUsers) {
       toldOfUsers = true;
       if (bytes[from] == '$') {
         shard.users(policies(bytes, from));

@@ -372,11 +372,11 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     } else if (type == '-' && LaneErrors.isElsewhere(bytes, from, to)) {
       strays.lacks(pending, LackedKeys.in(bytes, from, to));
       refused(pending);
-} else if (type == '-' && LaneErrors.isLocked(bytes, from, to)) {
-strays.locked(pending, LaneErrors.lockedKeys(bytes, from, to));
-refused(pending);
-} else {
-deliver(pending, bytes, from, to);
+    } else if (type == '-' && LaneErrors.isLocked(bytes, from, to)) {
+      strays.locked(pending, LaneErrors.lockedKeys(bytes, from, to));
+      refused(pending);
+    } else {
+      deliver(pending, bytes, from, to);
     }
     endIfAnswered();
     return true;

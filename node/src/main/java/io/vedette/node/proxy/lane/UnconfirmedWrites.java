@@ -37,13 +37,13 @@ public final class UnconfirmedWrites {
   }
 
   /** A cross-shard transaction of the client has written to the shard. */
-public void addSent(ShardState shard) {
-add(shard);
-sent(shard);
-}
+  public void addSent(ShardState shard) {
+    add(shard);
+    sent(shard);
+  }
 
-/**
- * The client wrote to the shard through another process, and no WAIT has confirmed that.
+  /**
+   * The client wrote to the shard through another process, and no WAIT has confirmed that.
    *
    * @param lost whether none can any more
    */

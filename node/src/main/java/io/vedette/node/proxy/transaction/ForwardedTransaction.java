@@ -42,7 +42,8 @@ final class ForwardedTransaction {
   private static final long MAX_PAUSE_MS = 50;
   private static final long NEVER = Long.MAX_VALUE;
   private static final String EARLIER_RELEASE =
-      ProxyCommands.AGAIN + " The cross-shard command was not executed: a master is of an earlier release.";
+      ProxyCommands.AGAIN
+          + " The cross-shard command was not executed: a master is of an earlier release.";
 
   private enum State {
     WAITING,
@@ -78,13 +79,16 @@ final class ForwardedTransaction {
   private long pauseMs = FIRST_PAUSE_MS;
   private long failingSinceMs = NEVER;
 
-  ForwardedTransaction(ProxyCore core, ProxySession session, Pending place, CrossShardCommands commands) {
+  ForwardedTransaction(
+      ProxyCore core, ProxySession session, Pending place, CrossShardCommands commands) {
     this.core = core;
     this.session = session;
     this.place = place;
     this.commands = commands;
     this.parsed = KeptRequest.parse(commands.requests(), 0, commands.requests().length, -1);
-    this.asker = new InternalAsker(session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
+    this.asker =
+        new InternalAsker(
+            session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
     List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
     this.watchedKeys = texts(watched);
     this.keys = new ArrayList<>(core.keysOf(parsed));
@@ -142,7 +146,12 @@ final class ForwardedTransaction {
   private void bindWatches() {
     List<ShardLane> lanes = commands.watched() == null ? List.of() : commands.watched().lanes();
     if (!watchedKeys.isEmpty()) {
-      watchToken = Long.toHexString(core.wallMicros()) + '.' + core.randomBelow(Integer.MAX_VALUE) + '.' + core.nextWaitId();
+      watchToken =
+          Long.toHexString(core.wallMicros())
+              + '.'
+              + core.randomBelow(Integer.MAX_VALUE)
+              + '.'
+              + core.nextWaitId();
     }
     if (lanes.isEmpty()) {
       submit(shardOfFirstKey());
@@ -172,8 +181,16 @@ final class ForwardedTransaction {
     Pending part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
     byte[] payload =
-        new TransactionRequest(commands.requests(), commands.isTransaction(), texts(commands.found()), watchedKeys, watchToken, redirects < MAX_REDIRECTS).encode();
-    Words words = new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
+        new TransactionRequest(
+                commands.requests(),
+                commands.isTransaction(),
+                texts(commands.found()),
+                watchedKeys,
+                watchToken,
+                redirects < MAX_REDIRECTS)
+            .encode();
+    Words words =
+        new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
     for (int from = 0; from < payload.length; from += CHUNK_BYTES) {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
@@ -185,14 +202,20 @@ final class ForwardedTransaction {
     String error = Words.text(reply, from + 1, to - from - 3);
     if (error.startsWith(ProxyCommands.REDIRECT + " ")) {
       redirects++;
-      submit(core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1)).orElseGet(this::shardOfFirstKey));
+      submit(
+          core.shardNamed(error.substring(ProxyCommands.REDIRECT.length() + 1))
+              .orElseGet(this::shardOfFirstKey));
     } else if (error.startsWith("ERR unknown subcommand")) {
       retry(EARLIER_RELEASE);
     } else if (error.startsWith(ProxyCommands.AGAIN + " ")
         || error.startsWith("MASTERDOWN ") && core.shardNamed(coordinator.name()).isEmpty()) {
       retry(error);
     } else if (error.startsWith("UNKNOWN ") && !commands.writes()) {
-      retry(ProxyCommands.AGAIN + " The master of " + coordinator.name() + " failed: the command was not executed.");
+      retry(
+          ProxyCommands.AGAIN
+              + " The master of "
+              + coordinator.name()
+              + " failed: the command was not executed.");
     } else {
       core.answer(place, reply, from, to);
       finish();

@@ -24,7 +24,8 @@ public final class TransactionForwarder implements CrossShardExecutor {
     if (session.hasUnanswered()) {
       return false;
     }
-    Pending place = session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
+    Pending place =
+        session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
     session.waitForAnswers();
     run(session, place, commands);
     return true;

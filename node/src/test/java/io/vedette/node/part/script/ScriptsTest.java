@@ -296,16 +296,17 @@ class ScriptsTest {
     assertThat(client.send("SET near x")).isEqualTo("+OK");
   }
 
-  /** Nor is it asked for what would never end, or what cannot be undone. */
+  /** COPY is rolled back like any write, and a script that waits for a missing key is stopped. */
   @Test
-  void whatCannotBeUndoneIsNotTriedAgain() {
+  void aScriptThatMeetsAForeignKeyLeavesNothingBehind() {
     rig.state.foreignSlot = Slots.slotOf("far".getBytes(StandardCharsets.US_ASCII));
     ShardRig.Connection proxy = rig.connect();
     proxy.client.session().proxy(new ProxySocket("p"));
     client.send("SET a 1");
     String copies = "redis.call('copy', 'a', 'b') return redis.call('get', 'far')";
-    assertThat(send(proxy, "EVAL", copies, "0")).startsWith("-ERR Script attempted to access");
-    assertThat(client.send("GET b")).isEqualTo("$1 1");
+    assertThat(send(proxy, "EVAL", copies, "0")).startsWith("-ELSEWHERE 666172 ");
+    assertThat(client.send("GET b")).isEqualTo("$-1");
+    proxy.client.session().proxy(new ProxySocket("p"));
     String waits = "while not redis.call('get', 'far') do end return 1";
     assertThat(send(proxy, "EVAL", waits, "0")).startsWith("-ELSEWHERE 666172 ");
   }

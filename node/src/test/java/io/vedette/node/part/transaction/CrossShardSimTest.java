@@ -1,6 +1,5 @@
 package io.vedette.node.part.transaction;
 
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,7 @@ class CrossShardSimTest {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\b[KV]\\b");
 
-private static final List<String> COMMANDS =
+  private static final List<String> COMMANDS =
       List.of(
           "SET K V",
           "GET K",
@@ -61,14 +61,14 @@ private static final List<String> COMMANDS =
           "WATCH K K|DEL K|UNWATCH|MULTI|EXEC",
           "MULTI|SET K V|SET K V|MGET K K K|EXEC",
           "MULTI|DEL K|RPUSH K a|LPOP K|STRLEN K|EXEC",
-"LMOVE K K RIGHT LEFT",
-"MULTI|LMOVE K K LEFT LEFT|SMOVE K K V|LLEN K|SCARD K|EXEC",
-"MULTI|MOVE K 1|SET K V|EXEC",
-"MULTI|COPY K K DB 1 REPLACE|RENAME K K|EXEC",
-"MULTI|MSET K V K V K V|DEL K K K|EXISTS K K K|EXEC",
-"MULTI|SET K V|DBSIZE|DEL K|KEYS k*|EXEC",
-"MULTI|SELECT 1|APPEND K V|RENAME K K|SELECT 0|GET K|EXEC",
-"MULTI|SET K V|SELECT 1|FLUSHDB|SELECT 0|EXEC");
+          "LMOVE K K RIGHT LEFT",
+          "MULTI|LMOVE K K LEFT LEFT|SMOVE K K V|LLEN K|SCARD K|EXEC",
+          "MULTI|MOVE K 1|SET K V|EXEC",
+          "MULTI|COPY K K DB 1 REPLACE|RENAME K K|EXEC",
+          "MULTI|MSET K V K V K V|DEL K K K|EXISTS K K K|EXEC",
+          "MULTI|SET K V|DBSIZE|DEL K|KEYS k*|EXEC",
+          "MULTI|SELECT 1|APPEND K V|RENAME K K|SELECT 0|GET K|EXEC",
+          "MULTI|SET K V|SELECT 1|FLUSHDB|SELECT 0|EXEC");
 
   /** Replies and content are those of one server. */
   @ParameterizedTest
@@ -80,8 +80,15 @@ private static final List<String> COMMANDS =
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
     for (int i = 0; i < 250; i++) {
-      String line = PLACEHOLDER.matcher(COMMANDS.get(random.nextInt(COMMANDS.size()))).replaceAll(found -> found.group().equals("K") ? "k" + random.nextInt(7) : "v" + random.nextInt(3));
-String[] lines = line.split("\\|");
+      String line =
+          PLACEHOLDER
+              .matcher(COMMANDS.get(random.nextInt(COMMANDS.size())))
+              .replaceAll(
+                  found ->
+                      found.group().equals("K")
+                          ? "k" + random.nextInt(7)
+                          : "v" + random.nextInt(3));
+      String[] lines = line.split("\\|");
       StringBuilder expected = new StringBuilder();
       for (String command : lines) {
         expected.append(expected.isEmpty() ? "" : " ").append(direct.send(command));
@@ -146,8 +153,8 @@ String[] lines = line.split("\\|");
       }
       if (random.nextInt(2000) == 0) {
         sim.breakPeerConnection();
-}
-if (i == 30_000) {
+      }
+      if (i == 30_000) {
         ProxyHarness gone = sim.proxies.getLast();
         sim.kill(gone);
         clients.subList(8, 12).clear();
@@ -155,7 +162,7 @@ if (i == 30_000) {
     }
     sim.settle();
     sim.awaitRest();
-String all =
+    String all =
         sim.call(
             sim.proxies.getFirst().client(), "MULTI", "MGET " + String.join(" ", keys), "EXEC");
     assertThat(check(seed, all)).isEqualTo(1);
@@ -312,7 +319,9 @@ String all =
     assertThat(sim.call(client, "MGET c0 c1 c2 c3 c4")).isEqualTo("*5" + "|$1|1".repeat(5));
   }
 
-  /** No shard tells a client of changes to what a coordinator read for it: it drops that at once. */
+  /**
+   * No shard tells a client of changes to what a coordinator read for it: it drops that at once.
+   */
   @Test
   void aTrackingClientDropsWhatItReadAcrossShards() {
     ShardsRig sim = new ShardsRig(new Random(5), 3, 1);

@@ -1,10 +1,5 @@
 package io.vedette.node.part.transaction;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
@@ -16,22 +11,26 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Real proxy cores and shards without replicas. Messages arrive in a seeded random order. */
 final class ShardsRig {
   final List<ShardRig> shards = new ArrayList<>();
   final List<ProxyHarness> proxies = new ArrayList<>();
-  
+
   /** The shards that receive nothing from other shards for now. */
   final Set<Integer> deaf = new HashSet<>();
 
@@ -103,7 +102,9 @@ final class ShardsRig {
     this.random = random;
     for (int i = 0; i < shardCount; i++) {
       int from = i;
-      shards.add(new ShardRig(DebugAccess.NO, "shard-" + i, (to, listener) -> connect(from, to, listener)));
+      shards.add(
+          new ShardRig(
+              DebugAccess.NO, "shard-" + i, (to, listener) -> connect(from, to, listener)));
       shards.get(i).transactions.onTopology(ProxyHarness.topology(shardCount, 1, 1));
       shards.get(i).policy.maxClients = 1000;
       shards.get(i).state.slots = SlotSet.even(i, shardCount);
@@ -139,9 +140,10 @@ final class ShardsRig {
     }
     ProxyHarness proxy = proxies.get(random.nextInt(proxies.size()));
     if (random.nextInt(25) == 0) {
-proxy.advance(5);
-}
-    List<FakeLink> open = proxies.stream().flatMap(each -> each.links.stream()).filter(link -> !link.closed).toList();
+      proxy.advance(5);
+    }
+    List<FakeLink> open =
+        proxies.stream().flatMap(each -> each.links.stream()).filter(link -> !link.closed).toList();
     if (!open.isEmpty()) {
       serve(open.get(random.nextInt(open.size())));
     }
@@ -253,7 +255,13 @@ proxy.advance(5);
 
   /** Runs until no shard has a lock or a commit record. */
   void awaitRest() {
-    runUntil(() -> shards.stream().allMatch(shard -> shard.keyspace.locks().isEmpty() && shard.keyspace.commitRecords().all().isEmpty()));
+    runUntil(
+        () ->
+            shards.stream()
+                .allMatch(
+                    shard ->
+                        shard.keyspace.locks().isEmpty()
+                            && shard.keyspace.commitRecords().all().isEmpty()));
   }
 
   /** Everything arrives. */

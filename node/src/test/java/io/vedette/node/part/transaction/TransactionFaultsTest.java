@@ -6,8 +6,8 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.EvictionPolicy;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,8 @@ class TransactionFaultsTest {
     shardB.state.lacksMemory = () -> true;
 
     assertThat(rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC")).contains("-OOM");
-    assertThat(rig.call(client, "EVAL redis.call('incr','a')redis.call('incr','b') 2 a b")).startsWith("-OOM");
+    assertThat(rig.call(client, "EVAL redis.call('incr','a')redis.call('incr','b') 2 a b"))
+        .startsWith("-OOM");
     assertThat(rig.call(client, "MULTI", "INCR a", "DEL b", "EXEC")).endsWith("*2|:1|:1");
   }
 
@@ -135,9 +136,9 @@ class TransactionFaultsTest {
   @Test
   void movingOneElementSendsNeitherList() {
     String jobs = " job-with-a-long-name".repeat(400);
-shardA.connect().send("RPUSH a" + jobs);
-shardB.connect().send("RPUSH b" + jobs);
-rig.peerBytes = 0;
+    shardA.connect().send("RPUSH a" + jobs);
+    shardB.connect().send("RPUSH b" + jobs);
+    rig.peerBytes = 0;
 
     assertThat(rig.call(client, "LMOVE a b LEFT RIGHT")).isEqualTo("$20|job-with-a-long-name");
     rig.awaitRest();
@@ -150,7 +151,10 @@ rig.peerBytes = 0;
     rig.ask(0, "SET", "b", noise(500_000));
     rig.peerBytes = 0;
 
-    assertThat(rig.call(client, "EVAL return(redis.call('incrby','a',redis.call('strlen','b'))) 2 a b")).isEqualTo(":500000");
+    assertThat(
+            rig.call(
+                client, "EVAL return(redis.call('incrby','a',redis.call('strlen','b'))) 2 a b"))
+        .isEqualTo(":500000");
     assertThat(rig.peerBytes).isLessThan(2_000);
   }
 
@@ -182,7 +186,8 @@ rig.peerBytes = 0;
     String script = "EVAL redis.call('set',KEYS[1],1)return(redis.pcall('keys',ARGV[1])) 1 b ";
 
     assertThat(rig.call(client, script + "site:*")).startsWith("-ERR KEYS in a script");
-    assertThat(rig.call(client, "EVAL redis.call('flushdb') 2 a b")).startsWith("-ERR FLUSHDB in a script");
+    assertThat(rig.call(client, "EVAL redis.call('flushdb') 2 a b"))
+        .startsWith("-ERR FLUSHDB in a script");
     assertThat(rig.call(client, "EXISTS b")).isEqualTo(":0");
     assertThat(rig.call(client, script + "{b}:*")).isEqualTo("*0");
   }
@@ -191,7 +196,8 @@ rig.peerBytes = 0;
   void aFlushCannotBeCombinedWithAScript() {
     rig.call(client, "SET a 1");
 
-    assertThat(rig.call(client, "MULTI", "FLUSHDB", "EVAL return(1) 0", "EXEC")).contains("-EXECABORT");
+    assertThat(rig.call(client, "MULTI", "FLUSHDB", "EVAL return(1) 0", "EXEC"))
+        .contains("-EXECABORT");
     assertThat(rig.call(client, "DBSIZE")).isEqualTo(":1");
   }
 

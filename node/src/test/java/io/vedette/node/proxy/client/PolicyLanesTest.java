@@ -97,9 +97,11 @@ class PolicyLanesTest {
   private void greetEarlier(ConfirmPolicy policy, boolean isOfUse) {
     ProxyHarness.FakeLink link = link(policy);
     ReplyBuffer said = new ReplyBuffer();
-    assertThat(link.lane.greet(said)).isEqualTo(2);
+    assertThat(link.lane.greet(said)).isEqualTo(3);
     byte[] unknown = "-ERR unknown subcommand 'CONFIRM'.\r\n".getBytes(StandardCharsets.US_ASCII);
     assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
+
     assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isEqualTo(isOfUse);
     link.lose();
   }

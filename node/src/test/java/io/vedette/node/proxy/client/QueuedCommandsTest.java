@@ -186,7 +186,6 @@ class QueuedCommandsTest {
     exec("GET foo", command);
     coordinator.assertRequests("GET foo", command);
     assertThat(coordinator.commands.writes()).isEqualTo(writes);
-    
   }
 
   @Test
@@ -194,7 +193,6 @@ class QueuedCommandsTest {
     shards(2);
     client.send("COPY foo bar DB 1");
     coordinator.assertRequests("COPY foo bar DB 1");
-    
   }
 
   @Test
@@ -322,9 +320,5 @@ class QueuedCommandsTest {
       run((ProxySession) stray.client, stray, joint);
       return true;
     }
-
-    
-
-    
   }
 }

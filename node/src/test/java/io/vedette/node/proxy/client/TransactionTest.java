@@ -30,7 +30,10 @@ class TransactionTest {
     client.send("MULTI", "SET foo 1", "SET bar 1", "EXEC");
     proxy.accept();
     assertThat(client.replies()).isEqualTo("+OK|+QUEUED|+QUEUED");
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("foo", "bar");
+    proxy.link(1).reply("+WAITING");
+    proxy.link(1).lose();
+    assertThat(client.replies()).startsWith("-UNKNOWN");
   }
 
   @Test
@@ -45,8 +48,13 @@ class TransactionTest {
     assertThat(client.replies()).isEqualTo("+OK");
     client.send("MULTI", "SET foo 1", "EXEC");
     assertThat(client.replies()).isEqualTo("+OK|+QUEUED");
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
-    proxy.link(0).reply("*-1", "+OK", ">3|$4|wait|:1|:1");
+    for (int shard = 0; shard < 2; shard++) {
+      assertThat(proxy.link(shard).received()).startsWith("VEDETTE WATCHED");
+      proxy.link(shard).reply("+OK");
+    }
+    proxy.accept();
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT 2 ").contains("foo", "bar");
+    proxy.link(1).reply("+WAITING", ">3|$4|wait|:2|*3|:0|*0|*-1");
     assertThat(client.replies()).as("it has changed").isEqualTo("*-1");
   }
 
@@ -146,7 +154,10 @@ class TransactionTest {
     proxy.link(1).reply("+OK");
     proxy.accept();
     assertThat(client.replies()).isEqualTo("+OK|+OK|+OK|+QUEUED");
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
+    assertThat(proxy.link(1).received()).contains("VEDETTE WATCHED");
+    proxy.link(1).reply("+OK");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).startsWith("VEDETTE TRANSACT").contains("bar");
   }
 
   @Test

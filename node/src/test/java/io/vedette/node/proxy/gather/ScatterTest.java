@@ -96,7 +96,7 @@ class ScatterTest {
   void keysOfTwoShardsComeTogether() {
     client.send("RENAME foo bar");
     proxy.accept();
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("RENAME");
   }
 
   @Test

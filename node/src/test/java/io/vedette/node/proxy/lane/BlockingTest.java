@@ -220,7 +220,7 @@ class BlockingTest {
     proxy.link(1).reply("+WAITING");
     proxy.link(1).reply(">3|$4|wait|:2|:1");
     proxy.accept();
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" shard-1 WRITE bar");
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("BLMOVE");
     assertThat(client.replies()).isEmpty();
   }
 

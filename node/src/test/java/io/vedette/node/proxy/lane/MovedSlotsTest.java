@@ -106,7 +106,7 @@ class MovedSlotsTest {
     assertThat(client.replies()).isEqualTo("+OK|*2|$1|2|$1|1");
     proxy.advance(10);
     proxy.accept();
-    assertThat(proxy.link(0).received()).startsWith("VEDETTE LEND").contains(" WRITE foo");
+    assertThat(proxy.link(0).received()).startsWith("VEDETTE TRANSACT").contains("RENAME");
   }
 
   /** A part of a command that was spread before may have to be cut again. */

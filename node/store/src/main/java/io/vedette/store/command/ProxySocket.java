@@ -53,9 +53,13 @@ public final class ProxySocket {
   }
 
   /** Notes that the proxy understands {@link ProxyCommands#LOCKED}. */
-  public void markRetriesLockedKeys() { retriesLockedKeys = true; }
+  public void markRetriesLockedKeys() {
+    retriesLockedKeys = true;
+  }
 
-  public boolean retriesLockedKeys() { return retriesLockedKeys; }
+  public boolean retriesLockedKeys() {
+    return retriesLockedKeys;
+  }
 
   /** A command of this connection was refused with this error, code word first. */
   public void refused(String error) {
@@ -63,7 +67,8 @@ public final class ProxySocket {
         error.startsWith("READONLY")
             || error.startsWith("LOADING")
             || error.startsWith("MASTERDOWN")
-            || error.startsWith(ProxyCommands.ELSEWHERE) || error.startsWith(ProxyCommands.LOCKED);
+            || error.startsWith(ProxyCommands.ELSEWHERE)
+            || error.startsWith(ProxyCommands.LOCKED);
   }
 
   /** The master was appointed anew: it may have other slots, so the proxy must greet it first. */

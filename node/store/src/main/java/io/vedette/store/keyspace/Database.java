@@ -122,7 +122,7 @@ public final class Database {
 
   /** The entry of a living key or null; leaves no trace but the deletion of an expired key. */
   public Object peek(byte[] key, int offset, int length) {
-keyspace.beforeAccess(this, key, offset, length, false);
+    keyspace.beforeAccess(this, key, offset, length, false);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -135,7 +135,7 @@ keyspace.beforeAccess(this, key, offset, length, false);
 
   /** The entry of a living key, to be changed in place and then {@link #changed}; or null. */
   public Object findForWrite(byte[] key, int offset, int length) {
-keyspace.beforeAccess(this, key, offset, length, true);
+    keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -211,9 +211,9 @@ keyspace.beforeAccess(this, key, offset, length, true);
     }
     if (Decimal.isLong(value, at, bytes)) {
       putInteger(key, offset, length, Decimal.parse(value, at, bytes), expiresAtMs);
-return;
-}
-keyspace.beforeAccess(this, key, offset, length, true);
+      return;
+    }
+    keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -242,7 +242,7 @@ keyspace.beforeAccess(this, key, offset, length, true);
 
   /** Sets a string to the decimal form of a number; expiry as for {@link #putString}. */
   public void putInteger(byte[] key, int offset, int length, long value, long expiresAtMs) {
-keyspace.beforeAccess(this, key, offset, length, true);
+    keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -271,7 +271,7 @@ keyspace.beforeAccess(this, key, offset, length, true);
 
   /** The same, but watchers are not told, for content that stays. Returns the entry. */
   public Object putUntold(byte[] key, int offset, int length, Value value, long expiresAtMs) {
-keyspace.beforeAccess(this, key, offset, length, true);
+    keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -332,7 +332,7 @@ keyspace.beforeAccess(this, key, offset, length, true);
       return;
     }
     keyspace.beforeAccess(this, key, offset, length, true);
-byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expiresAtMs);
+    byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expiresAtMs);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     put(hash, segment, segment.find(hash, key, offset, length), entry);
@@ -373,7 +373,7 @@ byte[] entry = PackedEntry.withKey((byte[]) removed, key, offset, length, expire
 
   /** Removes a living key and returns its entry, which is now the caller's; null if none. */
   public Object remove(byte[] key, int offset, int length) {
-keyspace.beforeAccess(this, key, offset, length, true);
+    keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
@@ -437,7 +437,7 @@ keyspace.beforeAccess(this, key, offset, length, true);
 
   /** Removes all keys by dropping the table at once. */
   public void clear() {
-keyspace.beforeReplacingDatabase();
+    keyspace.beforeReplacingDatabase();
     empty();
     keyspace.exchanged();
   }

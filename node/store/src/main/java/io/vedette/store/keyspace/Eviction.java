@@ -31,10 +31,10 @@ public final class Eviction {
   private static final int MANY_SEGMENTS = 16;
 
   /** Locked keys are never evicted; after meeting so many, eviction gives up for now. */
-private static final int MAX_LOCKED_CANDIDATES = 64;
+  private static final int MAX_LOCKED_CANDIDATES = 64;
 
-private int lockedCandidates;
-private final Keyspace keyspace;
+  private int lockedCandidates;
+  private final Keyspace keyspace;
   private final EvictionListener listener;
   private final EvictionPool pool = new EvictionPool();
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
@@ -96,7 +96,7 @@ private final Keyspace keyspace;
     }
     boolean random = policy.order == EvictionPolicy.Order.RANDOM;
     int samples = 0;
-lockedCandidates = 0;
+    lockedCandidates = 0;
     while (lockedCandidates < MAX_LOCKED_CANDIDATES && (random ? sampleOne() : sampleAll())) {
       if (!pool.isEmpty() && pool.bestRank() == SPARED && ++samples < SPARING_SAMPLES) {
         continue;
@@ -198,8 +198,8 @@ lockedCandidates = 0;
     for (int slot = segment.alike(hash, -1); slot >= 0; slot = segment.alike(hash, slot)) {
       Object entry = segment.slots[slot];
       if (keyspace.isLocked(entry)) {
-lockedCandidates++;
-} else if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
+        lockedCandidates++;
+      } else if (rank(entry) <= rank && (!policy.onlyExpiring || Entry.expiresAtMs(entry) >= 0)) {
         database.drop(segment, slot);
         keyspace.stats().evictedKeys++;
         int offset = Entry.keyOffset(entry);

@@ -1,9 +1,9 @@
 package io.vedette.store.keyspace;
 
-import io.vedette.store.transaction.CommitRecords;
-import io.vedette.store.transaction.LockTable;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.transaction.CommitRecords;
+import io.vedette.store.transaction.LockTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,8 @@ public final class Keyspace {
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
 
-/** Null unless a command runs that must be checked. */
-private KeyGuard guard;
+  /** Null unless a command runs that must be checked. */
+  private KeyGuard guard;
 
   private ExpiryListener expiryListener;
   private KeyListener keyListener;
@@ -177,21 +177,26 @@ private KeyGuard guard;
 
   /** Whether a key is another shard's, so that nobody may see it here. */
   public boolean hides(byte[] key, int offset, int length) {
-    return hidden != null && hidden.has(key, offset, length) && (guard == null || !guard.isShipped(key, offset, length));
+    return hidden != null
+        && hidden.has(key, offset, length)
+        && (guard == null || !guard.isShipped(key, offset, length));
   }
 
   /** The same of an entry. */
   public boolean hides(Object entry) {
-    return hidden != null && hides(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+    return hidden != null
+        && hides(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
   }
 
   /** Whether expiry and eviction must leave an entry alone: it is another shard's, or locked. */
   boolean isPinned(Object entry) {
     return hides(entry) || isLocked(entry);
-}
+  }
 
-boolean isLocked(Object entry) {
-return !locks.isEmpty() && locks.isLocked(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
+  boolean isLocked(Object entry) {
+    return !locks.isEmpty()
+        && locks.isLocked(
+            Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
   }
 
   /** Whether it makes no difference to anybody if an entry is deleted. */
@@ -290,13 +295,19 @@ return !locks.isEmpty() && locks.isLocked(Entry.keyBytes(entry), Entry.keyOffset
   }
 
   /** The keys that cross-shard transactions hold. */
-  public LockTable locks() { return locks; }
+  public LockTable locks() {
+    return locks;
+  }
 
   /** The commit records of transactions that this shard coordinates. */
-  public CommitRecords commitRecords() { return commitRecords; }
+  public CommitRecords commitRecords() {
+    return commitRecords;
+  }
 
   /** Sets the guard that sees every access to a key; null for none. */
-  public void guard(KeyGuard now) { guard = now; }
+  public void guard(KeyGuard now) {
+    guard = now;
+  }
 
   void beforeAccess(Database database, byte[] key, int offset, int length, boolean isWrite) {
     if (guard != null) {
@@ -451,7 +462,7 @@ return !locks.isEmpty() && locks.isLocked(Entry.keyBytes(entry), Entry.keyOffset
   /** Exchanges the contents of two databases. */
   public void swap(int first, int second) {
     if (first != second) {
-beforeReplacingDatabase();
+      beforeReplacingDatabase();
       database(first).swapWith(database(second));
       exchanged();
     }
@@ -459,7 +470,7 @@ beforeReplacingDatabase();
 
   /** Removes all keys of all databases; the work does not depend on their number. */
   public void clear() {
-beforeReplacingDatabase();
+    beforeReplacingDatabase();
     for (Database database : databases) {
       if (database != null && database.size() > 0) {
         database.empty();
@@ -476,7 +487,7 @@ beforeReplacingDatabase();
     libraries.replaceBy(other.libraries);
     scripts.replaceBy(other.scripts);
     locks.replaceBy(other.locks);
-commitRecords.replaceBy(other.commitRecords);
+    commitRecords.replaceBy(other.commitRecords);
     for (int i = 0; i < databases.length; i++) {
       Database theirs = i < other.databases.length ? other.databases[i] : null;
       if (theirs != null && theirs.size() > 0) {

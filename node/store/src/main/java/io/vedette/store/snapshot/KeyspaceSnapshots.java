@@ -1,6 +1,5 @@
 package io.vedette.store.snapshot;
 
-import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbDraftSink;
 import io.vedette.protocol.rdb.RdbSink;
@@ -11,6 +10,7 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.SnapshotCursor;
+import io.vedette.store.transaction.TransactionRecords;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -196,7 +196,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       }
       keyspace.scripts().all().forEach(script -> out.script(script.source()));
       if (slots.isEmpty()) {
-        TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords()).forEach(record -> out.aux(TransactionRecords.FIELD, record));
+        TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
+            .forEach(record -> out.aux(TransactionRecords.FIELD, record));
       }
       writeLibraries(out);
     }

@@ -1,6 +1,5 @@
 package io.vedette.store.snapshot;
 
-import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
@@ -13,6 +12,7 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.script.LibraryHeader;
+import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 
@@ -57,7 +57,8 @@ public final class SnapshotLoader implements RdbVisitor {
         keyspace.scripts().add(source, false);
       }
     } else if (name.equals(TransactionRecords.FIELD)) {
-      TransactionRecords.apply(value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
+      TransactionRecords.apply(
+          value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
     }
   }
 

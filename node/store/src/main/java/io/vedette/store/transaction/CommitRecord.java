@@ -33,7 +33,9 @@ public sealed interface CommitRecord {
   record Legacy(String id, List<KeyValue> values) implements CommitRecord {
     @Override
     public long payloadBytes() {
-      return values.stream().mapToLong(each -> each.key().name().length() + each.payload().length).sum();
+      return values.stream()
+          .mapToLong(each -> each.key().name().length() + each.payload().length)
+          .sum();
     }
 
     /** Returns the operations for all shards; each applies those on its own keys. */

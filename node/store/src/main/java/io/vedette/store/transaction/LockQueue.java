@@ -36,9 +36,11 @@ public final class LockQueue {
       this.scope = scope;
       this.isReservation = isReservation;
       this.granted = granted;
-}
+    }
 
-public boolean isGranted() { return isGranted; }
+    public boolean isGranted() {
+      return isGranted;
+    }
   }
 
   private final LockTable table;
@@ -100,8 +102,8 @@ public boolean isGranted() { return isGranted; }
   }
 
   /** Grants every request that can be granted now. */
-public void grant() {
-isChanged = false;
+  public void grant() {
+    isChanged = false;
     List<Request> waiting = List.copyOf(requests);
     Claimed claimed = new Claimed();
     if (reservations > 0) {
