@@ -87,7 +87,7 @@ final class StreamCopy {
   }
 
   /**
-   * Masters select a database within a transaction, which proxies do not allow: it begins behind
+   * Masters select a database within a transaction, which earlier proxies refuse: it begins after
    * that, and one over several databases becomes several.
    */
   private boolean bounds(String name) {

@@ -275,11 +275,6 @@ public final class ReplicaProgress {
     return cameWithSync;
   }
 
-  /** Whether it has reported its offsets on this connection. */
-  public boolean hasAcknowledged() {
-    return acknowledged;
-  }
-
   /** Bytes that it has executed. */
   public long appliedOffset() {
     return appliedOffset;
@@ -291,7 +286,7 @@ public final class ReplicaProgress {
   }
 
   /** Whether it has sent an acknowledgement on this connection. */
-  boolean hasAcknowledged() {
+  public boolean hasAcknowledged() {
     return acknowledged;
   }
 
