@@ -2,6 +2,7 @@ package io.vedette.deploy.process;
 
 import static io.vedette.deploy.process.Servers.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vedette.cluster.Folders;
 import io.vedette.cluster.client.Address;
@@ -14,7 +15,10 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +38,8 @@ class EarlierFilesIT {
   @CsvSource({
     "f105a3e/server-snapshot, no, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
     "f105a3e/server-snapshot, yes, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
-    "f105a3e/server-log, yes, 521e47938351cad69903b37dfade4fb9e610f96e"
+    "f105a3e/server-log, yes, 521e47938351cad69903b37dfade4fb9e610f96e",
+    "78e37f04/server-snapshot, no, b0ab8f651ac4312f7a76b347f449e37f98a3edfc"
   })
   void aServerLoadsFilesOfEveryType(String released, String appendOnly, String digest)
       throws IOException {
@@ -48,7 +53,44 @@ class EarlierFilesIT {
   /** Its nodes had append-only files; this up is not told so. */
   @Test
   void upGoesOnWithAClusterOfAnEarlierRelease() throws IOException {
-    Path dir = copy("f105a3e/cluster");
+    withCluster(
+        "f105a3e/cluster",
+        (_, proxy) ->
+            assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1")));
+  }
+
+  /** It was killed while a transfer from b to a had locked b, and it has leaked commit records. */
+  @Test
+  void transactionsOfFormat3AreResolved() throws IOException {
+    withCluster(
+        "78e37f04/cluster",
+        (cluster, proxy) -> {
+          for (String account : List.of("a", "b")) {
+            assertThat(Servers.call(proxy, "INCR", account)).isEqualTo(new Reply.Number(101));
+            assertThat(Servers.call(proxy, "GET", "{" + account + "}n"))
+                .isEqualTo(new Reply.Text("200"));
+          }
+          for (int shard = 0; shard < 3; shard++) {
+            Address master = cluster.masterOf(shard);
+            await()
+                .atMost(PATIENCE)
+                .untilAsserted(
+                    () ->
+                        assertThat(Servers.call(master, "INFO", "cluster").text())
+                            .contains("transaction_locks:0", "transaction_commit_records:0"));
+          }
+        });
+  }
+
+  private static void withCluster(String released, BiConsumer<TestDeployment, Address> check)
+      throws IOException {
+    Path dir = copy(released);
+    // Git keeps no file modes, and processes refuse secrets that others can read.
+    try (Stream<Path> files = Files.walk(dir)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+      }
+    }
     try (DirectoryStream<Path> files = Files.newDirectoryStream(dir.resolve("config"))) {
       for (Path file : files) {
         Files.writeString(file, Files.readString(file).replace("@DIR@", dir.toString()));
@@ -59,8 +101,7 @@ class EarlierFilesIT {
     try {
       Program.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
       assertThat(up.status()).as(up.text()).isZero();
-      Address proxy = ClusterState.load(dir).orElseThrow().proxy();
-      assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1"));
+      check.accept(TestDeployment.of(dir), ClusterState.load(dir).orElseThrow().proxy());
     } finally {
       cluster.destroy();
     }
