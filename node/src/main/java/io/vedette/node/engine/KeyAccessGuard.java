@@ -66,7 +66,7 @@ public final class KeyAccessGuard implements KeyGuard {
 
   /** Whether all keys that a command names are this shard's and unlocked. */
   public boolean hasKeysOf(CommandSpec spec, CommandBatch batch, int command) {
-    if (state.ownsAllSlots()) {
+    if (state.ownsAllSlots() && locks.isEmpty()) {
       return true;
     }
     for (int key : spec.keysIn(batch, command, 0)) {

@@ -47,15 +47,16 @@ final class LockAdmission {
   }
 
   /** A connection that watches keys serves one client of the proxy only. */
-  private static boolean isShared(Session session) {
+  private static boolean isShared(Session session, CommandSpec spec) {
     return session.proxy() != null
         && session.proxy().retriesLockedKeys()
-        && session.watches().size() == 0;
+        && session.watches().size() == 0
+        && !(spec != null && spec.name().equals("watch"));
   }
 
   /** Queues a command that must wait in place; returns false if it need not. */
   boolean tryQueue(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    LockScope scope = isShared(session) ? null : lockedScope(session, spec, batch, command);
+    LockScope scope = isShared(session, spec) ? null : lockedScope(session, spec, batch, command);
     LockQueue.Request request = waiting.get(session);
     if (request != null && (scope == null || request.isGranted())) {
       stopWaiting(session);
@@ -82,7 +83,7 @@ final class LockAdmission {
 
   /** Returns the error for a command on a shared connection, or null if it may run. */
   String refusal(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    LockScope scope = isShared(session) ? lockedScope(session, spec, batch, command) : null;
+    LockScope scope = isShared(session, spec) ? lockedScope(session, spec, batch, command) : null;
     if (scope == null) {
       return null;
     }

@@ -8,6 +8,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.LockTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class Speculation {
   private record Expiry(Runnable toReplicas, Runnable toSubscribers) {}
 
   private final CopyState state;
+  private final LockTable locks;
   private final WriteStream stream;
   private final HeldMessages messages;
   private final KeyUndo undo;
@@ -66,6 +68,7 @@ public final class Speculation {
 
   Speculation(Copy copy) {
     this.state = copy.state();
+    this.locks = copy.keyspace().locks();
     this.stream = copy.the(WriteStream.class);
     this.messages = copy.the(HeldMessages.class);
     this.undo = new KeyUndo(copy.keyspace());
@@ -75,7 +78,7 @@ public final class Speculation {
 
   /** Begins a client's script or transaction, inside a transaction of the stream. */
   public void begin(Session client) {
-    if (!state.ownsAllSlots()) {
+    if (!state.ownsAllSlots() || !locks.isEmpty()) {
       begin(client.proxy() != null);
     }
   }

@@ -199,8 +199,10 @@ final class CommandRouter implements CommandStart {
 
   /** Has one of the keys' shards coordinate the command. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    boolean hasUndeclaredKeys =
+        spec.runsScript() || routes.of(spec) == Route.SORT && SortPatterns.areIn(batch, command);
     CommandBatch judged =
-        spec.runsScript() ? ProxyUsers.judged(session.info(), batch, command) : null;
+        hasUndeclaredKeys ? ProxyUsers.judged(session.info(), batch, command) : null;
     ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
     CrossShardCommands joint =

@@ -7,17 +7,28 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.Speculation;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.Words;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.script.ScriptFlag;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 
 /** Calls a script or function for a client, and answers what comes out. Shard's thread only. */
 final class ScriptRunner {
   private static final int FIRST_KEY = 3;
+
+  /** A proxy takes these errors for a shard's refusal and sends the command again. */
+  private static final List<String> PROXY_ERRORS =
+      List.of(ProxyCommands.LOCKED, ProxyCommands.ELSEWHERE, ProxyCommands.STALE_PROXY);
+
+  /** So it does with these, which a script gets from its first write if the master steps down. */
+  private static final List<String> ROLE_ERRORS = List.of("READONLY", "LOADING", "MASTERDOWN");
 
   private final CopyState copy;
   private final ScriptPort port;
@@ -144,11 +155,27 @@ final class ScriptRunner {
       x.reply().truncate(before);
       fail(x, e.error());
     } finally {
+      if (x.mayBlock() && x.session().proxy() != null) {
+        maskRefusal(x.reply(), before);
+      }
       inVain = port.end(x);
       run.end();
     }
     if (inVain != null) {
       throw inVain;
+    }
+  }
+
+  /** Keeps an error that the script made up from getting the script executed twice. */
+  private void maskRefusal(ReplyBuffer out, int start) {
+    if (out.size() <= start || out.bytes()[start] != '-') {
+      return;
+    }
+    String error = Words.text(out.bytes(), start + 1, out.size() - start - 3);
+    if (PROXY_ERRORS.stream().anyMatch(error::startsWith)
+        || run.hasWritten && ROLE_ERRORS.stream().anyMatch(error::startsWith)) {
+      out.truncate(start);
+      out.line('-', Words.bytes("ERR " + error));
     }
   }
 

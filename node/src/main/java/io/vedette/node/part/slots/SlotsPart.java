@@ -236,7 +236,9 @@ public final class SlotsPart implements Part, SlotDuties {
 
   /** More of the other master's stream is here, which a leader may be waiting for. */
   private void answer() {
+    // A pending FLUSHALL that the old owner has already applied would delete the later writes too.
     if (asked == null
+        || copy.keyspace().locks().hasWholeShardLock()
         || arriving == null
         || !arriving.move().since().equals(asked.move())
         || !arriving.promise(asked.replicationId(), asked.offset(), asked.epoch())) {

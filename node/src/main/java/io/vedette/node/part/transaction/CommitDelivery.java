@@ -21,7 +21,7 @@ final class CommitDelivery {
   private static final long RESEND_MS = 500;
 
   /** A large record is given time to travel and to be applied at this rate. */
-  static final long BYTES_PER_MS = 10_000;
+  private static final long BYTES_PER_MS = PeerLinks.MIN_BYTES_PER_MS;
 
   private static final int RESP2 = 2;
 
@@ -67,7 +67,6 @@ final class CommitDelivery {
     Delivery delivery = new Delivery(record, operationsOf(record), protocol, policy);
     deliveries.put(record.id(), delivery);
     context.durability.awaitMajority(
-        policy,
         () -> {
           delivery.isDurable = true;
           send(delivery);
@@ -89,6 +88,10 @@ final class CommitDelivery {
   }
 
   private void send(Delivery delivery) {
+    if (delivery.pending.keySet().stream().anyMatch(context.peers::isBacklogged)) {
+      // Backpressure: a later tick sends it. Several large records at once would overflow the link.
+      return;
+    }
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
     delivery.pending.forEach(
         (shard, operations) ->
@@ -119,8 +122,7 @@ final class CommitDelivery {
     boolean isCommitted = record != null && operationsOf(record).containsKey(participant);
     if (!isCommitted && context.commands.mayWrite() && context.durability.hasMajority()) {
       context.logBarrier();
-      context.durability.awaitMajority(
-          ConfirmPolicy.NO, () -> context.peers.send(participant, new Abort(id)));
+      context.durability.awaitMajority(() -> context.peers.send(participant, new Abort(id)));
     }
   }
 

@@ -9,7 +9,6 @@ import io.vedette.node.part.transaction.PeerMessage.Committed;
 import io.vedette.node.part.transaction.PeerMessage.Prepared;
 import io.vedette.node.part.transaction.PeerMessage.Refused;
 import io.vedette.protocol.command.CommandFlag;
-import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
@@ -46,6 +45,9 @@ final class CoordinatedTransaction {
   private static final int MAX_ROUNDS = 100;
 
   private static final int MAX_UNDECLARED_KEYS = 10_000;
+
+  /** How long whole shards stay locked while one shard does not answer. There is no retry. */
+  private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
 
   private enum State {
     NEW,
@@ -133,8 +135,12 @@ final class CoordinatedTransaction {
 
   private void enter(State next) {
     state = next;
-    long transferMs = record == null ? 0 : record.payloadBytes() / CommitDelivery.BYTES_PER_MS;
-    deadlineMs = context.nowMs() + coordinator.timeoutMs() + transferMs;
+    long transferMs = record == null ? 0 : record.payloadBytes() / PeerLinks.MIN_BYTES_PER_MS;
+    boolean blocksShards = next == State.LOCKING && steps.needsAllShards();
+    deadlineMs =
+        blocksShards
+            ? context.nowMs() + WHOLE_SHARD_TIMEOUT_MS
+            : context.stepDeadlineMs() + transferMs;
   }
 
   // ---- locking
@@ -196,6 +202,11 @@ final class CoordinatedTransaction {
           fail(Refusals.retry(shard + " is unreachable or of an earlier release"));
       case Event.Drain _, Event.Demoted _ ->
           fail(Refusals.retry(context.shard() + " is handing over"));
+      case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
+          fail(
+              "MASTERDOWN "
+                  + locks.awaited()
+                  + " could not be locked in time: the transaction was not executed.");
       case Event.Tick _ when context.nowMs() >= deadlineMs ->
           fail(
               Refusals.retry(
@@ -233,6 +244,7 @@ final class CoordinatedTransaction {
             writtenShards.add(context.shard());
           }
           on(new Event.Executed());
+          context.wake();
         });
   }
 
@@ -294,15 +306,14 @@ final class CoordinatedTransaction {
     // A read lock is not durable, so every participant must confirm that it still held its lock.
     awaited.addAll(steps.isWrite() ? execution.operations().keySet() : locks.participants());
     locks.releaseExcept(awaited);
-    Runnable durable = () -> on(new Event.Durable());
+    Runnable durable =
+        context.durability.afterPolicy(
+            call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Event.Durable()));
     if (record != null) {
       writtenShards.addAll(awaited);
       coordinator.delivery.start(record, call.protocol(), call.policy(), durable);
     } else if (!context.copy.state().mayAcknowledge()) {
       giveUp(context.shard() + " lost its lease");
-    } else if (call.policy() != ConfirmPolicy.NO
-        || !writtenShards.isEmpty() && context.copy.state().holdsReplies()) {
-      context.durability.awaitPolicy(call.policy(), durable);
     } else {
       durable.run();
     }

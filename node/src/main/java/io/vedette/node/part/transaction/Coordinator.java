@@ -1,7 +1,6 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.Confirmation;
-import io.vedette.node.part.confirm.ConfirmDirectives;
 import io.vedette.node.part.transaction.CoordinatedTransaction.Event;
 import io.vedette.node.part.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.part.transaction.PeerMessage.Inquire;
@@ -20,9 +19,6 @@ import java.util.Map;
  * shard's thread.
  */
 final class Coordinator {
-  /** How long a transaction may wait for its next event, unless confirm-timeout-ms is longer. */
-  private static final long STEP_TIMEOUT_MS = 5_000;
-
   private static final int WAIT_ID = 2;
   private static final int FIRST_CHUNK = 3;
 
@@ -37,7 +33,6 @@ final class Coordinator {
   private final String idPrefix;
 
   private long lastId;
-  private long timeoutMs;
 
   Coordinator(
       TransactionContext context,
@@ -50,10 +45,6 @@ final class Coordinator {
     this.results = results;
     this.idPrefix =
         Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
-    context
-        .copy
-        .settings()
-        .follow(ConfirmDirectives.TIMEOUT, ms -> timeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }
 
   /** Handles {@code VEDETTE TRANSACT}. */
@@ -113,10 +104,6 @@ final class Coordinator {
 
   void unregister(String id) {
     running.remove(id);
-  }
-
-  long timeoutMs() {
-    return timeoutMs;
   }
 
   boolean isIdle() {

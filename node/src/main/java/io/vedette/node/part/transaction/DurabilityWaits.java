@@ -12,12 +12,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs actions once the replication stream, as far as it was written, is durable enough.
+ * Runs actions once the replication stream is durable enough. All waits of one turn share one
+ * request to the replicas and one fsync. Confined to the shard's thread.
  *
  * <p>A record of two-phase commit must survive whatever the other shards' records survive,
- * regardless of the client's policy. It waits for a majority of the shard's copies, and for their
- * disks if they keep an append-only file. All waits of one turn share one request to the replicas
- * and one fsync. Confined to the shard's thread.
+ * regardless of the client's policy. It waits without a time limit for a majority of the shard's
+ * copies, and for their disks if the master keeps an append-only file. A reply waits for the
+ * client's policy, and only for as long as the client does.
  */
 final class DurabilityWaits {
   private static final long ASK_TIMEOUT_MS = 100;
@@ -37,27 +38,21 @@ final class DurabilityWaits {
         }
       };
 
-  private record Wait(long offset, Runnable action) {}
+  private record RecordWait(long offset, Runnable action) {}
 
-  /** The waits with the same requirements, in the order of their offsets. */
-  private static final class Level {
-    private final ConfirmPolicy policy;
-    private final boolean needsMajority;
-    private final ArrayDeque<Wait> waits = new ArrayDeque<>();
-    private boolean mustAsk;
-
-    Level(ConfirmPolicy policy, boolean needsMajority) {
-      this.policy = policy;
-      this.needsMajority = needsMajority;
-    }
-  }
+  private record ReplyWait(
+      long offset, ConfirmPolicy policy, boolean needsDisk, long deadlineMs, Runnable action) {}
 
   private final Copy copy;
   private final Replication replication;
   private final Durability disk;
-  private final List<Level> levels = new ArrayList<>();
+
+  /** In the order of their offsets. */
+  private final ArrayDeque<RecordWait> records = new ArrayDeque<>();
+
+  private final List<ReplyWait> replies = new ArrayList<>();
+  private boolean mustAsk;
   private int copies = 1;
-  private int size;
 
   DurabilityWaits(Copy copy) {
     this.copy = copy;
@@ -71,137 +66,123 @@ final class DurabilityWaits {
   }
 
   boolean isEmpty() {
-    return size == 0;
+    return records.isEmpty() && replies.isEmpty();
   }
 
-  /** Waits for what the client's policy and {@code appendfsync} require. */
-  void awaitPolicy(ConfirmPolicy policy, Runnable action) {
-    add(policy, false, action).mustAsk = true;
+  /** Whether a record is not known to be durable yet. */
+  boolean hasRecords() {
+    return !records.isEmpty();
   }
 
-  /** Waits for that, and for a majority. */
-  void awaitMajority(ConfirmPolicy policy, Runnable action) {
-    add(policy, true, action).mustAsk = true;
+  // ---- waiting
+
+  /** Waits until a majority has everything that was written so far. */
+  void awaitMajority(Runnable action) {
+    awaitMajorityLazily(action);
+    mustAsk = true;
   }
 
   /** Waits for a majority without asking before the next tick, since no client waits. */
   void awaitMajorityLazily(Runnable action) {
-    add(ConfirmPolicy.NO, true, action);
+    records.add(new RecordWait(replication.writtenOffset(), action));
   }
 
-  private Level add(ConfirmPolicy policy, boolean needsMajority, Runnable action) {
-    Level level = level(policy, needsMajority);
-    level.waits.add(new Wait(replication.writtenOffset(), action));
-    size++;
-    return level;
-  }
-
-  private Level level(ConfirmPolicy policy, boolean needsMajority) {
-    for (Level level : levels) {
-      if (level.policy == policy && level.needsMajority == needsMajority) {
-        return level;
+  /**
+   * Returns a task that runs the action once everything written so far meets a policy. It does so
+   * at once if it can, and never after the deadline.
+   *
+   * @param wrote whether {@code appendfsync always} applies too
+   */
+  Runnable afterPolicy(ConfirmPolicy policy, boolean wrote, long deadlineMs, Runnable action) {
+    boolean needsDisk = policy.wantsDisk() || wrote && copy.state().holdsReplies();
+    ReplyWait wait =
+        new ReplyWait(replication.writtenOffset(), policy, needsDisk, deadlineMs, action);
+    return () -> {
+      if (isMet(wait)) {
+        action.run();
+      } else {
+        replies.add(wait);
+        mustAsk = true;
       }
-    }
-    levels.add(new Level(policy, needsMajority));
-    return levels.getLast();
+    };
   }
 
-  /** Whether an action is ready to run. */
+  // ---- releasing
+
+  /** Whether an action is ready to run. This is asked after every message. */
   boolean hasReady() {
-    return size > 0 && readyLevel() != null;
+    return isFirstRecordDurable() || !replies.isEmpty() && replies.stream().anyMatch(this::isMet);
   }
 
-  /** Runs the actions of one level that are ready; returns whether there were any. */
+  /** Runs the actions that are ready; returns whether there were any. */
   boolean release() {
-    Level level = size == 0 ? null : readyLevel();
-    if (level == null) {
+    if (isFirstRecordDurable()) {
+      long durable = majorityOffset();
+      while (!records.isEmpty() && records.element().offset <= durable) {
+        records.remove().action.run();
+      }
+      return true;
+    }
+    if (replies.isEmpty()) {
       return false;
     }
-    long durable = durableOffset(level);
-    while (!level.waits.isEmpty() && level.waits.element().offset <= durable) {
-      size--;
-      level.waits.remove().action.run();
-    }
-    return true;
+    List<ReplyWait> met = new ArrayList<>();
+    replies.removeIf(wait -> isMet(wait) && met.add(wait));
+    met.forEach(wait -> wait.action.run());
+    return !met.isEmpty();
   }
 
-  private Level readyLevel() {
-    for (Level level : levels) {
-      Wait first = level.waits.peek();
-      // Counting acknowledgements allocates nothing, and this runs after every message.
-      if (first != null
-          && replication.replicas().acknowledged(first.offset) >= replicas(level)
-          && first.offset <= durableOffset(level)) {
-        return level;
-      }
-    }
-    return null;
+  private boolean isFirstRecordDurable() {
+    RecordWait first = records.peek();
+    // The count of acknowledgements rules most calls out, and allocates nothing.
+    return first != null
+        && replication.replicas().acknowledged(first.offset) >= copies / 2
+        && first.offset <= majorityOffset();
   }
 
-  private int replicas(Level level) {
-    return Math.max(level.policy.replicas(copies), level.needsMajority ? copies / 2 : 0);
+  private boolean isMet(ReplyWait wait) {
+    int needed = wait.policy.replicas(copies);
+    return (!wait.needsDisk || disk.durableOffset() >= wait.offset)
+        && (needed == 0
+            || replication.replicas().heldBy(needed, wait.policy.wantsDisk()) >= wait.offset);
   }
 
-  private boolean needsDisk(Level level) {
-    return level.policy.wantsDisk()
-        || copy.state().holdsReplies()
-        || level.needsMajority && disk.isEnabled() && disk.durableOffset() >= 0;
-  }
-
-  private long durableOffset(Level level) {
-    long offset = needsDisk(level) ? disk.durableOffset() : Long.MAX_VALUE;
-    int confirming = level.policy.replicas(copies);
-    if (confirming > 0) {
-      offset =
-          Math.min(offset, replication.replicas().heldBy(confirming, level.policy.wantsDisk()));
-    }
-    return level.needsMajority ? Math.min(offset, majorityOffset(needsDisk(level))) : offset;
-  }
-
-  /** Returns the highest offset that enough members hold; -1 if too few are connected. */
-  private long majorityOffset(boolean onDisk) {
+  /** Returns the highest offset that a majority holds; -1 if too few replicas are connected. */
+  private long majorityOffset() {
+    boolean onDisk = disk.isEnabled();
+    long local = onDisk ? disk.durableOffset() : Long.MAX_VALUE;
     int needed = copies / 2;
     if (needed == 0) {
-      return Long.MAX_VALUE;
+      return local;
     }
     List<ReplicaProgress> members = members();
-    if (members.size() < needed) {
+    long[] offsets = new long[members.size()];
+    Arrays.setAll(offsets, i -> heldOffset(members.get(i), onDisk));
+    Arrays.sort(offsets);
+    return offsets.length < needed ? -1 : Math.min(local, offsets[offsets.length - needed]);
+  }
+
+  private static long heldOffset(ReplicaProgress replica, boolean onDisk) {
+    if (replica.state() != ReplicaProgress.State.ONLINE) {
       return -1;
     }
-    // A replica without an append-only file counts by its memory, but only if it has to.
-    List<ReplicaProgress> withFile = onDisk ? withFile(members) : List.of();
-    long applied = highestHeld(members, needed, false);
-    return withFile.isEmpty()
-        ? applied
-        : Math.min(applied, highestHeld(withFile, Math.min(needed, withFile.size()), true));
-  }
-
-  private static List<ReplicaProgress> withFile(List<ReplicaProgress> replicas) {
-    return replicas.stream()
-        .filter(each -> each.fsyncedOffset() >= 0 || !each.hasAcknowledged())
-        .toList();
-  }
-
-  private static long highestHeld(List<ReplicaProgress> replicas, int count, boolean onDisk) {
-    long[] offsets = new long[replicas.size()];
-    Arrays.setAll(
-        offsets, i -> onDisk ? replicas.get(i).fsyncedOffset() : replicas.get(i).appliedOffset());
-    Arrays.sort(offsets);
-    return offsets[offsets.length - count];
+    return onDisk ? replica.fsyncedOffset() : replica.appliedOffset();
   }
 
   /** Returns the connected replicas that sentinels could promote. Only those know an epoch. */
   private List<ReplicaProgress> members() {
     List<ReplicaProgress> members = new ArrayList<>();
     for (ReplicaProgress replica : replication.replicas().attached()) {
-      if (replica.knownEpoch() > 0 && replica.state() == ReplicaProgress.State.ONLINE) {
+      if (replica.knownEpoch() > 0) {
         members.add(replica);
       }
     }
     return members;
   }
 
-  /** Returns why a record written now might not survive a failover; null if it can. */
+  // ---- admission
+
+  /** Returns why a record written now might not survive a failover; null if it would. */
   String whyUnsafe() {
     List<ReplicaProgress> members = members();
     for (ReplicaProgress member : members) {
@@ -209,43 +190,65 @@ final class DurabilityWaits {
         return "has a replica of an earlier release";
       }
     }
-    return members.size() < copies / 2 ? "has too few connected replicas for a majority" : null;
+    return whyNoMajority(members);
   }
 
-  /** Whether enough replicas are connected for a majority. */
+  /** Whether a record written now can be expected to become durable. */
   boolean hasMajority() {
-    return members().size() >= copies / 2;
+    return whyNoMajority(members()) == null;
   }
+
+  private String whyNoMajority(List<ReplicaProgress> members) {
+    int online = 0;
+    int withFile = 0;
+    for (ReplicaProgress member : members) {
+      if (member.state() == ReplicaProgress.State.ONLINE) {
+        online++;
+        withFile += member.fsyncedOffset() >= 0 || !member.hasAcknowledged() ? 1 : 0;
+      }
+    }
+    if (online < copies / 2) {
+      return "has too few connected replicas for a majority";
+    }
+    boolean lacksFiles = disk.isEnabled() && (disk.durableOffset() < 0 || withFile < copies / 2);
+    return lacksFiles ? "has no complete append-only file on a majority of its copies" : null;
+  }
+
+  // ---- asking
 
   /** Asks the replicas and the disk on behalf of all new waits. */
   void ask() {
-    for (Level level : levels) {
-      if (level.mustAsk && !level.waits.isEmpty()) {
-        ask(level, level.waits.getLast().offset);
-      }
-      level.mustAsk = false;
+    if (!mustAsk || isEmpty()) {
+      mustAsk = false;
+      return;
     }
-  }
-
-  private void ask(Level level, long offset) {
-    long nowMs = copy.clock().monotonicMs();
-    int needed = replicas(level);
+    mustAsk = false;
+    int needed = records.isEmpty() ? 0 : copies / 2;
+    boolean needsDisk = !records.isEmpty() && disk.isEnabled();
+    for (ReplyWait wait : replies) {
+      needed = Math.max(needed, wait.policy.replicas(copies));
+      needsDisk |= wait.needsDisk;
+    }
     // Other replicas, such as an import, must not answer in place of the members.
-    int others = needed == 0 ? 0 : replication.replicas().attached().size() - members().size();
-    replication.await(QUESTION, offset, needed + others, ASK_TIMEOUT_MS, nowMs);
-    if (needsDisk(level)) {
-      replication.durableWaits().await(QUESTION, offset, 1, needed + others, ASK_TIMEOUT_MS, nowMs);
+    needed += needed == 0 ? 0 : replication.replicas().attached().size() - members().size();
+    long offset = replication.writtenOffset();
+    long nowMs = copy.clock().monotonicMs();
+    replication.await(QUESTION, offset, needed, ASK_TIMEOUT_MS, nowMs);
+    if (needsDisk) {
+      replication.durableWaits().await(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS, nowMs);
     }
   }
 
-  /** Has the next {@link #ask} repeat every question. */
+  /** Drops overdue replies, and has the next {@link #ask} repeat the question. */
   void tick() {
-    levels.forEach(level -> level.mustAsk = true);
+    long nowMs = copy.clock().monotonicMs();
+    replies.removeIf(wait -> nowMs > wait.deadlineMs);
+    mustAsk = true;
   }
 
   /** Drops all waits without running their actions. */
   void clear() {
-    levels.clear();
-    size = 0;
+    records.clear();
+    replies.clear();
   }
 }

@@ -96,8 +96,10 @@ final class EffectRouter implements ShippedKeys {
       return false;
     }
     writtenKeys.forEach(key -> checkMemory(ownerOf(key), x.spec()));
-    if (accessedShards.size() == 1) {
-      add(first, true, database, effectOf(x));
+    // A command can change data without an effect, as XREADGROUP does with delivery counts.
+    byte[] effect = accessedShards.size() == 1 ? effectOf(x) : new byte[0];
+    if (effect.length > 0) {
+      add(first, true, database, effect);
     } else if (ElementMove.isMove(x.spec())) {
       ElementMove move = ElementMove.of(x);
       add(ownerOf(x, ElementMove.SOURCE), true, database, move.remove());

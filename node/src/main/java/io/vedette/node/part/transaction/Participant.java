@@ -124,11 +124,16 @@ final class Participant {
     String id = prepare.id();
     boolean isWrite = prepare.scope().isExclusive();
     List<KeyValue> values;
+    // Its own lock would keep an expired key from being deleted before it is shipped as absent.
+    Lock held = context.locks.remove(id);
     try {
       context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
       check(prepare);
       values = ValueShipping.read(context, prepare);
     } catch (CommandError e) {
+      if (held != null) {
+        context.locks.put(held);
+      }
       refuse(coordinator, id, e.getMessage());
       return;
     }
@@ -137,8 +142,7 @@ final class Participant {
     Prepared vote = new Prepared(id, isWrite && runner.lacksMemory(0), values);
     if (isWrite) {
       context.log(TransactionRecords.prepare(lock));
-      context.durability.awaitMajority(
-          prepare.policy(), () -> context.peers.send(coordinator, vote));
+      context.durability.awaitMajority(() -> context.peers.send(coordinator, vote));
     } else {
       context.peers.send(coordinator, vote);
     }
@@ -182,12 +186,8 @@ final class Participant {
     } else {
       Committed result =
           new Committed(commit.id(), runner.commit(lock, commit.protocol(), commit.operations()));
-      if (commit.policy() == ConfirmPolicy.NO) {
-        context.peers.send(coordinator, result);
-      } else {
-        context.durability.awaitPolicy(
-            commit.policy(), () -> context.peers.send(coordinator, result));
-      }
+      Runnable reply = () -> context.peers.send(coordinator, result);
+      context.durability.afterPolicy(commit.policy(), false, context.stepDeadlineMs(), reply).run();
     }
   }
 
@@ -211,8 +211,7 @@ final class Participant {
     Lock lock = context.locks.get(commit.id());
     if (lock == null) {
       context.logBarrier();
-      context.durability.awaitMajority(
-          commit.policy(), () -> peers.send(coordinator, acknowledged));
+      context.durability.awaitMajority(() -> peers.send(coordinator, acknowledged));
       return;
     }
     Committed result =
@@ -222,12 +221,13 @@ final class Participant {
       context.durability.awaitMajorityLazily(() -> peers.sendLazily(coordinator, acknowledged));
     } else {
       // A new master would run the commands again, and SPOP or XADD would then give other results.
-      context.durability.awaitMajority(
-          commit.policy(),
+      Runnable reply =
           () -> {
             peers.send(coordinator, result);
             peers.send(coordinator, acknowledged);
-          });
+          };
+      context.durability.awaitMajority(
+          context.durability.afterPolicy(commit.policy(), true, context.stepDeadlineMs(), reply));
     }
   }
 

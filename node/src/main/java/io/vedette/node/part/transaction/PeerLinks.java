@@ -21,20 +21,26 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All messages of one turn leave in one write, as {@code VEDETTE PEER <from> <MORE|LAST>
  * <chunk>} commands that have no reply unless they fail. A connection opens with {@code VEDETTE
- * PEER <from> HELLO <to>}. When it fails, its messages are dropped and the failure is reported.
- * Confined to the shard's thread.
+ * PEER <from> HELLO <to>}, which is repeated as a heartbeat while messages are sent. When it fails,
+ * its messages are dropped and the failure is reported. Confined to the shard's thread.
  */
 final class PeerLinks {
   static final String HELLO = "HELLO";
   static final String MORE = "MORE";
   static final String LAST = "LAST";
 
+  /** Timeouts allow for large messages to travel and to be applied at this rate. */
+  static final long MIN_BYTES_PER_MS = 10_000;
+
   /** Less than the smallest {@code proto-max-bulk-len}. */
   private static final int CHUNK_BYTES = 512 * 1024;
 
   private static final long MAX_UNSENT_BYTES = 2 * Refusals.MAX_SHIPPED_BYTES;
+  private static final long BACKLOGGED_BYTES = 16L << 20;
   private static final long RECONNECT_MS = 10;
-  private static final long HANDSHAKE_TIMEOUT_MS = 2_000;
+  private static final long HEARTBEAT_MS = 500;
+  private static final long REPLY_TIMEOUT_MS = 2_000;
+  private static final int MAX_OVERDUE_TICKS = 2;
   private static final long IDLE_TIMEOUT_MS = 30_000;
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -119,12 +125,10 @@ final class PeerLinks {
     }
   }
 
-  /** Drops the connection to a shard that does not answer. */
-  void reset(String shard) {
+  /** Whether so much waits to be sent to a shard that large messages should be held back. */
+  boolean isBacklogged(String shard) {
     Link link = links.get(shard);
-    if (link != null) {
-      link.fail();
-    }
+    return link != null && link.backlogBytes() > BACKLOGGED_BYTES;
   }
 
   /** Drops all connections and messages. */
@@ -149,7 +153,13 @@ final class PeerLinks {
     private int generation;
 
     /** Nothing is sent before the handshake ends, since limits are tight before AUTH. */
-    private int handshakeReplies;
+    private boolean isOpen;
+
+    private int awaitedReplies;
+    private long helloAtMs;
+    private long replyDeadlineMs;
+    private long bytesSinceHello;
+    private int overdueTicks;
 
     private long usedAtMs;
     private long reconnectAtMs = Long.MIN_VALUE;
@@ -166,17 +176,22 @@ final class PeerLinks {
       }
       if (connection == null) {
         connect();
-      } else if (connection.unsentBytes() + queued.size() > MAX_UNSENT_BYTES) {
+      } else if (backlogBytes() > MAX_UNSENT_BYTES) {
         fail();
-      } else if (handshakeReplies == 0) {
+      } else if (isOpen) {
         write();
       }
+    }
+
+    long backlogBytes() {
+      return queued.size() + (connection == null ? 0 : connection.unsentBytes());
     }
 
     private void write() {
       byte[] bytes = queued.toByteArray();
       clearQueue();
       usedAtMs = nowMs.getAsLong();
+      bytesSinceHello += bytes.length;
       PeerConnector.Connection open = connection;
       for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
         int to = Math.min(bytes.length, from + CHUNK_BYTES);
@@ -201,10 +216,19 @@ final class PeerLinks {
       }
       connection = connector.connect(endpoint, new Events(generation));
       byte[] auth = login.get();
-      handshakeReplies = auth.length == 0 ? 1 : 2;
       if (auth.length > 0) {
+        awaitedReplies++;
         connection.send(auth);
       }
+      sendHello();
+    }
+
+    private void sendHello() {
+      helloAtMs = nowMs.getAsLong();
+      replyDeadlineMs = helloAtMs + REPLY_TIMEOUT_MS + bytesSinceHello / MIN_BYTES_PER_MS;
+      bytesSinceHello = 0;
+      overdueTicks = 0;
+      awaitedReplies++;
       connection.send(command(HELLO, Words.bytes(shard)));
     }
 
@@ -220,18 +244,28 @@ final class PeerLinks {
         fail();
         return;
       }
-      handshakeReplies -= (int) text.chars().filter(c -> c == '\n').count();
-      markDirty(this);
+      awaitedReplies -= (int) text.chars().filter(c -> c == '\n').count();
+      if (!isOpen && awaitedReplies == 0) {
+        isOpen = true;
+        markDirty(this);
+      }
     }
 
     void tick() {
-      long idleMs = nowMs.getAsLong() - usedAtMs;
-      if (connection != null && handshakeReplies != 0 && idleMs > HANDSHAKE_TIMEOUT_MS) {
+      long now = nowMs.getAsLong();
+      // After a stall of this thread the reply may be waiting unread, so more ticks must pass.
+      if (awaitedReplies > 0 && now > replyDeadlineMs && ++overdueTicks > MAX_OVERDUE_TICKS) {
         fail();
-      } else if (queued.size() > 0) {
-        markDirty(this);
-      } else if (connection != null && idleMs > IDLE_TIMEOUT_MS) {
+      } else if (isOpen
+          && awaitedReplies == 0
+          && bytesSinceHello > 0
+          && now - helloAtMs >= HEARTBEAT_MS) {
+        sendHello();
+      } else if (isOpen && queued.size() == 0 && now - usedAtMs > IDLE_TIMEOUT_MS) {
         disconnect();
+      }
+      if (queued.size() > 0) {
+        markDirty(this);
       }
     }
 
@@ -243,6 +277,9 @@ final class PeerLinks {
 
     void disconnect() {
       generation++;
+      isOpen = false;
+      awaitedReplies = 0;
+      bytesSinceHello = 0;
       clearQueue();
       PeerConnector.Connection open = connection;
       connection = null;

@@ -3,6 +3,7 @@ package io.vedette.node.part.transaction;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.WriteStream;
+import io.vedette.node.part.confirm.ConfirmDirectives;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.slot.Slots;
@@ -19,6 +20,9 @@ import java.util.Collection;
 
 /** What the coordinator and the participant of one shard copy share. Confined to its thread. */
 final class TransactionContext {
+  /** How long a transaction may wait for its next event, unless confirm-timeout-ms is longer. */
+  private static final long STEP_TIMEOUT_MS = 5_000;
+
   final Copy copy;
   final LockTable locks;
   final LockQueue queue;
@@ -37,6 +41,7 @@ final class TransactionContext {
 
   private Topology topology = Topology.none();
   private boolean isDraining;
+  private long stepTimeoutMs;
 
   /**
    * Creates the context.
@@ -53,6 +58,8 @@ final class TransactionContext {
     this.queue = copy.the(LockQueue.class);
     this.commands = copy.the(InternalCommands.class);
     this.durability = new DurabilityWaits(copy);
+    copy.settings()
+        .follow(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }
 
   /** The protocol's commands carry other commands, which only such a user may run. */
@@ -80,6 +87,11 @@ final class TransactionContext {
     return copy.clock().monotonicMs();
   }
 
+  /** Returns when a step that begins now times out. */
+  long stepDeadlineMs() {
+    return nowMs() + stepTimeoutMs;
+  }
+
   boolean isMaster() {
     return stream.isMaster();
   }
@@ -102,6 +114,11 @@ final class TransactionContext {
   /** Runs a task after the current one, and never while a script is paused. */
   void post(Runnable task) {
     tasks.add(task);
+    wake.run();
+  }
+
+  /** Has queued messages, results and questions sent, when they were queued outside a task. */
+  void wake() {
     wake.run();
   }
 

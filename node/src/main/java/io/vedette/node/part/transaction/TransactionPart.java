@@ -249,8 +249,9 @@ public final class TransactionPart implements Part {
     }
     context.durability.tick();
     schedule();
-    boolean isDurable = context.durability.isEmpty() && !participant.hasDecisions();
-    boolean isIdle = isDurable && coordinator.isIdle() && !context.hasTasks();
+    boolean isDurable = !context.durability.hasRecords() && !participant.hasDecisions();
+    boolean isIdle =
+        isDurable && context.durability.isEmpty() && coordinator.isIdle() && !context.hasTasks();
     if (!isIdle && nowMs - drainSinceMs < MAX_DRAIN_WAIT_MS) {
       return false;
     }

@@ -63,6 +63,11 @@ abstract class StandIn implements Asker, WaitPlace {
     return session.info().isGone();
   }
 
+  @Override
+  public final boolean hasAbandoned(Pending pending) {
+    return session.hasLeft() && pending.isWrite();
+  }
+
   /** Does something later; returns what calls that off. */
   public final Runnable after(long delayMs, Runnable task) {
     return core.after(delayMs, task);

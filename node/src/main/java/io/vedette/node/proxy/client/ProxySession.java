@@ -161,6 +161,16 @@ public final class ProxySession implements Asker {
     closingAfterThis = true;
   }
 
+  /** Whether the client sends nothing more, or is gone. */
+  public boolean hasLeft() {
+    return ended || forgotten;
+  }
+
+  @Override
+  public boolean hasAbandoned(Pending pending) {
+    return hasLeft() && pending.mayWaitForKeys();
+  }
+
   /** Whether a command has to wait because earlier ones are not answered. */
   public boolean hasUnanswered() {
     return !replies.isEmpty();

@@ -17,6 +17,11 @@ public interface Asker {
   /** Its transaction was void, for the scripts in it need these keys of other shards. */
   void lacks(List<byte[]> keys);
 
+  /** Whether a request would take an element for a client that has disconnected. */
+  default boolean hasAbandoned(Pending pending) {
+    return false;
+  }
+
   /** Its next commands start when all so far are answered. */
   void waitForAnswers();
 

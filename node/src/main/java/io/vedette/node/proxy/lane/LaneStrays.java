@@ -111,6 +111,7 @@ final class LaneStrays {
   private void send(List<Pending> all) {
     Map<Asker, List<Pending>> behind = new IdentityHashMap<>();
     List<LockedCommand> locked = new ArrayList<>();
+    List<Pending> lacking = new ArrayList<>();
     for (Pending pending : all) {
       List<Pending> waiting = pending.isOwn() ? null : behind.get(pending.client);
       boolean isVoid = isOfWatch(pending) && lane.watchBroken();
@@ -123,7 +124,7 @@ final class LaneStrays {
         List<Pending> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
-        core.sendHome(lane, pending);
+        lacking.add(pending);
       } else if (pending.isOwn() || !isVoid && core.isAtHome(lane, pending.commands())) {
         lane.takeBack(pending);
       } else if (pending.kind == Kind.WAIT) {
@@ -137,6 +138,8 @@ final class LaneStrays {
         core.sendHome(lane, pending);
       }
     }
+    // These can fail at once, so the lists of what waits behind them must be complete first.
+    lacking.forEach(pending -> core.sendHome(lane, pending));
     locked.forEach(LockedCommand::reserve);
   }
 }

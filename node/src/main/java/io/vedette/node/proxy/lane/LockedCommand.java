@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * proxy, with what its client pipelined behind it, while the lane serves other clients.
  */
 final class LockedCommand {
+  private static final String ABANDONED =
+      "UNBLOCKED The client left while the keys were locked: the command was not executed.";
+
   private final LaneHost core;
   private final ShardLane lane;
   private final Pending refused;
@@ -63,6 +66,13 @@ final class LockedCommand {
     } else {
       lane.release(refused);
       core.fail(refused, LaneErrors.lockedTooLong(lane.shard().name(), core.parking().timeoutMs()));
+    }
+    List<Pending> abandoned =
+        behind.stream().filter(each -> each.client.hasAbandoned(each)).toList();
+    behind.removeAll(abandoned);
+    for (Pending pop : abandoned) {
+      lane.release(pop);
+      core.fail(pop, ABANDONED);
     }
     resend.accept(behind);
     if (isReserved) {

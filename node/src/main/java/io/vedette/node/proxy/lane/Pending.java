@@ -161,7 +161,7 @@ public final class Pending {
     }
   }
 
-  boolean isWrite() {
+  public boolean isWrite() {
     return kind == Kind.WRITE
         || kind == Kind.WATCHED_EXEC
         || kind == Kind.BLOCKING

@@ -63,6 +63,8 @@ final class ShardsRig {
     final ShardRig.Connection end;
     final ArrayDeque<byte[]> requests = new ArrayDeque<>();
 
+    boolean isSilent;
+
     PeerWire(ShardRig from, int to, PeerConnector.Listener listener) {
       this.from = from;
       this.to = to;
@@ -71,7 +73,7 @@ final class ShardsRig {
     }
 
     void deliver() {
-      if (!requests.isEmpty() && !deaf.contains(to)) {
+      if (!requests.isEmpty() && !deaf.contains(to) && !isSilent) {
         end.offer(requests.remove());
       }
       byte[] reply = end.takeBytes();
@@ -221,6 +223,11 @@ final class ShardsRig {
     if (!open.isEmpty()) {
       lose(open.get(random.nextInt(open.size())));
     }
+  }
+
+  /** The open connections between shards deliver nothing more, and nobody is told. */
+  void silencePeerConnections() {
+    peerWires.forEach(wire -> wire.isSilent = true);
   }
 
   /** A connection between two shards breaks. */

@@ -11,6 +11,8 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cross-shard transactions together with other features, each held at a chosen step. Keys tagged b
@@ -131,6 +133,66 @@ class TransactionFaultsTest {
 
     assertThat(finish(client)).isEqualTo(":2");
     assertThat(rig.call(client, "GET b", "TTL b")).isEqualTo("$1|2|:-1");
+  }
+
+  @Test
+  void anExpiredKeyThatAScriptDiscoversStartsEmpty() {
+    rig.call(client, "SET b 41 PX 50");
+    shardB.keyspace.expiresUnasked(false);
+    shardB.nowMs += 100;
+
+    assertThat(
+            rig.call(
+                client,
+                "MULTI",
+                "GET a",
+                "EXISTS b",
+                "EVAL return(redis.call('incr','b')) 0",
+                "EXEC"))
+        .endsWith(":0|:1");
+    assertThat(rig.call(client, "GET b")).isEqualTo("$1|1");
+  }
+
+  @Test
+  void aPopThatWaitedForALockTakesNothingForAClientThatLeft() {
+    prepareOnShardB("MULTI", "INCR a", "RPUSH b job", "EXEC");
+    other.send("BLPOP b 0");
+    rig.call(rig.proxies.getFirst().client(), "GET {b}x", "GET {b}y");
+    other.session.onEnded();
+    finish(client);
+    finish(other);
+
+    assertThat(rig.call(client, "LLEN b")).isEqualTo(":1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"VEDETTELOCKED", "ELSEWHERE", "STALEPROXY", "READONLY"})
+  void aScriptCannotPassItsErrorOffAsARefusal(String code) {
+    String script = "EVAL redis.call('incr',KEYS[1])return{err=ARGV[1]} 1 b " + code;
+
+    assertThat(rig.call(client, script, "GET b")).isEqualTo("-ERR " + code + "|$1|1");
+  }
+
+  @Test
+  void sortPatternsNeedPermissionAcrossShardsToo() {
+    rig.call(
+        client, "RPUSH app:{b}l 1", "SET secret:{b}1 x", "ACL SETUSER ann on nopass ~app:* +@all");
+    rig.call(other, "AUTH ann any");
+
+    assertThat(rig.call(other, "SORT app:{b}l GET secret:{b}* STORE app:{a}"))
+        .startsWith("-ERR GET option of SORT denied");
+    assertThat(rig.call(client, "EXISTS app:{a}")).isEqualTo(":0");
+  }
+
+  @Test
+  void aSilentConnectionBetweenMastersIsReplaced() {
+    prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
+    rig.silencePeerConnections();
+
+    assertThat(finish(client)).containsAnyOf("*2|:1|:1", "-TRYAGAIN");
+    assertThat(rig.call(client, "MULTI", "DEL a", "DEL b", "EXEC"))
+        .containsAnyOf("*2|:1|:1", "*2|:0|:0");
+    rig.awaitRest();
   }
 
   @Test

@@ -23,6 +23,11 @@ public final class LockTable {
     return byId.isEmpty();
   }
 
+  /** Whether a transaction locks the whole shard. */
+  public boolean hasWholeShardLock() {
+    return !wholeShard.isEmpty();
+  }
+
   /** Returns the lock of a transaction, or null. */
   public Lock get(String id) {
     return byId.get(id);
