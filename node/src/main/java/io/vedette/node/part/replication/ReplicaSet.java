@@ -9,6 +9,7 @@ import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -344,11 +345,14 @@ public final class ReplicaSet {
 
   /** The replicas that asked for data, in order of arrival. */
   public Collection<ReplicaProgress> attached() {
-    return members.values().stream()
-        .map(member -> member.progress)
-        .filter(progress -> progress.state() != ReplicaProgress.State.ANNOUNCED)
-        .filter(progress -> progress.slots().isEmpty())
-        .toList();
+    List<ReplicaProgress> attached = new ArrayList<>(members.size());
+    for (Member member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.state() != ReplicaProgress.State.ANNOUNCED && progress.slots().isEmpty()) {
+        attached.add(progress);
+      }
+    }
+    return attached;
   }
 
   public long fullResyncs() {
