@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +81,11 @@ class EarlierFilesIT {
         });
   }
 
-  private static void withCluster(String released, BiConsumer<TestDeployment, Address> check)
+  private interface Check {
+    void run(TestDeployment cluster, Address proxy) throws IOException;
+  }
+
+  private static void withCluster(String released, Check check)
       throws IOException {
     Path dir = copy(released);
     // Git keeps no file modes, and processes refuse secrets that others can read.
@@ -101,7 +104,7 @@ class EarlierFilesIT {
     try {
       Program.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
       assertThat(up.status()).as(up.text()).isZero();
-      check.accept(TestDeployment.of(dir), ClusterState.load(dir).orElseThrow().proxy());
+      check.run(TestDeployment.of(dir), ClusterState.load(dir).orElseThrow().proxy());
     } finally {
       cluster.destroy();
     }
