@@ -50,14 +50,17 @@ public final class AofPart implements Part, AofContext, AofListener {
                 .folder()
                 .resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
-    AofAdapter disk =
-        new AofAdapter(own.folder, own.fileName, copy.ports(), this::done, this::woken);
+    AofDisk disk = copy.find(AofDisk.class).orElseGet(this::disk);
     this.aof =
         new AppendOnly(
             own, stream.log(), this, new FileBases(own.folder, stream, snapshots), disk, this);
     copy.offer(AppendOnly.class, aof).offer(Durability.class, aof);
     copy.commands().later(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
     follow(copy.settings());
+  }
+
+  private AofDisk disk() {
+    return new AofAdapter(own.folder, own.fileName, copy.ports(), this::done, this::woken);
   }
 
   private void follow(CopySettings settings) {

@@ -35,7 +35,7 @@ public final class RecoveryPart implements Part, CopyStart, Loading.Listener {
   private RecoveryPart(Copy copy) {
     this.copy = copy;
     this.host = copy.the(CopyHost.class);
-    this.loading = new Loading(this::load);
+    this.loading = new Loading(copy.find(Loading.Port.class).orElse(this::load));
     copy.offer(Loading.class, loading).offer(CopyStart.class, this);
   }
 

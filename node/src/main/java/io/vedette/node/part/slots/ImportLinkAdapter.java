@@ -4,6 +4,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildrenAdapter;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.part.replication.LinkEvent;
+import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.MasterTarget;
 import io.vedette.node.part.replication.Replication;
@@ -28,7 +29,6 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   private final MovingSlots moving;
   private final Supplier<SlotImport> present;
   private final Runnable gotOn;
-  private final MasterLink.Environment environment;
   private ChildrenAdapter.Child<MasterLink.Message> link;
 
   /**
@@ -46,7 +46,6 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
     this.moving = moving;
     this.present = present;
     this.gotOn = gotOn;
-    this.environment = ReplicationPortAdapter.links(copy, this::onLink);
   }
 
   private void onLink(LinkEvent event) {
@@ -73,12 +72,16 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
             false,
             replication.settings().timeoutMs);
     link =
-        copy.ports()
-            .children()
-            .spawn(
-                MasterLink.create(environment, target),
-                "slots-link-" + move.since() + "-" + number,
-                DispatcherSelector.sameAsParent());
+        copy.find(MasterConnector.class)
+            .map(connector -> connector.connect(target, this::onLink))
+            .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
+  }
+
+  private ChildrenAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
+    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, this::onLink);
+    return copy.ports()
+        .children()
+        .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());
   }
 
   @Override

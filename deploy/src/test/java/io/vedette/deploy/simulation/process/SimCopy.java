@@ -1,0 +1,211 @@
+package io.vedette.deploy.simulation.process;
+
+import io.vedette.node.copy.CopyParts;
+import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardDuties;
+import io.vedette.node.engine.ShardDutiesAccess;
+import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.metrics.JvmProcessFacts;
+import io.vedette.node.part.aof.AofDisk;
+import io.vedette.node.part.control.ControlPart;
+import io.vedette.node.part.control.Membership;
+import io.vedette.node.part.memory.MemoryShare;
+import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.replication.MasterConnector;
+import io.vedette.node.part.replication.ReplicationPort;
+import io.vedette.node.part.shutdown.ProcessCommands;
+import io.vedette.node.part.snapshot.FileSnapshots;
+import io.vedette.node.part.snapshot.SnapshotPart;
+import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.Users;
+import io.vedette.protocol.login.Authenticator;
+import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.message.ToMember;
+import io.vedette.protocol.service.Supervision;
+import io.vedette.protocol.topology.Endpoint;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A shard copy with all the real parts of {@link CopyParts#ofMember}. Only the adapters to actors,
+ * sockets and threads are replaced.
+ */
+final class SimCopy implements ShardClock, CopyHost {
+  private static final int TICK_MS = 100;
+
+  /** The event loop polls its sockets before it runs a timer, even one without a delay. */
+  private static final long MIN_TIMER_US = 20;
+
+  private static final ProcessFacts FACTS = new JvmProcessFacts("simulated", "", Supervision.NO);
+
+  private final SimNode node;
+  private final Endpoint port;
+  private final Copy copy;
+  private final ShardDuties duties;
+  private boolean isPortOpen;
+
+  SimCopy(SimNode node, Endpoint port, Path directory, Membership membership) {
+    this.node = node;
+    this.port = port;
+    Users users = new Users();
+    this.copy =
+        new Copy(
+            new CopySettings(node.config(), this::execute),
+            this,
+            node.scheduler().random().split(),
+            ports(),
+            node.newKeyspace(),
+            new Authenticator(users, new GuessLimit()));
+    MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
+    copy.offer(CopyPlace.class, new CopyPlace(directory, port.port(), true))
+        .offer(CopyHost.class, this)
+        .offer(PortSettings.class, new PortSettings())
+        .offer(Users.class, users)
+        .offer(SharedAccounts.class, new SharedAccounts(users, (_, _) -> {}))
+        .offer(MemoryShare.class, node.memory())
+        .offer(ProcessFacts.class, FACTS)
+        .offer(ProcessCommands.Shutdowns.class, unsupported(ProcessCommands.Shutdowns.class))
+        .offer(Membership.class, membership)
+        .offer(MasterConnector.class, masters)
+        .offer(ReplicationPort.class, new SimReplicationPort(this, masters))
+        .offer(AofDisk.class, new SimAofDisk(this, directory))
+        .offer(Loading.Port.class, new SimLoader(this));
+    for (Subsystem subsystem : CopyParts.ofMember()) {
+      copy.join(List.of(subsystem));
+      if (subsystem == SnapshotPart.SUBSYSTEM) {
+        copy.offer(FileSnapshots.class, new SimSnapshotFiles(this).snapshots());
+      }
+    }
+    this.duties = new ShardDuties(copy);
+    node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
+  }
+
+  private ShardPorts ports() {
+    return new ShardPorts(
+        new ChildrenAdapter(() -> fail("A part starts an actor; the simulation needs a seam there")),
+        loop(),
+        this::tell,
+        client -> tell(new ShardMessage.Input(client)),
+        this::resumeStalled,
+        this::execute,
+        (delayMs, task) -> node.startTimer(delayMs, () -> execute(task)));
+  }
+
+  void resumeStalled() {
+    ShardDutiesAccess.resumeStalled(duties);
+  }
+
+  /** The event loop as parts use it: they schedule tasks and ignore the returned future. */
+  private ScheduledExecutorService loop() {
+    return implement(
+        ScheduledExecutorService.class,
+        (_, method, arguments) -> {
+          if (!method.getName().equals("schedule")) {
+            throw new UnsupportedOperationException(method.toString());
+          }
+          long delayUs = ((TimeUnit) arguments[2]).toMicros((Long) arguments[1]);
+          node.schedule(Math.max(MIN_TIMER_US, delayUs), (Runnable) arguments[0]);
+          return null;
+        });
+  }
+
+  private static <T> T unsupported(Class<T> type) {
+    return implement(
+        type,
+        (_, method, _) -> {
+          throw new UnsupportedOperationException(method.toString());
+        });
+  }
+
+  private static <T> T implement(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(SimCopy.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  SimNode node() {
+    return node;
+  }
+
+  <T> T part(Class<T> type) {
+    return copy.the(type);
+  }
+
+  @Override
+  public String toString() {
+    return port.toString();
+  }
+
+  // ---- the mailbox
+
+  void tell(ShardMessage message) {
+    node.execute(() -> ShardDutiesAccess.handle(duties, message));
+  }
+
+  void execute(Runnable task) {
+    tell(new ShardMessage.Task(task));
+  }
+
+  void after(long delayUs, Runnable task) {
+    node.schedule(Math.max(MIN_TIMER_US, delayUs), () -> execute(task));
+  }
+
+  void onControlMessage(ToMember message) {
+    tell(new ShardMessage.ToPart<>(ControlPart.class, control -> control.on(message)));
+  }
+
+  // ---- the RESP port
+
+  boolean isPortOpen() {
+    return isPortOpen;
+  }
+
+  void openPort() {
+    isPortOpen = true;
+    node.network().listen(port, socket -> new SimCopyConnection(this, port, socket));
+  }
+
+  void closePort() {
+    isPortOpen = false;
+    node.network().stopListening(port);
+  }
+
+  // ---- what the parts ask of their process
+
+  @Override
+  public long wallMs() {
+    return node.wallMs();
+  }
+
+  @Override
+  public long monotonicNs() {
+    return node.monotonicNs();
+  }
+
+  @Override
+  public void serves() {
+    node.scheduler().trace(() -> port + " has loaded its data");
+  }
+
+  @Override
+  public void fail(String reason) {
+    throw new IllegalStateException("The copy at " + port + " failed: " + reason);
+  }
+
+  @Override
+  public void fail(Throwable cause) {
+    throw new IllegalStateException("The copy at " + port + " failed: " + cause, cause);
+  }
+}

@@ -1,0 +1,135 @@
+package io.vedette.deploy.simulation.process;
+
+import io.vedette.deploy.simulation.world.ReplyReader;
+import io.vedette.deploy.simulation.world.SimSocket;
+import io.vedette.node.proxy.lane.ShardHandshake;
+import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.ShardTarget;
+import io.vedette.node.proxy.lane.SocketOwner;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** A proxy's connection to a copy, with the real handshake. Replaces {@code ShardConnection}. */
+final class SimUpstreamConnection implements ShardSocket, SimSocket.Handler {
+  private final SimProxy proxy;
+  private final SocketOwner lane;
+  private final ShardHandshake handshake;
+  private final ShardTarget firstTarget;
+  private final SimSocket socket;
+  private final ReplyReader reader = new ReplyReader();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private int handshakeReplies;
+
+  /** How many of the last handshake replies answer the lane's own greeting. */
+  private int greetings;
+
+  private boolean isRepeatedHandshake;
+  private boolean isRefused;
+  private boolean isReady;
+  private boolean isClosed;
+
+  SimUpstreamConnection(SimProxy proxy, SocketOwner lane) {
+    this.proxy = proxy;
+    this.lane = lane;
+    this.handshake = new ShardHandshake(proxy.host(), () -> "", true);
+    this.firstTarget = lane.target();
+    this.socket = proxy.network().connect(proxy, firstTarget.endpoint(), this);
+  }
+
+  @Override
+  public void onOpen() {
+    ReplyBuffer lines = new ReplyBuffer();
+    handshakeReplies =
+        lane.wantsMaster()
+            ? handshake.write(lines, firstTarget, lane.protocol())
+            : handshake.login(lines, lane.protocol());
+    greet(lines);
+  }
+
+  @Override
+  public void shakeHands() {
+    isReady = false;
+    isRepeatedHandshake = true;
+    isRefused = false;
+    ReplyBuffer lines = new ReplyBuffer();
+    handshakeReplies = handshake.writeAgain(lines, lane.target());
+    greet(lines);
+  }
+
+  private void greet(ReplyBuffer lines) {
+    greetings = lane.greet(lines);
+    handshakeReplies += greetings;
+    write(lines.bytes(), 0, lines.size());
+    flush();
+  }
+
+  @Override
+  public void onBytes(byte[] bytes) {
+    if (isReady) {
+      lane.onProgress();
+    }
+    for (byte[] reply : reader.read(bytes)) {
+      if (isClosed) {
+        return;
+      }
+      if (!isReady && reply[0] != '>') {
+        onHandshakeReply(reply);
+      } else if (!lane.onReply(reply, 0, reply.length)) {
+        throw new IllegalStateException(
+            "A reply without a request: " + new String(reply, StandardCharsets.ISO_8859_1));
+      }
+    }
+  }
+
+  private void onHandshakeReply(byte[] reply) {
+    boolean isAccepted =
+        handshakeReplies > greetings ? reply[0] != '-' : lane.onGreeted(reply, 0, reply.length);
+    if (!isAccepted && !(isRepeatedHandshake && ShardHandshake.mayPass(reply, 0, reply.length))) {
+      close();
+      return;
+    }
+    isRefused |= !isAccepted;
+    if (--handshakeReplies == 0) {
+      isReady = true;
+      if (isRefused) {
+        lane.onStillRefused(this);
+      } else {
+        lane.onReady(this);
+      }
+    }
+  }
+
+  @Override
+  public void onEnd(SimSocket.End end) {
+    close();
+  }
+
+  @Override
+  public void write(byte[] bytes, int from, int to) {
+    output.write(bytes, from, to - from);
+  }
+
+  @Override
+  public void flush() {
+    socket.send(output.toByteArray());
+    output.reset();
+  }
+
+  /** As with Netty, the lane is also notified of a close that it requested. */
+  @Override
+  public void close() {
+    if (!isClosed) {
+      isClosed = true;
+      socket.close();
+      proxy.execute(
+          () -> {
+            if (isReady) {
+              lane.onSocketLost(this);
+            } else {
+              lane.onConnectFailed(this);
+            }
+          });
+    }
+  }
+}
