@@ -23,6 +23,7 @@ import io.vedette.node.part.recovery.Loading;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.ReplicationPort;
 import io.vedette.node.part.shutdown.ProcessCommands;
+import io.vedette.node.part.slots.SlotsPart;
 import io.vedette.node.part.snapshot.FileSnapshots;
 import io.vedette.node.part.snapshot.SnapshotPart;
 import io.vedette.protocol.access.SharedAccounts;
@@ -89,6 +90,7 @@ final class SimCopy implements ShardClock, CopyHost {
         copy.offer(FileSnapshots.class, new SimSnapshotFiles(this).snapshots());
       }
     }
+    copy.the(ControlPart.class).slots(new CachedWeight(copy.the(SlotsPart.class)));
     this.duties = new ShardDuties(copy);
     node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
   }
