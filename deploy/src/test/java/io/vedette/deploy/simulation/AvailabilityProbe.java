@@ -1,8 +1,8 @@
 package io.vedette.deploy.simulation;
 
 import io.vedette.cluster.client.Reply;
-import io.vedette.deploy.simulation.process.SimCluster;
-import io.vedette.deploy.simulation.process.SimProxy;
+import io.vedette.deploy.simulation.server.SimCluster;
+import io.vedette.deploy.simulation.server.SimProxy;
 import io.vedette.deploy.simulation.workload.AppendWorkload;
 import io.vedette.deploy.simulation.workload.History;
 import io.vedette.deploy.simulation.workload.Operation;

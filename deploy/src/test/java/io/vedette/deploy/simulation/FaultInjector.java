@@ -1,10 +1,10 @@
 package io.vedette.deploy.simulation;
 
 import io.vedette.cluster.client.Reply;
-import io.vedette.deploy.simulation.process.SimCluster;
-import io.vedette.deploy.simulation.process.SimNode;
-import io.vedette.deploy.simulation.process.SimProxy;
-import io.vedette.deploy.simulation.process.SimSentinel;
+import io.vedette.deploy.simulation.server.SimCluster;
+import io.vedette.deploy.simulation.server.SimNode;
+import io.vedette.deploy.simulation.server.SimProxy;
+import io.vedette.deploy.simulation.server.SimSentinel;
 import io.vedette.deploy.simulation.workload.RespConnection;
 import io.vedette.deploy.simulation.workload.SimClients;
 import io.vedette.deploy.simulation.workload.Violation;

@@ -1,7 +1,7 @@
 package io.vedette.deploy.simulation;
 
 import io.vedette.cluster.client.Reply;
-import io.vedette.deploy.simulation.process.SimCluster;
+import io.vedette.deploy.simulation.server.SimCluster;
 import io.vedette.deploy.simulation.workload.History;
 import io.vedette.deploy.simulation.workload.RespConnection;
 import io.vedette.deploy.simulation.workload.SimClients;

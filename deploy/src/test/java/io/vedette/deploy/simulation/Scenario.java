@@ -1,6 +1,6 @@
 package io.vedette.deploy.simulation;
 
-import io.vedette.deploy.simulation.process.ClusterLayout;
+import io.vedette.deploy.simulation.server.ClusterLayout;
 import io.vedette.deploy.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,8 @@ record Scenario(
             choices("sim.faults", Stream.of(Fault.values()).map(Fault::name).toList()).stream()
                 .map(Fault::valueOf)
                 .toList());
-    String policy = scheduler.pick(choices("sim.policies", List.of("no", "majority", "majority-disk")));
+    String policy =
+        scheduler.pick(choices("sim.policies", List.of("no", "majority", "majority-disk")));
     boolean needsDisk = policy.equals("majority-disk") || mix.equals(List.of(Fault.POWER_LOSS));
     String appendFsync =
         needsDisk || scheduler.random().nextBoolean()

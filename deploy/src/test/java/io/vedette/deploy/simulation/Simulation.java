@@ -1,8 +1,8 @@
 package io.vedette.deploy.simulation;
 
 import io.vedette.cluster.client.Reply;
-import io.vedette.deploy.simulation.process.SimCluster;
-import io.vedette.deploy.simulation.process.SimProxy;
+import io.vedette.deploy.simulation.server.SimCluster;
+import io.vedette.deploy.simulation.server.SimProxy;
 import io.vedette.deploy.simulation.workload.AppendWorkload;
 import io.vedette.deploy.simulation.workload.History;
 import io.vedette.deploy.simulation.workload.QueueWorkload;
@@ -98,7 +98,8 @@ final class Simulation {
     } catch (SimulationAborted e) {
       history.report(e.kind(), e.getMessage());
     } catch (RuntimeException | AssertionError e) {
-      history.report(Violation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
+      history.report(
+          Violation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
     }
     return new Result(
         seed,

@@ -54,42 +54,47 @@ public final class SimDisk extends FileSystemProvider {
   }
 
   @Override
-  public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+  public FileChannel newFileChannel(
+      Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+      throws IOException {
     if (options.contains(StandardOpenOption.CREATE)) {
- files.putIfAbsent(path, new SimFile(false));
- }
- SimFile file = find(path);
- if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
- file.truncate(0);
- }
- return new SimFileChannel(file);
+      files.putIfAbsent(path, new SimFile(false));
+    }
+    SimFile file = find(path);
+    if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+      file.truncate(0);
+    }
+    return new SimFileChannel(file);
   }
 
   @Override
-  public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+  public SeekableByteChannel newByteChannel(
+      Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+      throws IOException {
     return newFileChannel(path, options, attributes);
   }
 
   @Override
-  public DirectoryStream<Path> newDirectoryStream(Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
+  public DirectoryStream<Path> newDirectoryStream(
+      Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
     find(directory);
- List<Path> entries = new ArrayList<>();
- for (Path path : files.keySet()) {
- if (directory.equals(path.getParent()) && filter.accept(path)) {
- entries.add(path);
- }
- }
- return new DirectoryStream<>() {
- @Override
- public Iterator<Path> iterator() {
- return entries.iterator();
- }
+    List<Path> entries = new ArrayList<>();
+    for (Path path : files.keySet()) {
+      if (directory.equals(path.getParent()) && filter.accept(path)) {
+        entries.add(path);
+      }
+    }
+    return new DirectoryStream<>() {
+      @Override
+      public Iterator<Path> iterator() {
+        return entries.iterator();
+      }
 
- @Override
- public void close() {
- // The listing holds no resource.
- }
- };
+      @Override
+      public void close() {
+        // The listing holds no resource.
+      }
+    };
   }
 
   @Override
@@ -100,13 +105,13 @@ public final class SimDisk extends FileSystemProvider {
   @Override
   public void delete(Path path) throws IOException {
     find(path);
- files.remove(path);
+    files.remove(path);
   }
 
   @Override
   public void move(Path source, Path target, CopyOption... options) throws IOException {
     files.put(target, find(source));
- files.remove(source);
+    files.remove(source);
   }
 
   @Override
@@ -115,7 +120,8 @@ public final class SimDisk extends FileSystemProvider {
   }
 
   @Override
-  public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options) throws IOException {
+  public <A extends BasicFileAttributes> A readAttributes(
+      Path path, Class<A> type, LinkOption... options) throws IOException {
     return type.cast(find(path));
   }
 
@@ -160,7 +166,8 @@ public final class SimDisk extends FileSystemProvider {
   }
 
   @Override
-  public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
+  public <V extends FileAttributeView> V getFileAttributeView(
+      Path path, Class<V> type, LinkOption... options) {
     throw new UnsupportedOperationException();
   }
 

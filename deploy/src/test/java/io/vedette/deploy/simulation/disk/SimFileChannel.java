@@ -19,8 +19,8 @@ final class SimFileChannel extends FileChannel {
   @Override
   public int read(ByteBuffer target) {
     int length = file.read(target, position);
- position += Math.max(0, length);
- return length;
+    position += Math.max(0, length);
+    return length;
   }
 
   @Override
@@ -31,8 +31,8 @@ final class SimFileChannel extends FileChannel {
   @Override
   public int write(ByteBuffer source) {
     int length = file.write(source, position);
- position += length;
- return length;
+    position += length;
+    return length;
   }
 
   @Override
@@ -48,7 +48,7 @@ final class SimFileChannel extends FileChannel {
   @Override
   public FileChannel position(long at) {
     position = at;
- return this;
+    return this;
   }
 
   @Override
@@ -59,8 +59,8 @@ final class SimFileChannel extends FileChannel {
   @Override
   public FileChannel truncate(long size) {
     file.truncate(size);
- position = Math.min(position, size);
- return this;
+    position = Math.min(position, size);
+    return this;
   }
 
   @Override

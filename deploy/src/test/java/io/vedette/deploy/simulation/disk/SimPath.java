@@ -28,7 +28,7 @@ record SimPath(SimFileSystem fileSystem, String text) implements Path {
   @Override
   public Path getParent() {
     int slash = text.lastIndexOf('/');
- return slash <= 0 ? null : new SimPath(fileSystem, text.substring(0, slash));
+    return slash <= 0 ? null : new SimPath(fileSystem, text.substring(0, slash));
   }
 
   @Override
@@ -102,7 +102,8 @@ record SimPath(SimFileSystem fileSystem, String text) implements Path {
   }
 
   @Override
-  public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
+  public WatchKey register(
+      WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
     throw new UnsupportedOperationException();
   }
 }

@@ -89,7 +89,8 @@ public final class AppendWorkload implements Workload {
   private List<Step> steps(int count, int appendPercent) {
     List<Step> steps = new ArrayList<>();
     for (String key : scheduler.pick(keys, count)) {
-      steps.add(new Step(key, scheduler.random().nextInt(100) < appendPercent ? nextValue() : READ));
+      steps.add(
+          new Step(key, scheduler.random().nextInt(100) < appendPercent ? nextValue() : READ));
     }
     return steps;
   }

@@ -80,7 +80,10 @@ final class PrecedenceGraph {
     while (!path.contains(vertex)) {
       path.add(vertex);
       vertex =
-          vertex.predecessors.stream().filter(PrecedenceGraph::isUnordered).findFirst().orElseThrow();
+          vertex.predecessors.stream()
+              .filter(PrecedenceGraph::isUnordered)
+              .findFirst()
+              .orElseThrow();
     }
     return path.subList(path.indexOf(vertex), path.size()).reversed().stream()
         .map(member -> member.operation)

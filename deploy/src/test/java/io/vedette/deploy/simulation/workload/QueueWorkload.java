@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** Job queues: producers push unique jobs, workers move them with (B)LMOVE and take them by BLPOP. */
+/**
+ * Job queues: producers push unique jobs, workers move them with (B)LMOVE and take them by BLPOP.
+ */
 public final class QueueWorkload implements Workload {
   private static final String TIMEOUT_SECONDS = "0.1";
 

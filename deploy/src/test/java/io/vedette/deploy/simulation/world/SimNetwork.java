@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The network between the simulated machines. It carries byte streams, which survive a partition
- * as TCP connections do, and control messages, which a partition drops.
+ * The network between the simulated machines. It carries byte streams, which survive a partition as
+ * TCP connections do, and control messages, which a partition drops.
  */
 public final class SimNetwork {
   private static final long CONNECT_TIMEOUT_US = 1_000_000;
@@ -64,7 +64,8 @@ public final class SimNetwork {
 
   /** Starts to connect. Bytes that are sent before the connection is open are queued. */
   public SimSocket connect(SimProcess from, Endpoint to, SimSocket.Handler handler) {
-    SimSocket socket = SimSocket.connect(from, processes.get(to.host()), to, ++connections, handler);
+    SimSocket socket =
+        SimSocket.connect(from, processes.get(to.host()), to, ++connections, handler);
     scheduler.after(CONNECT_TIMEOUT_US, socket::failIfConnecting);
     return socket;
   }

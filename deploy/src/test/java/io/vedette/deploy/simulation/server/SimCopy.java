@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.node.copy.CopyParts;
 import io.vedette.node.engine.ChildrenAdapter;
@@ -97,7 +97,8 @@ final class SimCopy implements ShardClock, CopyHost {
 
   private ShardPorts ports() {
     return new ShardPorts(
-        new ChildrenAdapter(() -> fail("A part starts an actor; the simulation needs a seam there")),
+        new ChildrenAdapter(
+            () -> fail("A part starts an actor; the simulation needs a seam there")),
         loop(),
         this::tell,
         client -> tell(new ShardMessage.Input(client)),

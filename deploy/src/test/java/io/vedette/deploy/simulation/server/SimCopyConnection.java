@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.deploy.simulation.world.SimSocket;
 import io.vedette.node.engine.Client;

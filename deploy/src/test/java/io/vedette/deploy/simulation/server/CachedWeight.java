@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.node.part.control.SlotDuties;
 import io.vedette.protocol.message.CatchUp;

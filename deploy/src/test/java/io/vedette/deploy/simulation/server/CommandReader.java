@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;

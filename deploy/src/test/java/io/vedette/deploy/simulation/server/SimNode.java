@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.deploy.simulation.disk.SimDisk;
 import io.vedette.deploy.simulation.world.SimNetwork;

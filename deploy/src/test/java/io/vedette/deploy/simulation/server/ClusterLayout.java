@@ -1,4 +1,4 @@
-package io.vedette.deploy.simulation.process;
+package io.vedette.deploy.simulation.server;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
