@@ -11,7 +11,6 @@ import io.vedette.node.part.control.ControlPart;
 import io.vedette.node.part.debug.DebugPart;
 import io.vedette.node.part.drill.DrillPart;
 import io.vedette.node.part.keyspace.KeyspacePart;
-import io.vedette.node.part.loan.LoanPart;
 import io.vedette.node.part.loss.LossPart;
 import io.vedette.node.part.memory.MemoryPart;
 import io.vedette.node.part.observe.ObservePart;
@@ -25,6 +24,7 @@ import io.vedette.node.part.slots.SlotsPart;
 import io.vedette.node.part.snapshot.SnapshotPart;
 import io.vedette.node.part.standalone.StandalonePart;
 import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.transaction.TransactionPart;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ public final class CopyParts {
             ControlPart.SUBSYSTEM,
             SlotsPart.SUBSYSTEM,
             ClusterPart.SUBSYSTEM,
-            LoanPart.SUBSYSTEM,
+            TransactionPart.SUBSYSTEM,
             DrillPart.SUBSYSTEM,
             DatabaseConfigCommand.SUBSYSTEM));
   }

@@ -19,7 +19,6 @@ import io.vedette.store.command.Transaction;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Keyspace;
-import java.util.List;
 
 /**
  * Executes what clients sent: one client at a time, its commands in order, its replies in one
@@ -58,7 +57,8 @@ public final class ShardCore {
   private final CommandCalls calls;
   private final BlockedServing blocking;
   private final ScriptTurn turn;
-  private final Trial trial;
+  private final Speculation speculation;
+  private final LockAdmission locks;
   private final LookAhead ahead = new LookAhead();
   private final Postponement postponement;
   private final ActingUsers acting;
@@ -88,18 +88,19 @@ public final class ShardCore {
     this.blocking = of.the(BlockedServing.class);
     this.clock = of.clock();
     this.calls = of.the(CommandCalls.class);
-    this.trial = of.the(Trial.class);
+    this.speculation = of.the(Speculation.class);
+    this.locks = of.the(LockAdmission.class);
     this.turn = new ScriptTurn(of);
     of.offer(ScriptTurn.class, turn);
     KeyspaceEvents events = of.events();
-    this.postponement =
-        new Postponement(copy, pause, turn, gate, of.find(LentKeys.class).orElse(null));
+    this.postponement = new Postponement(copy, pause, turn, gate, locks);
     this.acting = new ActingUsers(commands);
     this.lane = Lane.of(keyspace, server, events, this::runQueued);
     turn.own(this, Lane.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
-    keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, trial));
+    keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
+    of.offer(InternalCommands.class, new InternalCommands(of, this));
   }
 
   /** Has the commands that follow use another lane; the answer is the one before. */
@@ -297,6 +298,8 @@ public final class ShardCore {
     String refusal = gate.refusal(spec, session, batch, command);
     if (refusal == null && turn.isPaused()) {
       refusal = turn.refusal(spec, batch, command);
+    } else if (refusal == null && locks.isNeeded()) {
+      refusal = locks.refusal(session, spec, batch, command);
     }
     if (refusal != null) {
       // A container that lacks the subcommand was not meant.
@@ -394,27 +397,22 @@ public final class ShardCore {
     long nowMs = execution.nowMs();
     CommandBatch queued = transaction.commands();
     long offsetBefore = stream.offset();
+    CommandError failure;
     try {
       stream.beginTransaction();
-      boolean isTried = transaction.runsScript();
-      if (isTried) {
-        trial.begin(session);
+      if (transaction.hasUndeclaredKeys()) {
+        speculation.begin(session);
       }
       execution.mayBlock(false);
       execution.reply().array(queued.size());
-      if (transaction.frame() != null) {
-        transaction.frame().begins();
-      }
+
       if (transaction.user() != null) {
         session.actFor(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
         String refusal = gate.refusalAtExec(transaction.spec(i), session, queued, i);
-        if (isTried) {
-          if (trial.isInVain() && !trial.isWorthwhile(transaction.spec(i))) {
-            break;
-          }
-          trial.noteBeside(transaction.spec(i), queued, i, session.db());
+        if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
+          break;
         }
         if (refusal == null) {
           calls.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
@@ -423,13 +421,7 @@ public final class ShardCore {
           execution.reply().error(refusal);
         }
       }
-      List<byte[]> lacked = isTried ? trial.end() : null;
-      transaction.lacked(lacked);
-      if (transaction.frame() != null && lacked == null) {
-        transaction.frame().ends();
-      } else if (transaction.frame() != null) {
-        transaction.frame().isInVain();
-      }
+      failure = speculation.end(session);
       execution.mayBlock(true);
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
@@ -440,5 +432,8 @@ public final class ShardCore {
       session.lastWriteOffset(stream.offset());
     }
     execution.begin(outerBatch, outerCommand, outerSpec, session, nowMs);
+    if (failure != null) {
+      throw failure;
+    }
   }
 }

@@ -55,6 +55,9 @@ public sealed interface Replconf {
    */
   String EPOCH_OPTION = "vedette-epoch";
 
+  /** The capability to keep the locks and commit records of data format 4. */
+  String TRANSACTIONS = "vedette-transactions";
+
   /** The capability to acknowledge each piece of the stream after {@code GETACK EACH}. */
   String TELLS_EACH = "vedette-each";
 

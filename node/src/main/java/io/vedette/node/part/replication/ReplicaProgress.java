@@ -5,6 +5,7 @@ import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.topology.SlotSet;
+import java.util.Optional;
 
 /**
  * The master's view of one replica: what it announced, what it is sent, how far it has got.
@@ -52,6 +53,7 @@ public final class ReplicaProgress {
   private boolean understandsMark;
   private boolean understandsPsync2;
   private boolean tellsEach;
+  private boolean keepsTransactions;
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
   private boolean wantsSnapshotOnly;
@@ -64,6 +66,7 @@ public final class ReplicaProgress {
   private long lastAckMs;
   private boolean acknowledged;
   private LogReader reader;
+  private PersistenceReport persistence;
 
   public ReplicaProgress(long sessionId, String remoteHost, long nowMs) {
     this.sessionId = sessionId;
@@ -80,6 +83,7 @@ public final class ReplicaProgress {
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
         tellsEach |= c.name().equals(Replconf.TELLS_EACH);
+        keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
       case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
@@ -236,6 +240,11 @@ public final class ReplicaProgress {
     return tellsEach;
   }
 
+  /** Whether it keeps locks and commit records, which earlier releases drop. */
+  public boolean keepsTransactions() {
+    return keepsTransactions;
+  }
+
   /** Whether it wants a snapshot and then nothing. */
   public boolean wantsSnapshotOnly() {
     return wantsSnapshotOnly;
@@ -266,6 +275,11 @@ public final class ReplicaProgress {
     return cameWithSync;
   }
 
+  /** Whether it has reported its offsets on this connection. */
+  public boolean hasAcknowledged() {
+    return acknowledged;
+  }
+
   /** Bytes that it has executed. */
   public long appliedOffset() {
     return appliedOffset;
@@ -274,6 +288,20 @@ public final class ReplicaProgress {
   /** Bytes that it has fsynced, or {@link #UNKNOWN}. */
   public long fsyncedOffset() {
     return fsyncedOffset;
+  }
+
+  /** Whether it has sent an acknowledgement on this connection. */
+  boolean hasAcknowledged() {
+    return acknowledged;
+  }
+
+  /** Its last report; empty for Redis and for older releases. */
+  Optional<PersistenceReport> persistence() {
+    return Optional.ofNullable(persistence);
+  }
+
+  void persistence(PersistenceReport report) {
+    persistence = report;
   }
 
   /** Milliseconds since it was last heard of. */

@@ -63,6 +63,11 @@ public final class WatchLanes {
     return lanes.size() == 1 ? lanes.values().iterator().next() : null;
   }
 
+  /** Returns the connections on which keys are watched. */
+  public List<ShardLane> lanes() {
+    return List.copyOf(lanes.values());
+  }
+
   /** What is watched. */
   public List<byte[]> keys() {
     return List.copyOf(keys);

@@ -27,6 +27,8 @@ public final class Pending {
     WATCHED_READS,
     /** A {@code VEDETTE WAIT}, answered later by a push frame. */
     WAIT,
+    /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Never sent twice. */
+    TRANSACTION,
     /** A write that may wait for keys; then it is answered later by a push frame. */
     BLOCKING,
     /** A read that may wait for keys: XREAD. */
@@ -90,6 +92,9 @@ public final class Pending {
 
   /** Keys of other shards that the scripts in it need beyond those it names; null: none known. */
   public List<byte[]> lacked;
+
+  /** The locked keys for which the shard refused it, empty for all keys; else null. */
+  List<byte[]> lockedKeys;
 
   /** What its client sent behind it to the same lane, which then waits for it; else null. */
   public Runnable behind;
@@ -157,7 +162,10 @@ public final class Pending {
   }
 
   boolean isWrite() {
-    return kind == Kind.WRITE || kind == Kind.WATCHED_EXEC || kind == Kind.BLOCKING;
+    return kind == Kind.WRITE
+        || kind == Kind.WATCHED_EXEC
+        || kind == Kind.BLOCKING
+        || kind == Kind.TRANSACTION;
   }
 
   /** Whether the proxy asks for itself: nobody waits for the reply. */
@@ -232,6 +240,7 @@ public final class Pending {
       pending.skip = 0;
       pending.refused = false;
       pending.lacked = null;
+      pending.lockedKeys = null;
       pending.behind = null;
       pending.whole = null;
       pending.next = null;

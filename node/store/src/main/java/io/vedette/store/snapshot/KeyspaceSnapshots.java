@@ -10,7 +10,7 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.SnapshotCursor;
-import io.vedette.store.loan.LoanNews;
+import io.vedette.store.transaction.TransactionRecords;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -196,7 +196,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       }
       keyspace.scripts().all().forEach(script -> out.script(script.source()));
       if (slots.isEmpty()) {
-        keyspace.loans().entries().forEach(entry -> out.aux(LoanNews.FIELD, entry));
+        TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
+            .forEach(record -> out.aux(TransactionRecords.FIELD, record));
       }
       writeLibraries(out);
     }

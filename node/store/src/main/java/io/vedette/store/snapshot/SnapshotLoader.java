@@ -11,8 +11,8 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.Value;
-import io.vedette.store.loan.LoanNews;
 import io.vedette.store.script.LibraryHeader;
+import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 
@@ -56,8 +56,9 @@ public final class SnapshotLoader implements RdbVisitor {
       if (keyspace.scripts().findSource(source, 0, source.length) == null) {
         keyspace.scripts().add(source, false);
       }
-    } else if (name.equals(LoanNews.FIELD)) {
-      LoanNews.take(value.getBytes(StandardCharsets.ISO_8859_1), keyspace.loans());
+    } else if (name.equals(TransactionRecords.FIELD)) {
+      TransactionRecords.apply(
+          value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
     }
   }
 
