@@ -24,7 +24,7 @@ final class FinalState {
   private static final long TIMEOUT_MS = 15_000;
   private static final long POLL_MS = 200;
   private static final Pattern TABLE_SIZE =
-      Pattern.compile("(transaction_locks|transaction_commit_records|lent_keys_loans):(\\d+)");
+      Pattern.compile("(transaction_locks|transaction_commit_records):(\\d+)");
 
   private final SimCluster cluster;
   private final SimClients clients;

@@ -26,6 +26,7 @@ import io.vedette.node.part.shutdown.ProcessCommands;
 import io.vedette.node.part.slots.SlotsPart;
 import io.vedette.node.part.snapshot.FileSnapshots;
 import io.vedette.node.part.snapshot.SnapshotPart;
+import io.vedette.node.part.transaction.PeerConnector;
 import io.vedette.protocol.access.SharedAccounts;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.login.Authenticator;
@@ -81,6 +82,7 @@ final class SimCopy implements ShardClock, CopyHost {
         .offer(ProcessCommands.Shutdowns.class, unsupported(ProcessCommands.Shutdowns.class))
         .offer(Membership.class, membership)
         .offer(MasterConnector.class, masters)
+        .offer(PeerConnector.class, new SimPeerConnector(this))
         .offer(ReplicationPort.class, new SimReplicationPort(this, masters))
         .offer(AofDisk.class, new SimAofDisk(this, directory))
         .offer(Loading.Port.class, new SimLoader(this));
