@@ -32,6 +32,7 @@ public final class SimCluster {
     for (int i = 1; i <= ClusterLayout.PROXIES; i++) {
       proxies.add(new SimProxy(network, "proxy-" + i, layout));
     }
+    processes().forEach(network::add);
   }
 
   public List<SimSentinel> sentinels() {

@@ -46,7 +46,8 @@ public final class SimNetwork {
     return scheduler;
   }
 
-  void add(SimProcess process) {
+  /** Makes a process reachable under its host name. */
+  public void add(SimProcess process) {
     processes.put(process.host(), process);
   }
 

@@ -32,7 +32,6 @@ public class SimProcess {
     this.scheduler = network.scheduler();
     this.network = network;
     this.host = host;
-    network.add(this);
   }
 
   /** Called at every start. */
