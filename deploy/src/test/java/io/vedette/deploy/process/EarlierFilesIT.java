@@ -85,8 +85,7 @@ class EarlierFilesIT {
     void run(TestDeployment cluster, Address proxy) throws IOException;
   }
 
-  private static void withCluster(String released, Check check)
-      throws IOException {
+  private static void withCluster(String released, Check check) throws IOException {
     Path dir = copy(released);
     // Git keeps no file modes, and processes refuse secrets that others can read.
     try (Stream<Path> files = Files.walk(dir)) {

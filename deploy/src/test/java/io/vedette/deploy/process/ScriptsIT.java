@@ -172,17 +172,16 @@ class ScriptsIT {
     }
   }
 
-  /**
-   * Keys of several shards that a script names by itself are brought together, but not from another
-   * database: then it leaves nothing behind.
-   */
+  /** A script reaches undeclared keys of any shard and database. A refused one has no effect. */
   private static void assertDoneOrUndone(RespClient client) throws IOException {
     String push = "redis.call('rpush', KEYS[1], 'x') ";
     String read = "for i = 1, 50 do redis.call('get', 'any' .. i) end";
     client.require("EVAL", push + read, "1", "own");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("1");
-    Reply refused = client.call("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
-    assertThat(refused.text()).startsWith("ERR Script attempted to access a non local key");
-    assertThat(client.call("LLEN", "own").text()).isEqualTo("1");
+    client.require("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
+    Reply refused = client.call("EVAL", push + "return redis.call('keys', '*')", "1", "own");
+    assertThat(refused.text()).startsWith("ERR ").contains("shard");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
   }
 }

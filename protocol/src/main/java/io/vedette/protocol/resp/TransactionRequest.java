@@ -10,6 +10,7 @@ import java.util.List;
  * @param undeclaredKeys keys that scripts among the commands are known to need
  * @param watchedKeys keys that must not have changed since WATCH
  * @param watchToken names the connections that watch those keys
+ * @param watchConnections the number of those connections, one for each shard
  * @param mayRedirect whether the coordinator may name another shard that holds more of the data
  */
 public record TransactionRequest(
@@ -18,17 +19,25 @@ public record TransactionRequest(
     List<String> undeclaredKeys,
     List<String> watchedKeys,
     String watchToken,
+    int watchConnections,
     boolean mayRedirect) {
 
   public byte[] encode() {
     Words words = new Words().add(commands).add(isMulti).addList(undeclaredKeys);
-    return words.addList(watchedKeys).add(watchToken).add(mayRedirect).toBytes();
+    words.addList(watchedKeys).add(watchToken).add(watchConnections);
+    return words.add(mayRedirect).toBytes();
   }
 
   /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
   public static TransactionRequest decode(byte[] bytes) {
     Words.Reader words = Words.Reader.of(bytes);
     return new TransactionRequest(
-        words.word(), words.flag(), words.list(), words.list(), words.text(), words.flag());
+        words.word(),
+        words.flag(),
+        words.list(),
+        words.list(),
+        words.text(),
+        words.integer(),
+        words.flag());
   }
 }

@@ -11,9 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -37,8 +36,8 @@ public final class BlockedClients {
   }
 
   private final Keyspace keyspace;
-  private final Map<Session, BlockedClient> bySession = new IdentityHashMap<>();
-  private final Map<KeyPlace, AwaitedKey> awaited = new HashMap<>();
+  private final Map<Session, BlockedClient> bySession = new LinkedHashMap<>();
+  private final Map<KeyPlace, AwaitedKey> awaited = new LinkedHashMap<>();
   private final Queue<AwaitedKey> ready = new ArrayDeque<>();
   private final TreeSet<BlockedClient> deadlines =
       new TreeSet<>(

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +33,7 @@ public final class Offers {
   private final BlockedClients blocked;
 
   /** By the proxy's connection, then by the id of the wait. */
-  private final Map<Session, Map<Long, Offer>> open = new IdentityHashMap<>();
+  private final Map<Session, Map<Long, Offer>> open = new LinkedHashMap<>();
 
   private final Map<KeyPlace, Integer> counts = new HashMap<>();
   private final Set<Session> silent = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -158,6 +158,10 @@ final class CoordinatedTransaction {
   private void beginRound() {
     plan = new TransactionPlan(steps, context.shard(), undeclared, call.request().watchedKeys());
     checkAdmission();
+    // A shard that gave a watched key away has broken the watch, but may not be asked any more.
+    if (plan.watchedShardCount() != call.request().watchConnections()) {
+      throw new CommandError(Refusals.WATCH_BROKEN);
+    }
     locks.beginRound(plan);
     lockNext();
   }

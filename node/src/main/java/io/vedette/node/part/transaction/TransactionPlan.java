@@ -149,6 +149,10 @@ final class TransactionPlan {
     return new ArrayList<>(shares.keySet());
   }
 
+  long watchedShardCount() {
+    return shares.values().stream().filter(Share::isWatched).count();
+  }
+
   /** Returns what a shard contributes; null if it takes no part. */
   Share shareOf(String shard) {
     return shares.get(shard);

@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class ShardState {
   private ShardLane[] shared;
 
   private final ArrayDeque<ShardLane> idleWatchLanes = new ArrayDeque<>();
-  private final Set<ShardLane> watchLanes = new HashSet<>();
+  private final Set<ShardLane> watchLanes = new LinkedHashSet<>();
   private final SubscriptionLane subscriptions;
   private final List<CopyQuestion> questions = new ArrayList<>();
   private ShardTarget target;

@@ -73,6 +73,7 @@ final class ForwardedTransaction {
 
   private State state = State.WAITING;
   private String watchToken = "";
+  private int watchConnections;
   private int unboundWatches;
   private ShardState coordinator;
   private int redirects;
@@ -158,7 +159,8 @@ final class ForwardedTransaction {
       return;
     }
     state = State.BINDING_WATCHES;
-    unboundWatches = lanes.size();
+    watchConnections = lanes.size();
+    unboundWatches = watchConnections;
     byte[] request = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.WATCHED, watchToken);
     lanes.forEach(lane -> lane.add(part(Kind.WATCH), null, request, 0, request.length));
   }
@@ -187,6 +189,7 @@ final class ForwardedTransaction {
                 texts(commands.found()),
                 watchedKeys,
                 watchToken,
+                watchConnections,
                 redirects < MAX_REDIRECTS)
             .encode();
     Words words =

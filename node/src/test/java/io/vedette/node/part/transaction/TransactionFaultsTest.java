@@ -3,6 +3,7 @@ package io.vedette.node.part.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.topology.SlotSet;
@@ -271,6 +272,19 @@ class TransactionFaultsTest {
     assertThat(shardB.transactions.drain(slots)).isFalse();
     assertThat(finish(client)).endsWith("*2|:1|:1");
     assertThat(shardB.transactions.drain(slots)).isTrue();
+  }
+
+  @Test
+  void execFailsIfAWatchedKeyMovesToAnotherWatchedShard() {
+    rig.call(client, "WATCH b c");
+    rig.call(other, "SET c changed");
+    // With two shards, c belongs to the shard of b.
+    for (int i = 0; i < 2; i++) {
+      rig.shards.get(i).state.slots = SlotSet.even(i, 2);
+      rig.shards.get(i).transactions.onTopology(ProxyHarness.topology(2, 2, 1));
+    }
+
+    assertThat(rig.call(client, "MULTI", "SET b 1", "EXEC")).endsWith("|*-1");
   }
 
   @Test
