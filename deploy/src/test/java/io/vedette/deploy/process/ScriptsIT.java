@@ -181,7 +181,7 @@ class ScriptsIT {
     client.require("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
     Reply refused = client.call("EVAL", push + "return redis.call('keys', '*')", "1", "own");
-    assertThat(refused.text()).startsWith("ERR ").contains("shard");
+    assertThat(refused.text()).startsWith("ERR KEYS in a script");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
   }
 }
