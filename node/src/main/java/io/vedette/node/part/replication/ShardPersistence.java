@@ -46,7 +46,7 @@ public final class ShardPersistence {
 
   /** Repeats the announcement if it is outdated, for example after the first SAVE. */
   public void announceIfChanged() {
-    if (replication.isMaster() && asSource() != announced) {
+    if (mayAppend() && asSource() != announced) {
       announce();
     }
   }
@@ -69,8 +69,16 @@ public final class ShardPersistence {
     appendAside(FSYNC);
   }
 
+  /**
+   * A restarted copy without a role still has the replication id of its former master. Other copies
+   * may hold different bytes at the following offsets, so it must not extend that history.
+   */
+  private boolean mayAppend() {
+    return replication.isMaster() && !replication.awaitsRole();
+  }
+
   private void appendAside(byte[] command) {
-    if (replication.isMaster()) {
+    if (mayAppend()) {
       replication.log().appendAside(command);
       replication.replicas().wakeFeeds();
     }

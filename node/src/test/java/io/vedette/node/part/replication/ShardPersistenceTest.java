@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
+import io.vedette.node.engine.Recovered;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.part.replication.PersistenceReport.Mode;
 import io.vedette.node.part.snapshot.FakeSnapshotSaver;
@@ -97,6 +98,20 @@ class ShardPersistenceTest {
     persistence.announceIfChanged();
     persistence.announceIfChanged();
     assertThat(rig.logged(offset)).containsOnlyOnce("MEMORY_ONLY").containsOnlyOnce("ON_DISK");
+  }
+
+  @Test
+  void aRestartedCopyAppendsNothingUntilItBecomesMaster() {
+    long offset = 1_000;
+    String id = "a".repeat(40);
+    rig.replication.restore(new Recovered.History(id, "0".repeat(40), -1, offset, 0), 1);
+    persistence.announceIfChanged();
+    persistence.requestSnapshot(offset);
+    persistence.requestFsync(offset);
+    assertThat(rig.log.offset()).isEqualTo(offset);
+    rig.replication.becomeMaster(2);
+    persistence.announceIfChanged();
+    assertThat(rig.logged(offset)).containsOnlyOnce("MEMORY_ONLY");
   }
 
   @Test
