@@ -30,8 +30,8 @@ final class HiddenKeys {
   private SlotCleaning rest;
 
   /**
-   * Whether loaded data may contain keys of other shards. A snapshot can be older than the deletion
-   * that ended a move.
+   * Whether the data may contain keys of other shards. A snapshot can be older than the deletion
+   * that ended a move, and a promoted replica may not have received that deletion.
    */
   private boolean mayHaveStaleKeys = true;
 
@@ -60,7 +60,7 @@ final class HiddenKeys {
 
   /** Another topology holds, or another role. */
   void onTopology() {
-    noticeLoadedData();
+    checkForStaleData();
     copy.keyspace().moving(present());
     List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
     List<Version> names = toClean.stream().map(SlotMove::since).toList();
@@ -95,10 +95,10 @@ final class HiddenKeys {
     }
   }
 
-  /** Starts a search for stale keys after a full resynchronization. */
-  private void noticeLoadedData() {
+  /** Starts a search for stale keys after a full resynchronization or a promotion. */
+  private void checkForStaleData() {
     long now = copy.keyspace().exchanges();
-    mayHaveStaleKeys |= wasReplica && now != exchanges;
+    mayHaveStaleKeys |= wasReplica && (now != exchanges || replication.isMaster());
     exchanges = now;
     wasReplica = !replication.isMaster();
     // Until slots have moved, direct clients may store any key on any shard.
@@ -126,7 +126,7 @@ final class HiddenKeys {
 
   /** Counts on, if other data were loaded since. */
   void tick() {
-    noticeLoadedData();
+    checkForStaleData();
     if (mayHaveStaleKeys && moving.shard().isPresent()) {
       copy.keyspace().moving(present());
       count();
@@ -172,7 +172,10 @@ final class HiddenKeys {
         .toList();
   }
 
-  /** Whoever may be the next master must have deleted them as well. */
+  /**
+   * Whether the master and its connected replicas have deleted the keys. A disconnected replica
+   * does not delay the move: it deletes the keys itself if it is promoted.
+   */
   private boolean isClean() {
     if (!cleaning.isDone()) {
       return false;

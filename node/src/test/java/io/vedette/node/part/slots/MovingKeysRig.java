@@ -137,6 +137,25 @@ final class MovingKeysRig {
     holds(topology.with(first).at(new Version(epoch, 1)));
   }
 
+  /** This copy is the master again, after {@link #replaced}. */
+  void promoted() {
+    epoch++;
+    Shard first = topology.shards().getFirst().withMaster("node-0", 1, epoch);
+    holds(topology.with(first).at(new Version(epoch, 1)));
+  }
+
+  /** The copy keeps its role and learns that the only move has ended. */
+  void moveEnded() {
+    holds(topology.with(List.<SlotMove>of()).at(new Version(++epoch, 1)));
+  }
+
+  /** The copy keeps its role and learns that the moving slots are being copied back. */
+  void returning() {
+    Version now = new Version(++epoch, 1);
+    SlotMove move = new SlotMove(now, MOVING, "shard-1", "shard-0", Phase.COPYING);
+    holds(topology.with(List.of(move)).at(now));
+  }
+
   private Shard shard(int number, SlotSet slots) {
     CopyLocation copy =
         new CopyLocation(

@@ -90,6 +90,57 @@ class MovingKeysTest {
   }
 
   @Test
+  void aPromotedReplicaDeletesKeysOfAFinishedMove() {
+    becomeReplicaThatMissedTheDeletion();
+    long before = rig.shard.log.offset();
+    rig.promoted();
+    assertThat(rig.shard.connect().send("DBSIZE")).isEqualTo(":1");
+    rig.passMs(100);
+    assertThat(rig.shard.keyspace.size()).isOne();
+    assertThat(rig.shard.logged(before)).contains("UNLINK").endsWith(in(0));
+  }
+
+  @Test
+  void aPromotedReplicaKeepsKeysOfAnImport() {
+    becomeReplicaThatMissedTheDeletion();
+    rig.returning();
+    rig.promoted();
+    rig.passMs(100);
+    assertThat(rig.shard.keyspace.size()).isEqualTo(2);
+  }
+
+  @Test
+  void theSweepAfterAPromotionSkipsAnImportThatStartsLater() {
+    becomeReplicaThatMissedTheDeletion();
+    rig.promoted();
+    rig.returning();
+    rig.passMs(100);
+    assertThat(rig.shard.keyspace.size()).isEqualTo(2);
+  }
+
+  @Test
+  void aPromotedReplicaKeepsAllKeysUntilSlotsHaveMoved() {
+    client.send("MSET " + in(0) + " 1 " + out(0) + " 1");
+    rig.arriving();
+    rig.replaced();
+    rig.moveEnded();
+    rig.promoted();
+    rig.passMs(100);
+    assertThat(rig.shard.keyspace.size()).isEqualTo(2);
+  }
+
+  private void becomeReplicaThatMissedTheDeletion() {
+    client.send("MSET " + in(0) + " 1 " + out(0) + " 1");
+    rig.leaving();
+    rig.left();
+    rig.replaced();
+    rig.moveEnded();
+    rig.hidden.tick();
+    rig.passMs(100);
+    assertThat(rig.shard.keyspace.size()).isEqualTo(2);
+  }
+
+  @Test
   void aCancelledFirstMoveEndsWhenItsDeletionIsSaved() {
     FakeSnapshotSaver saver = new FakeSnapshotSaver();
     rig.shard.replication.persistence().attach(saver);
