@@ -11,6 +11,8 @@ import io.vedette.cluster.local.ClusterState;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.Program;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -69,8 +71,10 @@ class EarlierFilesIT {
             assertThat(Servers.call(proxy, "GET", "{" + account + "}n"))
                 .isEqualTo(new Reply.Text("200"));
           }
-          for (int shard = 0; shard < 3; shard++) {
-            Address master = cluster.masterOf(shard);
+          List<ShardView> shards = ClusterView.look(cluster.roster()).shards();
+          assertThat(shards).hasSize(3);
+          for (ShardView shard : shards) {
+            Address master = shard.master().address();
             await()
                 .atMost(PATIENCE)
                 .untilAsserted(
@@ -82,7 +86,7 @@ class EarlierFilesIT {
   }
 
   private interface Check {
-    void run(TestDeployment cluster, Address proxy) throws IOException;
+    void run(ClusterState cluster, Address proxy) throws IOException;
   }
 
   private static void withCluster(String released, Check check) throws IOException {
@@ -103,7 +107,8 @@ class EarlierFilesIT {
     try {
       Program.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
       assertThat(up.status()).as(up.text()).isZero();
-      check.run(TestDeployment.of(dir), ClusterState.load(dir).orElseThrow().proxy());
+      ClusterState state = ClusterState.load(dir).orElseThrow();
+      check.run(state, state.proxy());
     } finally {
       cluster.destroy();
     }

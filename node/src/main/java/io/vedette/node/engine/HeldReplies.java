@@ -80,6 +80,11 @@ public final class HeldReplies {
     return wrote ? writtenOffset : Math.min(shown, writtenOffset);
   }
 
+  /** Whether everything up to the offset is on this copy's disk. */
+  boolean isDurable(long offset) {
+    return durableOffset >= offset;
+  }
+
   /** Whether clients hear of others' writes only when these are confirmed. */
   boolean holdsPushes() {
     return confirmation.ofPushes() != ConfirmPolicy.NO;

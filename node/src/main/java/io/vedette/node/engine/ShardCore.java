@@ -265,7 +265,8 @@ public final class ShardCore {
       // No memory even for an error; or the process stood still between execution and reply, and
       // nobody may hear of these writes.
       session.closeAfterReply(true);
-    } else if (unconfirmed || wrote && copy.holdsReplies()) {
+    } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isDurable(written)) {
+      // A write that was rolled back adds nothing to the log, so no fsync would release it.
       boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
       held.hold(client, reply, HeldReplies.offset(wrote, shown, written), undurable, awaited);
     } else if (reply.hasLongParts()) {

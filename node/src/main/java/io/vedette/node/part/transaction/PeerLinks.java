@@ -89,6 +89,10 @@ final class PeerLinks {
   private Link queue(String shard, PeerMessage message) {
     Link link = links.computeIfAbsent(shard, Link::new);
     link.queued.writeBytes(message.encode());
+    if (message.isReply()) {
+      // Its receiver is alive, and would hold its locks until a timeout if the reply were dropped.
+      link.reconnectAtMs = Long.MIN_VALUE;
+    }
     return link;
   }
 

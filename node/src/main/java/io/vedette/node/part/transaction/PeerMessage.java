@@ -88,6 +88,11 @@ sealed interface PeerMessage {
   /** Asks the coordinator for the decision on an in-doubt transaction. */
   record Inquire(String id) implements PeerMessage {}
 
+  /** Whether a coordinator waits for this message. */
+  default boolean isReply() {
+    return this instanceof Prepared || this instanceof Refused || this instanceof Committed;
+  }
+
   default byte[] encode() {
     Words words = new Words().add(id());
     switch (this) {

@@ -238,6 +238,13 @@ final class ShardsRig {
     }
   }
 
+  /** The connections that a shard has opened break. */
+  void breakPeerConnectionsFrom(ShardRig shard) {
+    List.copyOf(peerWires).stream()
+        .filter(wire -> wire.from == shard)
+        .forEach(wire -> shard.inTurn(wire.listener::onClosed));
+  }
+
   private void lose(FakeLink link) {
     wires.get(link).end.close();
     link.closed = true;

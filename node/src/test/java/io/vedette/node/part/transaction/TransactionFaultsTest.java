@@ -83,6 +83,26 @@ class TransactionFaultsTest {
   }
 
   @Test
+  void aRolledBackScriptDoesNotWaitForAnFsync() {
+    shardB.state.holdsReplies = true;
+    shardB.held.durable(shardB.log.offset());
+
+    assertThat(rig.ask(0, "EVAL", "redis.call('incr','b') redis.call('get','a')", "1", "b"))
+        .contains("non local key");
+  }
+
+  @Test
+  void aVoteIsNotDroppedJustAfterAConnectionBroke() {
+    rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC");
+    rig.awaitRest();
+    long startMs = shardA.nowMs;
+    rig.breakPeerConnectionsFrom(shardB);
+
+    assertThat(rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC")).endsWith("*2|:2|:2");
+    assertThat(shardA.nowMs - startMs).isLessThan(1_000);
+  }
+
+  @Test
   void aCommandGivesUpOnAKeyThatStaysLocked() {
     prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
 
