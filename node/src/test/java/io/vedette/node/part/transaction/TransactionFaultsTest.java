@@ -84,11 +84,12 @@ class TransactionFaultsTest {
 
   @Test
   void aRolledBackScriptDoesNotWaitForAnFsync() {
+    String script = "redis.call('incr','b') redis.call('get','a')";
+    rig.ask(0, "SCRIPT", "LOAD", script);
     shardB.state.holdsReplies = true;
     shardB.held.durable(shardB.log.offset());
 
-    assertThat(rig.ask(0, "EVAL", "redis.call('incr','b') redis.call('get','a')", "1", "b"))
-        .contains("non local key");
+    assertThat(rig.ask(0, "EVAL", script, "1", "b")).contains("non local key");
   }
 
   @Test
