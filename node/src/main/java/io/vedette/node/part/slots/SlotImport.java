@@ -185,6 +185,8 @@ final class SlotImport {
   void end() {
     link++;
     loaded = null;
+    // An unfinished cleanup would resume after a promotion, when the shard may own the slots.
+    cleaning.end();
     surroundings.disconnect();
   }
 

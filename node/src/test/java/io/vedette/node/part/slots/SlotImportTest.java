@@ -215,6 +215,17 @@ class SlotImportTest {
   }
 
   @Test
+  void anEndedImportDeletesNoKeysAfterALaterPromotion() {
+    copying.flushed();
+    rig.replaced();
+    copying.end();
+    rig.passMs(100);
+    rig.arrived();
+    rig.passMs(100);
+    assertThat(client.send("EXISTS " + in(0))).isEqualTo(":1");
+  }
+
+  @Test
   void nothingBeginsAnewWhileSlotsChangeHands() {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
