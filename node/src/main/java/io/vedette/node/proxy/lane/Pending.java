@@ -161,6 +161,11 @@ public final class Pending {
     }
   }
 
+  /** The command that holds the position in the client's reply order; see {@link #whole}. */
+  public Pending outermost() {
+    return whole == null ? this : whole.outermost();
+  }
+
   public boolean isWrite() {
     return kind == Kind.WRITE
         || kind == Kind.WATCHED_EXEC

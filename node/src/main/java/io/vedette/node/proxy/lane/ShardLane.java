@@ -221,6 +221,7 @@ public final class ShardLane implements SocketOwner, WaitPlace {
   void askAgain(Pending waited, byte[] request, int blockReplies) {
     Pending again = core.pool().take(waited.client, waited.kind);
     again.gather = (part, bytes, from, to) -> core.answer(waited, bytes, from, to);
+    again.whole = waited;
     again.waitId = waited.waitId;
     again.db = waited.db;
     again.sinceMs = core.nowMs();

@@ -115,7 +115,7 @@ final class ForwardedTransaction {
   private void on(byte[] reply, int from, int to) {
     switch (state) {
       case WAITING -> {
-        if (session.isNext(place.whole == null ? place : place.whole)) {
+        if (session.isNext(place.outermost())) {
           bindWatches();
         } else {
           pause();

@@ -234,6 +234,22 @@ class MultiShardWaitsTest {
   }
 
   @Test
+  void aBlockedMoveIsExecutedAfterItsDestinationMovesToAnotherShard() {
+    client.send("BLMOVE a foo LEFT RIGHT 10");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.topology(ProxyHarness.moved(topology(2, 1, 1), slotOfFoo(), 1, 0, 2));
+    proxy.link(1).reply(">3|$4|wait|:1|-STALEPROXY MOVED");
+    proxy.accept();
+    proxy.advance(20);
+    proxy.accept();
+    assertThat(proxy.link(1).received()).endsWith("VEDETTE AWAIT 2 LIST a");
+    proxy.link(1).reply("+OK", ":1");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("BLMOVE");
+  }
+
+  @Test
   void shardsOfAnEarlierReleaseRefuseIt() {
     client.send("BLPOP foo bar 0");
     proxy.accept();
