@@ -24,7 +24,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The time of all files in our jars: the same sources make the same jars. -->
+    <!-- A fixed timestamp makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
     <!-- Exactly 2.8.5: its licence became Apache 2.0 on 2026-09-20; later releases are still under the BSL. -->
@@ -49,7 +49,7 @@
     <redisson.version>4.8.0</redisson.version>
     <spring-integration.version>7.0.2</spring-integration.version>
     <google-java-format.version>1.34.1</google-java-format.version>
-    <!-- Most JVMs of tests end before the slow compiler has paid for itself; 4 lets it work everywhere. -->
+    <!-- Most test JVMs exit before the C2 compiler pays off. Set this to 4 to enable it. -->
     <test.compiler.level>1</test.compiler.level>
     <test.compiler>-XX:TieredStopAtLevel=${test.compiler.level}</test.compiler>
     <test.jvm.flags>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders -XX:+UseParallelGC -Xmx1g -Xss8m
@@ -58,6 +58,11 @@
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
       -Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml</test.jvm.flags>
+    <!-- With -am, -Dtest=X and -Dit.test=X name a class that most modules do not have. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- The coverage profile sets this to JaCoCo's agent. -->
+    <coverage.agent/>
     <format.write>false</format.write>
     <compiler.exports>--add-exports jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
       --add-exports jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
@@ -175,7 +180,7 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- Its classes know the schema of manifests. None of them talks to a cluster here. -->
+        <!-- Validates manifests against the schema; it never connects to a cluster. -->
         <groupId>io.kubernetes</groupId>
         <artifactId>client-java-api</artifactId>
         <version>${kubernetes-client.version}</version>
@@ -323,17 +328,17 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${test.jvm.flags}</argLine>
+          <argLine>@{coverage.agent} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
-            <!-- Some tests read the system's messages, which are in the machine's language. -->
+            <!-- Some tests match operating system messages, which depend on the locale. -->
             <LC_ALL>C.UTF-8</LC_ALL>
             <LANGUAGE>en</LANGUAGE>
           </environmentVariables>
         </configuration>
         <executions>
           <execution>
-            <!-- Rules for the sources of all modules, which -am also runs for a single one: it needs its parent. -->
+            <!-- Lints the sources of all modules. It belongs to the parent, so -am runs it for any module. -->
             <id>rules-for-sources</id>
             <inherited>false</inherited>
             <goals>
@@ -354,8 +359,42 @@
 
   <profiles>
     <profile>
-      <!-- A red gate shall tell of a change: there tests with random choices make the same ones each time. -->
-      <id>repeated-choices</id>
+      <!-- Writes each module's unit test coverage to its target/site/jacoco/index.html. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <includes>
+                    <include>io.vedette.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- CI uses a fixed seed, so that a failure is caused by the change under test. -->
+      <id>fixed-seed</id>
       <activation>
         <property>
           <name>env.CI</name>

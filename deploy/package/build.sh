@@ -1,44 +1,44 @@
 # shellcheck shell=bash
-# `deploy/vedette package`: puts jars, a Java runtime of just the modules that they use, and start-up caches into a
-# folder that runs wherever it is copied, and packs it. Sourced by deploy/vedette, whose variables it uses.
+# Implements `deploy/vedette package`: builds a relocatable tarball with the jars, a minimal Java runtime and startup
+# caches. Sourced by deploy/vedette, whose variables it uses.
 
 # What `jdeps --print-module-deps` finds in the jars, without what only Akka's unused parts ask for (java.desktop,
 # java.compiler); jdk.jcmd is for people who look into a running process.
 runtime_modules=java.base,java.logging,java.naming,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.jcmd
 
 build_package() {
-  local deb=no out version arch name folder
+  local deb=no out version arch name directory
   [ "${1:-}" = --deb ] && { deb=yes; shift; }
   out=${1:-$target}
   [ $# -le 1 ] && [ "${out#-}" = "$out" ] ||
-    die "usage: deploy/vedette package [--deb] [FOLDER]   (default: deploy/target)"
-  # Others shall read what is made here, whoever makes it.
+    die "usage: deploy/vedette package [--deb] [DIRECTORY]   (default: deploy/target)"
+  # The package must be readable by all users.
   umask 022
   mkdir -p "$out" && out=$(cd "$out" && pwd) || exit
-  [ $deb = no ] || type -P dpkg-deb >/dev/null || die "--deb needs dpkg-deb, which Debian and its relatives have"
+  [ $deb = no ] || type -P dpkg-deb >/dev/null || die "--deb needs dpkg-deb; install the package dpkg"
   find_jars
   version=${jars[0]##*/vedette-deploy-}
   version=${version%.jar}
   arch=$(uname -m)
   name=vedette-$version-linux-$arch
-  folder=$out/package/$name
+  directory=$out/package/$name
   rm -rf "$out/package"
-  mkdir -p "$folder/bin" "$folder/lib" "$folder/share" || exit
-  copy_jars "$folder/lib" "$arch"
-  cp "$home/deploy/package/vedette" "$folder/bin/"
-  cp "$home/deploy/package/launch.sh" "$folder/lib/"
-  cp -r "$home/deploy/package"/{config,systemd,image,kubernetes} "$home/deploy/monitoring" "$folder/share/"
-  cp -r "$home/README.md" "$home/docs" "$home/deploy/package/legal" "$folder/"
-  collect_licences "$folder"
-  link_runtime "$folder/runtime"
-  unpack_natives "$folder"
-  strip_symbols "$folder/runtime"
-  # Caches hold only for jars of the time that they had: it is set before, and tar keeps it.
-  set_times "$folder"
+  mkdir -p "$directory/bin" "$directory/lib" "$directory/share" || exit
+  copy_jars "$directory/lib" "$arch"
+  cp "$home/deploy/package/vedette" "$directory/bin/"
+  cp "$home/deploy/package/launch.sh" "$directory/lib/"
+  cp -r "$home/deploy/package"/{config,systemd,image,kubernetes} "$home/deploy/monitoring" "$directory/share/"
+  cp -r "$home/README.md" "$home/docs" "$home/deploy/package/legal" "$directory/"
+  collect_licences "$directory"
+  link_runtime "$directory/runtime"
+  unpack_natives "$directory"
+  strip_symbols "$directory/runtime"
+  # A cache is valid only for jars with the same timestamps, so they are set first. tar preserves them.
+  set_times "$directory"
   if [ "${VEDETTE_AOT:-}" != never ]; then
-    "$folder/bin/vedette" record || die "the package would start slowly"
-    rm -f "$folder/caches.log"
-    set_times "$folder"
+    "$directory/bin/vedette" record || die "could not build the package's startup caches; set VEDETTE_AOT=never to package without them"
+    rm -f "$directory/caches.log"
+    set_times "$directory"
   fi
   pack "$out/package" "$name" "$out/$name.tar.gz"
   made "$out/$name.tar.gz"
@@ -46,9 +46,9 @@ build_package() {
   rm -rf "$out/package"
 }
 
-made() { say "made $1 ($(($(stat -c %s "$1") / 1000000)) MB)"; }
+made() { say "created $1 ($(($(stat -c %s "$1") / 1000000)) MB)"; }
 
-# Netty has a jar of native code for each platform: only that of this one is taken.
+# Netty has a jar of native code for each platform: only this platform's is copied.
 copy_jars() {
   local jar
   for jar in "${jars[@]}"; do
@@ -60,12 +60,12 @@ copy_jars() {
   done
 }
 
-# Whoever gets the jars gets the terms that came with them.
+# Copies the license texts of the bundled jars.
 collect_licences() {
   local jar name terms
   for jar in "$1"/lib/*.jar; do
     name=${jar##*/}
-    is_licensed "$name" "$1/legal/copyright" || die "deploy/package/legal/copyright does not say whose $name is"
+    is_licensed "$name" "$1/legal/copyright" || die "deploy/package/legal/copyright has no entry for $name"
     # Only few jars have such texts, and each look into one starts a JVM.
     LC_ALL=C grep -qE 'LICENSE|NOTICE' "$jar" || continue
     terms=$1/legal/${name%%-[0-9]*}
@@ -89,17 +89,17 @@ is_licensed() {
   return 1
 }
 
-# Names of functions that only a debugger asks for.
+# Removes debug symbols.
 strip_symbols() {
-  type -P strip >/dev/null || { say "the package gets larger than it need be: there is no strip (binutils)"; return; }
+  type -P strip >/dev/null || { say "strip (package binutils) was not found; the package will be larger"; return; }
   find "$1" -type f \( -name '*.so' -o -path '*/bin/*' -o -name jexec -o -name jspawnhelper \) \
     -exec strip --strip-unneeded {} + || die "cannot strip the Java runtime"
 }
 
 link_runtime() {
-  [ -x "$java_home/bin/jlink" ] || die "$java_home has no jlink: install a whole JDK $java_release"
+  [ -x "$java_home/bin/jlink" ] || die "$java_home has no jlink: install a full JDK $java_release"
   "$java_home/bin/jlink" --add-modules "$runtime_modules" --no-header-files --no-man-pages --output "$1" >&2 ||
-    die "could not make the Java runtime"
+    die "could not build the Java runtime"
 }
 
 # Netty takes native code from there, and else writes it to /tmp at each start, where it may not be able to.
@@ -121,7 +121,7 @@ set_times() {
   find "$@" -exec touch -h -d "@$(source_time)" {} +
 }
 
-# TARBALL VERSION FOLDER
+# TARBALL VERSION DIRECTORY
 build_deb() {
   # A snapshot (1.0-SNAPSHOT) is older than its release: that is what ~ says.
   local arch version=${2/-/\~} root=$3/package/deb docs file glibc
@@ -137,7 +137,7 @@ build_deb() {
   cp "$home/deploy/package/debian/lintian-overrides" "$root/usr/share/lintian/overrides/vedette"
   gzip -9n <"$home/deploy/package/debian/vedette.1" >"$root/usr/share/man/man1/vedette.1.gz"
   mv "$root/usr/lib/vedette/legal/copyright" "$docs/"
-  printf 'vedette (%s) unstable; urgency=medium\n\n  * As the sources were then.\n\n -- %s  %s\n' "$version" \
+  printf 'vedette (%s) unstable; urgency=medium\n\n  * Built from the source tree.\n\n -- %s  %s\n' "$version" \
     "$(sed -n 's/^Maintainer: //p' "$home/deploy/package/debian/control")" "$(date -Rud "@$(source_time)")" |
     gzip -9n >"$docs/changelog.gz"
   glibc=$(grep -rahoE 'GLIBC_2\.[0-9]+' "$root/usr/lib/vedette/runtime" | sort -uV | tail -n 1)
@@ -149,7 +149,7 @@ build_deb() {
   made "$file"
 }
 
-# FOLDER NAME FILE
+# DIRECTORY NAME FILE
 pack() {
   tar -C "$1" --sort=name --owner=0 --group=0 --numeric-owner --mode=u+rw,go+r,go-w,a+X -cf - "$2" |
     gzip -n >"$3.new" && mv "$3.new" "$3" || die "could not pack $3"

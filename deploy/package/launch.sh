@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# How a command becomes its JVM. The launchers of a checkout and of a package source this file, after they have set
+# Starts the JVM for a command. The launchers of the checkout and of the package source this file after they set:
 #
-#   home        the folder above the launcher's own
+#   home        the parent of the launcher's directory
 #   launcher    the launcher's path
-#   caches      the folder of start-up caches
+#   caches      the directory of the JVM startup caches
 #   java_home   the Java runtime
-#   natives     where native code may be unpacked; unset: it is already
-#   jars        an array of all jars, ours first, always in the same order: a start-up cache holds only for one
+#   natives     where native libraries may be unpacked; unset if they are unpacked already
+#   jars        all jars, Vedette's first. The order must be stable, because a startup cache is valid for only one order
 
-# A JVM reads the names of files in the locale's encoding, and some machines have none that knows all letters.
+# The JVM decodes file names with the locale's encoding, so non-ASCII names need a UTF-8 locale.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
   *[Uu][Tt][Ff]-8* | *[Uu][Tt][Ff]8*) ;;
   *) export LC_ALL=C.UTF-8 ;;
@@ -17,10 +17,10 @@ esac
 say() { printf 'vedette: %s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
-# Lets each kind of process run once and keep what it loaded; without that it only starts slower.
+# Builds the startup caches: runs each kind of process once and archives the classes that it loaded.
 record_starts() {
   local log=$caches.log reason
-  say "recording how the processes start, so that they start fast (once; about a minute)"
+  say "building JVM startup caches (about a minute)"
   rm -rf "$caches.new" && mkdir -p "$caches.new" || return
   if VEDETTE_BUILD=never VEDETTE_AOT_OUT=$caches.new/deploy.aot "$launcher" train "$caches.new" >"$log" 2>&1 9>&- &&
     archive_both >>"$log" 2>&1 9>&-; then
@@ -29,12 +29,12 @@ record_starts() {
     mv "$caches.new" "$caches"
   else
     reason=$(sed -n 's/^vedette: //p' "$log" | head -n 1)
-    say "could not record ($log${reason:+: $reason}); processes start a little slower"
+    say "could not build the startup caches (see $log${reason:+: $reason}); processes will start more slowly"
     return 1
   fi
 }
 
-# Side by side: each takes one processor.
+# Each archive takes one CPU, so both are built in parallel.
 archive_both() {
   local status=0
   archive_classes server server &
@@ -42,18 +42,18 @@ archive_both() {
   wait $! && return $status
 }
 
-# ROLE RECORDED...: makes a role's archive of the classes that the recorded roles have listed.
+# ROLE RECORDED...: builds the class archive for ROLE from the class lists of the RECORDED roles.
 archive_classes() (
   cd "$caches.new" || exit
   role=$1
   shift
-  # Classes have other numbers in each list.
+  # Class IDs differ between the lists.
   sed 's/ id: [0-9]*$//' "${@/%/.aot}" | awk '!/ source: / && !seen[$0]++' >"$role.classes"
   export VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=$role.classes -XX:SharedArchiveFile=$role.jsa"
   VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
-# Sets maxmemory to the bytes that the process will find in its configuration, where the last word counts; 0: none.
+# Sets maxmemory to the value in the process's configuration, in bytes, or to 0. The last occurrence wins.
 find_maxmemory() {
   local word value= text= argument
   [ "${1:-}" = --config ] && shift
@@ -62,7 +62,7 @@ find_maxmemory() {
     *) [ -r "$1" ] && value=$(last_maxmemory "$1" <"$1") ;;
   esac
   if [ "${1:-}" = - ] || { [ $# -gt 0 ] && [ "${!#}" = - ]; }; then
-    # It can be read once only: the process gets the copy.
+    # Standard input can be read only once, so the process gets a copy.
     text=$(cat)
     exec <<<"$text"
   fi
@@ -88,8 +88,8 @@ find_maxmemory() {
   maxmemory=${maxmemory:-0}
 }
 
-# Prints the value of the last such line on standard input, or in the files that it includes. The argument names, one
-# a line, the files that are being read: the process refuses one that includes itself.
+# Prints the last maxmemory value on standard input, following includes. The argument lists the files that are being
+# read, one per line, to stop include cycles.
 last_maxmemory() {
   local files=${1:-} name value file last=
   while read -r name value; do
@@ -111,8 +111,7 @@ last_maxmemory() {
   printf '%s' "$last"
 }
 
-# Adds to jvm what keeps the whole process within 1.3 times maxmemory and 200 MB: HeapRoom, which knows
-# what a heap has room for, goes by the same rule.
+# Adds the JVM options that keep the process within 1.3 times maxmemory plus 200 MB. HeapRoom uses the same formula.
 size_heap() {
   find_maxmemory "$@"
   [ "$maxmemory" -gt 0 ] || return
@@ -120,8 +119,7 @@ size_heap() {
   jvm+=("-Xmx$(((maxmemory / 8 * 9 >> 20) + 80))m" "-XX:MaxDirectMemorySize=$(((maxmemory >> 22) + 32))m")
 }
 
-# Whether a cache was recorded with our jars as they are. The JVM takes an older one, too, and then runs
-# classes of both builds.
+# Tests whether a cache is newer than Vedette's jars. The JVM would accept an outdated cache and mix classes of two builds.
 is_current() {
   local jar
   for jar in "${jars[@]}"; do
@@ -130,8 +128,8 @@ is_current() {
   return 0
 }
 
-# Adds to jvm what has a role start from its cache, or record for one. Under ZGC an AOT cache keeps no lambdas, as a plain
-# archive of classes does, which is made of a list of them. Nodes and proxies share one, and so its memory.
+# Adds the JVM options that use or record a role's startup cache. Roles that run ZGC use a CDS archive, because an AOT
+# cache does not store lambdas under ZGC. Nodes and proxies share one archive, and therefore its memory.
 use_cache() {
   local cache=$caches/$1.aot record=AOTCacheOutput use=AOTCache
   case $1 in
@@ -141,8 +139,7 @@ use_cache() {
     jvm+=("-XX:$record=$VEDETTE_AOT_OUT")
     unset VEDETTE_AOT_OUT
   elif [ "${VEDETTE_AOT:-}" != never ] && [ -f "$cache" ] && is_current "$cache"; then
-    # By itself the JVM moves a cache to another address each time, which takes it longer than all the rest; and it
-    # compiles at once whatever it compiled when it recorded.
+    # Two defaults slow the start: relocating the cache, and recompiling every method that the training run compiled.
     jvm+=("-XX:$use=$cache" -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
       "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
   fi
@@ -161,17 +158,17 @@ run() {
   jvm=(-XX:+UseCompactObjectHeaders --sun-misc-unsafe-memory-access=allow
     --add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
     --enable-native-access=ALL-UNNAMED -XX:-UsePerfData
-    # Netty's samples of where buffers were taken are stack traces: for tests, not for every request.
+    # Leak detection records stack traces, which is too expensive outside tests.
     -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false
-    # A loop that waits for clients is idle, and no disk keeps it waiting: so vmstat and top shall say.
+    # Makes vmstat and top report a waiting event loop as idle instead of iowait.
     -Dio.netty.iouring.enterNoIoWaitEnabled=true
-    # A host that comes back may have another address under its name.
+    # A restarted host may have a new address.
     -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=0)
-  # Netty loads native code from a file that it writes: /tmp may be full, or run nothing.
+  # Netty unpacks its native libraries to a file, and /tmp may be full or mounted noexec.
   [ -z "${natives:-}" ] || jvm+=("-Dio.netty.native.workdir=$natives")
   if [ "$role" != deploy ]; then
-    # Higher thresholds than usual keep the compilers from what only a start needs, which took them as long as the start
-    # itself; under load they are passed within a second.
+    # Higher JIT thresholds skip code that runs only at startup, which halves the CPU time of a start. Hot code reaches
+    # them within a second under load.
     jvm+=(-XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=15000
       -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=300000
       -XX:Tier4BackEdgeThreshold=400000)
@@ -181,12 +178,12 @@ run() {
   fi
   case $role in
     server | node | proxy)
-      # Scripts recurse on the loops' own stacks, and long ones are compiled like short ones.
+      # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
       jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
-      # The heap grows when data comes, and shrinks when they go: HeapGoal has it collected. What has lived through
-      # two collections is data, and shall not be looked at by a dozen more.
+      # The heap grows and shrinks with the data (see HeapGoal). An object that survives two collections is most likely
+      # stored data, so it is promoted early.
       jvm+=(-XX:+UseZGC -Xms8m -XX:ZUncommitDelay=3 -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
-      # Without a need the heap is not collected until a tenth of it is full. A proxy has no data to look at then.
+      # By default ZGC waits until a tenth of the heap is used. A proxy stores no data, so frequent collections are cheap.
       if [ "$role" = proxy ]; then
         jvm+=(-XX:ZCollectionIntervalMinor=5)
       else
@@ -194,8 +191,7 @@ run() {
         size_heap "${@:2}"
       fi
       ;;
-    # Sentinels compute little, but unseal hundreds of reports a second where there are many shards: only the slow
-    # compiler knows the processor's instructions for that.
+    # Sentinels keep the C2 compiler for its AES intrinsics: with many shards they decrypt hundreds of reports a second.
     sentinel) jvm+=(-XX:+UseSerialGC -Xms40m -Xmn8m -Xmx128m) ;;
     deploy)
       jvm+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
@@ -207,28 +203,28 @@ run() {
       ;;
   esac
   use_cache "$role"
-  # A list of jars has colons between them, and no way to write one that belongs to a name.
-  case $home in *:*) die "cannot run from '$home': Java wants a folder without ':' in its name" ;; esac
+  # The class path is separated by colons and has no escape for them.
+  case $home in *:*) die "cannot run from '$home': Java does not support ':' in the class path; move Vedette to another directory" ;; esac
   shopt -s execfail
   # shellcheck disable=SC2086
   exec "$java_home/bin/java" "${jvm[@]}" ${VEDETTE_JVM_OPTS:-} "-Dvedette.home=$home" -cp "$class_path" "$main" "$@"
-  die "$java_home/bin/java does not run here: it is for a Linux with glibc (not musl, as in Alpine) on its own kind of processor"
+  die "cannot execute $java_home/bin/java: it needs Linux with glibc (not musl, as in Alpine) and the CPU architecture that it was built for"
 }
 
-# Whether what listens on a port of this machine answers, for health checks: no JVM is started for the question.
+# Sends PING to a local port without starting a JVM, for health checks.
 ping() {
   local port=${1:-6379} answer=
   { exec 3<>"/dev/tcp/127.0.0.1/$port" && printf 'PING\r\n' >&3 && read -rt 3 answer <&3; } 2>/dev/null
   answer=${answer%$'\r'}
   case $answer in
-    # Who asks for a password serves.
+    # A server that asks for a password is alive.
     +PONG | -NOAUTH*) printf '%s\n' "${answer:1}" ;;
-    *) die "port $port: ${answer:-no answer}" ;;
+    *) die "port $port: ${answer:-no reply}" ;;
   esac
 }
 
-# Becomes a proxy in the place of the one with that number, with its arguments and its watchdog: those of the service,
-# which systemd tells only a process that it starts itself.
+# Replaces the proxy with the given PID. The arguments and watchdog timeout are copied from that process, because
+# systemd passes them only to the service's main command.
 take_over() {
   local word arguments=()
   while IFS= read -rd '' word; do
@@ -238,17 +234,17 @@ take_over() {
     arguments+=("$word")
     [ "$word" != io.vedette.node.NodeMain ] || arguments=()
   done <"/proc/$1/cmdline"
-  [ "${arguments[0]:-}" = proxy ] || die "process $1 is no proxy"
-  # It may have taken another one's place itself.
+  [ "${arguments[0]:-}" = proxy ] || die "process $1 is not a Vedette proxy"
+  # The old proxy has this option already if it replaced another one.
   [ "${arguments[*]: -2}" = '--take-over yes' ] || arguments+=(--take-over yes)
   launch "${arguments[@]}"
 }
 
-# Becomes the process that the command line asks for.
+# Executes the command. Except for ping, this replaces the shell with a JVM.
 launch() {
   case ${1:-} in
     ping) ping "${@:2}" ;;
-    take-over) take_over "${2:?of which process?}" ;;
+    take-over) take_over "${2:?take-over needs the PID of a proxy}" ;;
     server | node | proxy) run "$1" io.vedette.node.NodeMain "$@" ;;
     sentinel) shift; run sentinel io.vedette.sentinel.SentinelMain "$@" ;;
     *) run deploy io.vedette.deploy.DeployMain "$@" ;;

@@ -1,0 +1,35 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      # Root is needed to install the test tools and to create network namespaces and loop devices.
+      - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" .ci/run
+      - if: failure()
+        run: sudo chown -R "$USER" .
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: |
+            **/target/*-reports/*.txt
+            deploy/target/process-tests/**/*.log
