@@ -76,7 +76,7 @@ public final class Bench {
     LocalCluster cluster = new LocalCluster(dir, launcher);
     ClusterOptions smallest =
         new ClusterOptions(1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
-    progress.accept("starting a proxy with one shard behind it");
+    progress.accept("starting a proxy and one shard");
     ClusterState state = cluster.up(smallest, Patience.whileMoving(), progress);
     try {
       Address direct = ClusterView.look(state.roster()).shards().getFirst().master().address();

@@ -111,7 +111,8 @@ public final class ClusterBench {
       ways.put("master", shards.getFirst().master().address());
     }
     if (ways.isEmpty()) {
-      throw new ClusterException("no proxy is known, and no master has all keys");
+      throw new ClusterException(
+          "the benchmark needs a proxy or a single-shard cluster, but no proxy is known");
     }
     List<Row> rows = new ArrayList<>();
     try {
@@ -220,7 +221,12 @@ public final class ClusterBench {
       }
     } catch (IOException e) {
       progress.accept(
-          "its keys " + prefix + "* stay for " + EXPIRY_SECONDS + " s: " + e.getMessage());
+          "cannot delete the keys "
+              + prefix
+              + "*, which expire in "
+              + EXPIRY_SECONDS
+              + " s: "
+              + e.getMessage());
     }
   }
 }

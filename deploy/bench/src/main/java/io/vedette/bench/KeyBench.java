@@ -95,7 +95,7 @@ public final class KeyBench {
         try (Contender vedette = scratch.vedette("keys-" + keys, limit);
             Contender redis = scratch.redis("r-keys-" + keys, limit)) {
           for (Contender server : List.of(vedette, redis)) {
-            progress.accept(String.format(Locale.ROOT, "%,d keys for %s", keys, server.name()));
+            progress.accept(String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
             KeyLoad.fill(server.at(), keys);
           }
           compare(vedette, redis, keys);
@@ -140,7 +140,7 @@ public final class KeyBench {
     long startedNanos = System.nanoTime();
     load.cpuMicros(redis);
     double half = load.commands * 1e9 / (System.nanoTime() - startedNanos) / 2;
-    progress.accept(String.format(Locale.ROOT, "%,.0f commands a second, %,d keys", half, keys));
+    progress.accept(String.format(Locale.ROOT, "%,.0f commands per second, %,d keys", half, keys));
     List<Latencies> ours = new ArrayList<>();
     List<Latencies> theirs = new ArrayList<>();
     for (int i = 0; i < rounds * TURNS; i++) {
@@ -150,7 +150,7 @@ public final class KeyBench {
     for (double share : PERCENTILES) {
       rows.add(
           Row.ofRounds(
-              String.format(Locale.ROOT, "wait at half load, p%.4g, %,d keys", share * 100, keys),
+              String.format(Locale.ROOT, "latency at half load, p%.4g, %,d keys", share * 100, keys),
               "ms",
               ours.stream().map(waits -> waits.percentileMs(share)).toList(),
               theirs.stream().map(waits -> waits.percentileMs(share)).toList(),

@@ -43,7 +43,7 @@ public final class LayerBench {
     /** A table for people, with a line end. */
     public String text() {
       List<List<String>> table = new ArrayList<>();
-      List<String> header = new ArrayList<>(List.of("US A COMMAND"));
+      List<String> header = new ArrayList<>(List.of("CPU us/op"));
       header.addAll(loads.keySet());
       table.add(header);
       for (String layer : loads.values().iterator().next().keySet()) {
@@ -64,7 +64,7 @@ public final class LayerBench {
     try (Scratch scratch = new Scratch(launcher, progress);
         Contender server = scratch.vedette("layers")) {
       LayerSamples samples = new LayerSamples(server.process(), scratch.resolve("layers"));
-      progress.accept(String.format(Locale.ROOT, "%,d keys", keys));
+      progress.accept(String.format(Locale.ROOT, "loading %,d keys", keys));
       KeyLoad.fill(server.at(), keys);
       for (int pipeline : PIPELINES) {
         for (boolean writes : new boolean[] {false, true}) {

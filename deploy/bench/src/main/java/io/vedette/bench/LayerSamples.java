@@ -65,7 +65,8 @@ final class LayerSamples {
       }
     }
     if (samples == 0) {
-      throw new ClusterException("the JVM's profiler took no samples: it needs JDK 25 on Linux");
+      throw new ClusterException(
+          "the JVM profiler recorded no samples; it requires JDK 25 on Linux");
     }
     double all = samples;
     shares.replaceAll((layer, count) -> count / all);
@@ -75,14 +76,14 @@ final class LayerSamples {
   private void tell(String... words) {
     Path tool = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     if (!Files.isExecutable(tool)) {
-      throw new ClusterException("this needs jcmd, which a whole JDK has: not " + tool);
+      throw new ClusterException("this benchmark requires a full JDK: " + tool + " was not found");
     }
     List<String> command =
         Stream.concat(Stream.of(tool.toString(), Long.toString(server.pid())), Stream.of(words))
             .toList();
     Program.Output answer = Program.run(command, PATIENCE);
     if (answer.status() != 0) {
-      throw new ClusterException("the JVM's profiler refuses: " + answer.text());
+      throw new ClusterException("the JVM profiler failed: " + answer.text());
     }
   }
 

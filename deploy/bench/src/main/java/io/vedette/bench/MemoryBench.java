@@ -76,7 +76,7 @@ public final class MemoryBench {
   }
 
   private void measureEviction(Contender vedette, Contender redis) throws IOException {
-    progress.accept("SET into full memory");
+    progress.accept("SET with eviction");
     int requests = limitMib * PAGES_PER_MIB;
     for (Contender server : List.of(vedette, redis)) {
       set(server, requests);
@@ -84,7 +84,7 @@ public final class MemoryBench {
     }
     rows.add(
         Row.ofTurns(
-            "SET that evicts, server CPU",
+            "SET with eviction, server CPU",
             "us/op",
             rounds,
             () -> set(vedette, requests),
@@ -99,12 +99,12 @@ public final class MemoryBench {
   }
 
   private void measureHits(Contender vedette, Contender redis) throws IOException {
-    progress.accept("hits of a cache");
+    progress.accept("cache hit ratio");
     int pages = limitMib * PAGES_PER_MIB;
     CacheLoad load = new CacheLoad(pages);
     rows.add(
         new Row(
-            "found by Zipf's law",
+            "hit ratio, Zipf distribution",
             "%",
             100 * load.hitRatio(vedette, 2 * pages),
             100 * load.hitRatio(redis, 2 * pages),
@@ -125,7 +125,7 @@ public final class MemoryBench {
     long bound = (long) (RESIDENT_FACTOR * limitMib * MIB) + RESIDENT_BYTES;
     rows.add(
         new Row(
-            "resident at most, maxmemory " + limitMib + " MiB",
+            "peak RSS, maxmemory " + limitMib + " MiB",
             "MiB",
             (double) MemoryPlot.max(ours) / MIB,
             (double) MemoryPlot.max(theirs) / MIB,

@@ -166,7 +166,7 @@ public final class PersistenceBench {
                 }
               });
       if (!synced) {
-        throw new ClusterException("the replica does not follow");
+        throw new ClusterException("timed out waiting for the replica to sync");
       }
     }
   }
@@ -219,9 +219,9 @@ public final class PersistenceBench {
   }
 
   private void compareLoads() throws IOException {
-    progress.accept("load of that dump");
+    progress.accept("loading the RDB file");
     loads("load of the dump", "save");
-    progress.accept("load of an append-only file of " + keys + " SETs");
+    progress.accept("loading an append-only file of " + keys + " SETs");
     String[] directives = {"--appendonly", "yes", "--auto-aof-rewrite-percentage", "0"};
     try (Contender redis = scratch.redis("aof", directives)) {
       RedisBenchmark.fill(redis.at(), keys, VALUE_BYTES);

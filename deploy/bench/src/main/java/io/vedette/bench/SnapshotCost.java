@@ -55,7 +55,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
   private static void checkSaved(RespClient admin) throws IOException {
     String info = admin.require("INFO", "persistence").text();
     if (!info.contains("rdb_bgsave_in_progress:0") || !info.contains("rdb_last_bgsave_status:ok")) {
-      throw new IOException("BGSAVE failed, or takes too long");
+      throw new IOException("BGSAVE failed or timed out");
     }
   }
 

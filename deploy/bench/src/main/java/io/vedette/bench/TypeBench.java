@@ -69,7 +69,7 @@ public final class TypeBench {
    * new ones until it is collected: on a virtual machine a new page cost as much as ten commands.
    */
   private void useMemory(Contender server) throws IOException {
-    progress.accept("memory is used for the first time by " + server.name());
+    progress.accept("warming up the memory of " + server.name());
     RedisBenchmark.fill(server.at(), quick ? 200_000 : 5_000_000, USED_BYTES);
     try (RespClient client = server.connect()) {
       client.require("FLUSHALL");

@@ -24,7 +24,7 @@ public final class Together {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      throw new ClusterException("cannot look at the cluster: " + e.getCause(), e);
+      throw new ClusterException("cannot query the cluster: " + e.getCause(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted", e);

@@ -36,20 +36,21 @@ final class ChaosCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "NUMBER",
-      description = "fixes the fault schedule and the clients' choices (default: random)")
+      description = "Random seed for the fault schedule and the workload (default: random).")
   private Long seed;
 
   @Option(
       names = "--seconds",
       defaultValue = "60",
-      description = "time in which faults start, after a short warm-up (default: 60)")
+      description =
+          "Duration of fault injection in seconds, after a short warm-up (default: 60).")
   private int seconds;
 
   @Option(
       names = "--rate",
       paramLabel = "OPERATIONS",
       defaultValue = "1000",
-      description = "maximum operations per second (default: 1000)")
+      description = "Maximum operations per second (default: 1000).")
   private int rate;
 
   @Option(
@@ -57,7 +58,7 @@ final class ChaosCommand implements Callable<Integer> {
       paramLabel = "KIND",
       split = ",",
       completionCandidates = FaultIds.class,
-      description = "any of ${COMPLETION-CANDIDATES} (default: all)")
+      description = "Faults to inject: any of ${COMPLETION-CANDIDATES} (default: all).")
   private List<String> faults;
 
   @Option(
@@ -65,15 +66,17 @@ final class ChaosCommand implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "",
       description =
-          "majority or majority-disk, for the drill's connections (default: majority-disk if the"
-              + " database confirms writes on disk, otherwise majority)")
+          "Write confirmation policy for the drill's connections: majority or"
+              + " majority-disk (default: majority-disk if the database confirms writes on disk,"
+              + " otherwise majority).")
   private String confirm;
 
   @Option(
       names = "--recovery-timeout",
       paramLabel = "SECONDS",
       defaultValue = "120",
-      description = "time limit for a reshard and for recovery from a fault (default: 120)")
+      description =
+          "Timeout in seconds for a reshard and for recovery from a fault (default: 120).")
   private int recoverySeconds;
 
   /** The values of {@code --faults}, for the help text. */

@@ -107,25 +107,28 @@ public final class Drill {
         });
     ClusterView before = latest.get();
     if (!before.missing().isEmpty()) {
-      throw new ClusterException("not ready for a drill: " + before.missing().getFirst());
+      throw new ClusterException(
+          "the cluster is not ready for a drill: "
+              + before.missing().getFirst());
     }
     if (options.shard() >= before.shards().size()) {
       throw new ClusterException(
-          "--shard must be below " + before.shards().size() + ", not " + options.shard());
+          "--shard must be less than " + before.shards().size() + ", not " + options.shard());
     }
     ShardView target = before.shards().get(options.shard());
     if (target.replicas().isEmpty()) {
-      throw new ClusterException(target.name() + " has no replica: nobody could take over");
+      throw new ClusterException(target.name() + " has no replica to fail over to");
     }
     Address proxy =
         before
             .proxy()
             .orElseThrow(
-                () -> new ClusterException("no proxy is known: a drill writes through one"));
+                () -> new ClusterException(
+                    "the drill needs a proxy, but the cluster has no known proxy"));
     try {
       return run(before, target, proxy);
     } catch (IOException e) {
-      throw new ClusterException("the drill broke off: " + e.getMessage(), e);
+      throw new ClusterException("the drill was aborted: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted", e);
@@ -145,7 +148,10 @@ public final class Drill {
       atTheEnd = confirmWrites(proxy, access, former);
       if (!atTheEnd.equals(options.confirmWrites())) {
         throw new ClusterException(
-            "the database has forgotten its " + CONFIRM_WRITES + ", which is " + atTheEnd);
+            "the database lost its "
+                + CONFIRM_WRITES
+                + " setting during the drill; it is now "
+                + atTheEnd);
       }
       return report;
     } finally {
@@ -227,7 +233,7 @@ public final class Drill {
         progress.accept(
             String.format(
                 Locale.ROOT,
-                "%d writes/s for %d s; %s of %s (%s) follows",
+                "running %d writes/s for %d s; upcoming fault: %s of %s (%s)",
                 options.ratePerSecond(),
                 options.seconds(),
                 options.fault().command(),
@@ -265,7 +271,7 @@ public final class Drill {
           allInSync.isEmpty()
               ? Double.NaN
               : DrillReport.since(healNanos, rejoinedNanos.isPresent() ? rejoinedNanos : allInSync);
-      progress.accept("reading every write back");
+      progress.accept("verifying all writes");
       readBack(
           proxy,
           access,
@@ -374,7 +380,7 @@ public final class Drill {
     if (isReady) {
       return OptionalLong.of(System.nanoTime());
     }
-    progress.accept("not back in sync: " + String.join("; ", missing.get()));
+    progress.accept("the cluster did not return to sync: " + String.join("; ", missing.get()));
     return OptionalLong.empty();
   }
 
@@ -383,7 +389,7 @@ public final class Drill {
         .filter(shard -> shard.name().equals("shard-" + options.shard()))
         .map(shard -> shard.master().address().toString())
         .findFirst()
-        .orElse("nobody");
+        .orElse("none");
   }
 
   private static void readBack(Address proxy, ClientAccess access, List<Write> writes)
@@ -398,7 +404,7 @@ public final class Drill {
         for (Write write : batch) {
           Reply value = client.read();
           if (value instanceof Reply.Failure(String message)) {
-            throw new IOException("reading " + write.key + " back: " + message);
+            throw new IOException("cannot read back " + write.key + ": " + message);
           }
           write.readBack(value.text());
         }

@@ -29,7 +29,9 @@ import picocli.CommandLine.Spec;
 /** {@code drill}: exit status 0 when the verdict is green, 1 when it is red. */
 @Command(
     name = "drill",
-    description = "Hit a master under load, watch the failover, and read every write back.",
+    description =
+        "Inject a fault into a master under load, measure the failover, and verify every"
+            + " write.",
     subcommands = ChaosCommand.class,
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
@@ -49,17 +51,19 @@ public final class MasterDrillCommand implements Callable<Integer> {
       completionCandidates = Faults.class)
   private String fault;
 
-  @Option(names = "--shard", defaultValue = "0", description = "whose master (default: 0)")
+  @Option(names = "--shard", defaultValue = "0", description =
+      "Number of the shard whose master is affected (default: 0).")
   private int shard;
 
   @Option(
       names = "--rate",
       paramLabel = "WRITES",
       defaultValue = "1000",
-      description = "writes a second (default: 1000)")
+      description = "Writes per second (default: 1000).")
   private int rate;
 
-  @Option(names = "--seconds", defaultValue = "9", description = "length of the load (default: 9)")
+  @Option(names = "--seconds", defaultValue = "9", description =
+      "Duration of the load in seconds (default: 9).")
   private int seconds;
 
   @Option(
@@ -67,8 +71,8 @@ public final class MasterDrillCommand implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "",
       description =
-          "what the database's confirm-writes is meanwhile: replica, majority, disk or"
-              + " majority-disk. No client says WAIT then (default: half of them do)")
+          "Set confirm-writes for the duration of the drill: replica, majority, disk or"
+              + " majority-disk (default: leave it unchanged; half of the clients use WAIT).")
   private String confirm;
 
   /** The faults' names. */
@@ -82,7 +86,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (fault == null) {
-      throw new ParameterException(spec.commandLine(), "name a FAULT, or chaos");
+      throw new ParameterException(spec.commandLine(), "specify a FAULT, or chaos");
     }
     MasterFault wanted =
         Arrays.stream(MasterFault.values())
@@ -91,9 +95,9 @@ public final class MasterDrillCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new ClusterException(
-                        "no drill '"
+                        "unknown drill '"
                             + fault
-                            + "'; there are "
+                            + "'; choose from "
                             + String.join(", ", new Faults())
                             + ", chaos"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
@@ -116,7 +120,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     if (cluster.isNamed()) {
       throw new ClusterException(
           options.fault().command()
-              + " makes a cluster of its own, on disks that can lose their power: name no other");
+              + " creates its own cluster on simulated disks; omit --dir, --sentinel and --config");
     }
     Path folder = folder();
     DrillReport report;
@@ -129,7 +133,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     if (report.green()) {
       delete(folder);
     } else {
-      progress("the logs of its processes are in " + folder.resolve("cluster/log"));
+      progress("the cluster's logs are in " + folder.resolve("cluster/log"));
     }
     return report;
   }
@@ -138,7 +142,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     try {
       return Files.createTempDirectory("vedette-power");
     } catch (IOException e) {
-      throw new ClusterException("no temporary folder: " + e.getMessage(), e);
+      throw new ClusterException("cannot create a temporary directory: " + e.getMessage(), e);
     }
   }
 

@@ -16,10 +16,12 @@ final class ReportOutput {
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "also write the results as JSON; - means standard output, instead of the text")
+      description =
+          "Also write the results as JSON. With -, print JSON to standard output instead"
+              + " of the text report.")
   private Path json;
 
-  @Option(names = "--report", paramLabel = "FILE", description = "also write an HTML report")
+  @Option(names = "--report", paramLabel = "FILE", description = "Also write an HTML report.")
   private Path page;
 
   /** Fails before the drill if a file is not writable. An earlier report is left intact. */

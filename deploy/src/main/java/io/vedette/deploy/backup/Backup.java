@@ -44,7 +44,9 @@ public final class Backup {
       throws IOException, BackupException {
     Files.createDirectories(folder);
     if (Files.exists(folder.resolve(BackupManifest.NAME))) {
-      throw new BackupException(folder + " holds a backup already; give each a folder of its own");
+      throw new BackupException(
+          folder
+              + " already contains a backup; use a separate directory for each backup");
     }
     List<BackupFile> files = new ArrayList<>();
     for (Source source : sources) {
@@ -88,7 +90,7 @@ public final class Backup {
   public BackupManifest verify() throws IOException, BackupException {
     Path file = folder.resolve(BackupManifest.NAME);
     if (!Files.isRegularFile(file)) {
-      throw new BackupException("there is no backup in " + folder);
+      throw new BackupException("no backup found in " + folder);
     }
     BackupManifest manifest = BackupManifest.parse(Files.readAllBytes(file));
     for (BackupFile one : manifest.files()) {
@@ -124,9 +126,12 @@ public final class Backup {
       }
     }
     if (!Sha256.end(digest).equals(file.sha256())) {
-      throw new BackupException(file.name() + " has another SHA-256 than its manifest says");
+      throw new BackupException(
+          "the SHA-256 checksum of "
+              + file.name()
+              + " does not match the manifest");
     }
-    problem = problem == null && !reader.isComplete() ? "it ends early" : problem;
+    problem = problem == null && !reader.isComplete() ? "unexpected end of file" : problem;
     if (problem != null) {
       throw new BackupException(file.name() + " cannot be loaded: " + problem);
     }

@@ -43,12 +43,13 @@ public record BackupManifest(List<BackupFile> files) {
     String text = new String(bytes, StandardCharsets.UTF_8);
     int last = text.lastIndexOf("\n" + LAST_WORD) + 1;
     if (!text.startsWith(FIRST_LINE + "\n")) {
-      throw new BackupException("this is no manifest of a backup that can be read here");
+      throw new BackupException(
+          "the manifest is not a backup manifest in a format that this release supports");
     }
     String body = text.substring(0, last);
     String sum = Sha256.of(body.getBytes(StandardCharsets.UTF_8));
     if (last == 0 || !text.equals(body + LAST_WORD + sum + "\n")) {
-      throw new BackupException("the manifest is damaged: its own SHA-256 is wrong");
+      throw new BackupException("the manifest is damaged: its SHA-256 checksum does not match");
     }
     List<BackupFile> files = new ArrayList<>();
     for (String line : body.lines().skip(1).toList()) {
@@ -73,13 +74,15 @@ public record BackupManifest(List<BackupFile> files) {
           values.get("replication-id"),
           Long.parseLong(values.get("offset")));
     } catch (NumberFormatException | NullPointerException e) {
-      throw new BackupException("the manifest has a line that cannot be read: " + line);
+      throw new BackupException("invalid line in the manifest: " + line);
     }
   }
 
   private static String plainName(String name) throws BackupException {
     if (name.contains("/") || name.startsWith(".")) {
-      throw new BackupException("the manifest names a file outside of its folder: " + name);
+      throw new BackupException(
+          "the manifest refers to a file outside the backup directory: "
+              + name);
     }
     return name;
   }

@@ -42,7 +42,7 @@ final class SnapshotFetch implements Closeable {
     PsyncReply reply = connection.askForAll(true);
     if (!(reply instanceof PsyncReply.FullResync position)) {
       throw new BackupException(
-          from + " gives no snapshot now: " + ReplicaConnection.reasonOf(reply));
+          from + " refused to send a snapshot: " + ReplicaConnection.reasonOf(reply));
     }
     String mark =
         switch (connection.header()) {
@@ -77,7 +77,7 @@ final class SnapshotFetch implements Closeable {
     } catch (RdbException e) {
       throw new BackupException(
           from
-              + " sent a snapshot that is wrong at byte "
+              + " sent a snapshot that is invalid at byte "
               + reader.position()
               + ": "
               + e.getMessage());
@@ -94,7 +94,7 @@ final class SnapshotFetch implements Closeable {
     int have = Math.min(rest.length, mark.length());
     in.readNBytes(end, have, mark.length() - have);
     if (!mark.equals(new String(end, StandardCharsets.ISO_8859_1))) {
-      throw new BackupException(from + " did not end the snapshot with its mark");
+      throw new BackupException(from + " sent a snapshot without the expected end marker");
     }
   }
 

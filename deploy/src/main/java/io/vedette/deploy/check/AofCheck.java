@@ -158,7 +158,7 @@ public final class AofCheck {
     if (expectedOffset >= 0 && !file.head().follows(expectedOffset)) {
       out.printf(
           Locale.ROOT,
-          "AOF %s begins at stream offset %d, but what comes before ends at %d%n",
+          "AOF %s begins at stream offset %d, but the previous file ends at %d%n",
           name,
           file.head().streamOffset(),
           expectedOffset);

@@ -58,7 +58,7 @@ final class IncrementCheck {
           AofReader.read(new AofSource(channel::read, channel.size()), scanner, from, _ -> {});
       return new IncrementCheck(file, scanner, head.first, end);
     } catch (AofException e) {
-      throw new IllegalStateException("nothing is executed here", e);
+      throw new IllegalStateException("unexpected error while scanning the AOF", e);
     }
   }
 

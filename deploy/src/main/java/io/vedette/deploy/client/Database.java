@@ -55,7 +55,7 @@ public final class Database implements Conversation, Closeable {
   }
 
   private static ClusterException failed(Address at, IOException e) {
-    return new ClusterException("the database at " + at + ": " + e.getMessage(), e);
+    return new ClusterException("connection to " + at + " failed: " + e.getMessage(), e);
   }
 
   @Override

@@ -98,7 +98,9 @@ public final class ReplicaConnection implements Closeable {
         line.append((char) next);
       }
       if (line.length() > MAX_LINE_BYTES) {
-        throw new IOException(master + " does not speak the replication protocol");
+        throw new IOException(
+            master
+                + " sent a reply that is not valid in the replication protocol");
       }
     }
   }

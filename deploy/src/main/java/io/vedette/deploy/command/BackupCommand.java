@@ -24,20 +24,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description =
-        "Copy the data set of every shard of a cluster, or of one server, into a folder: one RDB a"
-            + " shard, each consistent in itself, with a manifest of SHA-256 sums.",
+        "Back up a cluster or a single server. Writes one point-in-time RDB file per"
+            + " shard, and a manifest with SHA-256 checksums.",
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "DIR", description = "folder of the backup")
+  @Parameters(paramLabel = "DIR", description = "Backup directory.")
   private Path folder;
 
-  @Option(names = "--verify", description = "read the backup in DIR and compare it with its sums")
+  @Option(names = "--verify", description =
+      "Verify the backup in DIR against its checksums instead of creating one.")
   private boolean verify;
 
   @Option(
       names = "--from",
       paramLabel = "HOST:PORT",
-      description = "one server (also a redis-server) instead of a cluster")
+      description = "Back up a single server (Vedette or Redis) instead of a cluster.")
   private String from;
 
   @Mixin private AnyCluster cluster;
@@ -48,7 +49,7 @@ final class BackupCommand implements Callable<Integer> {
     try {
       if (verify) {
         int files = backup.verify().files().size();
-        System.out.println("the backup in " + folder + " is good: " + files + " files");
+        System.out.println("the backup in " + folder + " is valid: " + files + " files");
       } else if (from != null) {
         List<Source> server = List.of(new Source("-", "-", Address.parse(from)));
         backup.make(server, cluster.access());
@@ -72,8 +73,8 @@ final class BackupCommand implements Callable<Integer> {
     }
     if (!new SlotMoves(roster, line -> {}).now().isEmpty()) {
       throw new ClusterException(
-          "slots are moving between shards, so that some keys are in two places: wait for the end"
-              + " of reshard, or cancel it");
+          "cannot back up during a slot migration, because some keys exist on two shards;"
+              + " wait for the reshard to finish, or run 'vedette reshard --cancel'");
     }
     for (ShardView shard : shards) {
       sources.add(

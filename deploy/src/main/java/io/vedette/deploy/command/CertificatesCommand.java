@@ -16,33 +16,37 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "certificates",
     description = {
-      "Make an authority, and for each host a folder with all that its processes need:",
-      "certificate, key, the cluster's secret, and a configuration to include.",
-      "In a folder that has an authority already, its certificates are new."
+      "Create a certificate authority (CA) and TLS certificates for hosts.",
+      "Each host gets a directory with its certificate, its private key, the cluster"
+          + " secret, and a configuration file to include.",
+      "If the output directory already contains a CA, that CA signs the new certificates."
     },
     mixinStandardHelpOptions = true)
 final class CertificatesCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FOLDER", description = "where the authority is kept")
+  @Parameters(index = "0", paramLabel = "FOLDER", description =
+      "Output directory, which also stores the CA.")
   private Path folder;
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "HOST[,ADDRESS]...",
-      description = "names and addresses of a host, or the name of a client")
+      description = "Names and addresses of a host, or the name of a client.")
   private List<String> hosts;
 
   @Option(
       names = "--days",
       defaultValue = "825",
-      description = "how long the certificates are valid (default: ${DEFAULT-VALUE})")
+      description = "Validity of the certificates in days (default: ${DEFAULT-VALUE}).")
   private int days;
 
   @Option(
       names = "--installed",
       paramLabel = "FOLDER",
       defaultValue = "/etc/vedette",
-      description = "where a host's folder will lie there (default: ${DEFAULT-VALUE})")
+      description =
+          "Directory where the files will be installed on each host (default:"
+              + " ${DEFAULT-VALUE}).")
   private Path installed;
 
   @Override
@@ -50,11 +54,18 @@ final class CertificatesCommand implements Callable<Integer> {
     try {
       new HostFolders(folder, installed, Duration.ofDays(days))
           .make(hosts)
-          .forEach(made -> System.out.println(made + ": to be brought to " + installed));
-      System.out.println("keep " + folder.resolve("ca.key") + " to yourself: it makes members");
+          .forEach(made -> System.out.println(
+              made
+                  + ": copy its contents to "
+                  + installed
+                  + " on that host"));
+      System.out.println(
+          "keep "
+              + folder.resolve("ca.key")
+              + " secret: anyone who has it can issue certificates that the cluster trusts");
       return 0;
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-      throw new ClusterException("cannot make certificates in " + folder + ": " + e, e);
+      throw new ClusterException("cannot create certificates in " + folder + ": " + e, e);
     }
   }
 }

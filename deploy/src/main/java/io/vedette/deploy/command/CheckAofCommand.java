@@ -12,19 +12,22 @@ import picocli.CommandLine.Parameters;
 /** {@code check-aof}. */
 @Command(
     name = "check-aof",
-    description = "Check an AOF file, or all files of a manifest, and cut what is broken.",
+    description =
+        "Check an AOF file, or all files of a manifest, and optionally truncate a damaged"
+            + " file.",
     mixinStandardHelpOptions = true)
 final class CheckAofCommand implements Callable<Integer> {
-  @Option(names = "--fix", description = "cut the last file before its first broken part")
+  @Option(names = "--fix", description = "Truncate the last file at its first error.")
   private boolean fix;
 
   @Option(
       names = "--truncate-to-timestamp",
       paramLabel = "SECONDS",
-      description = "cut what was written later than this Unix time (aof-timestamp-enabled)")
+      description =
+          "Remove commands written after this Unix time (requires aof-timestamp-enabled).")
   private long untilUnixSeconds;
 
-  @Parameters(paramLabel = "FILE|MANIFEST", arity = "0..*", description = "file to check")
+  @Parameters(paramLabel = "FILE|MANIFEST", arity = "0..*", description = "File to check.")
   private List<Path> files = List.of();
 
   @Override

@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 /** {@code check-rdb}. */
 @Command(
     name = "check-rdb",
-    description = "Read an RDB file to its end and say whether it can be loaded.",
+    description = "Check that an RDB file is complete and can be loaded.",
     mixinStandardHelpOptions = true)
 final class CheckRdbCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "FILE", arity = "0..*", description = "file to check")
+  @Parameters(paramLabel = "FILE", arity = "0..*", description = "File to check.")
   private List<Path> files = List.of();
 
   @Override

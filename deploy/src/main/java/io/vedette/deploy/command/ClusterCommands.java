@@ -37,50 +37,53 @@ public final class ClusterCommands {
 
   @Command(
       name = "up",
-      description = "Start a cluster in the background and wait until it is ready.",
+      description = "Start a local cluster in the background and wait until it is ready.",
       mixinStandardHelpOptions = true)
   static final class Up implements Callable<Integer> {
     @Mixin private ClusterFolder folder;
 
-    @Option(names = "--nodes", description = "node processes (default: 3)")
+    @Option(names = "--nodes", description = "Number of nodes (default: 3).")
     private Integer nodes;
 
     @Option(
         names = "--shards",
-        description = "shards; keys of several work together, but take longer (default: 1)")
+        description =
+            "Number of shards (default: 1). Cross-shard commands work, but are slower than"
+                + " single-shard commands.")
     private Integer shards;
 
     @Option(
         names = "--replicas",
-        description = "replicas of each shard (default: 2, or fewer where there are fewer nodes)")
+        description = "Replicas per shard (default: 2, or fewer if there are not enough nodes).")
     private Integer replicas;
 
-    @Option(names = "--sentinels", description = "sentinels (default: 3)")
+    @Option(names = "--sentinels", description = "Number of sentinels (default: 3).")
     private Integer sentinels;
 
     @Option(
         names = "--port",
-        description = "the proxy's port (default: 6379, or the next free one)")
+        description = "Proxy port (default: 6379, or the next free port).")
     private Integer port;
 
     @Option(
         names = "--set",
         paramLabel = "DIRECTIVE=VALUE",
         description =
-            "a directive for the nodes; proxy-* goes to the proxy, down-after-milliseconds and"
-                + " failover-timeout to the sentinels, requirepass to all. Repeatable.")
+            "Set a configuration directive on the nodes. proxy-* directives apply to the"
+                + " proxy, down-after-milliseconds and failover-timeout to the sentinels, and"
+                + " requirepass to all processes. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
         names = "--delete-data",
-        description = "begin anew: delete the data that the cluster's folder keeps")
+        description = "Delete the data in the cluster directory and start empty.")
     private boolean deleteData;
 
     @Option(
         names = "--timeout",
         paramLabel = "SECONDS",
         description =
-            "how long to wait until it is ready (default: as long as the processes get on)")
+            "Timeout in seconds (default: wait while there is progress).")
     private Integer timeoutSeconds;
 
     @Override
@@ -104,10 +107,10 @@ public final class ClusterCommands {
     }
 
     private int revive(LocalCluster cluster) {
-      System.out.println("a cluster runs in " + cluster.dir() + " already:");
+      System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, port).anyMatch(Objects::nonNull)
           || !settings.isEmpty()) {
-        tell("it keeps the options that it was started with; others need a down first");
+        tell("the options are ignored; to change them, run 'vedette down' first");
       }
       ClusterState state = cluster.revive(patience(), Up::tell);
       System.out.println();
@@ -128,18 +131,23 @@ public final class ClusterCommands {
           options.shards() == 1 ? "one shard" : options.shards() + " shards, each",
           options.replicas());
       if (former.filter(FormerCluster::hasData).isPresent()) {
-        out.println("with the data of last time; --delete-data begins anew");
+        out.println("existing data was loaded; use --delete-data to start empty");
       }
       Address proxy = state.proxy();
       if (proxy.port() != options.port()) {
-        out.println("port " + options.port() + " is in use, the proxy took " + proxy.port());
+        out.println(
+            "port "
+                + options.port()
+                + " is in use; the proxy listens on port "
+                + proxy.port()
+                + " instead");
       }
       out.println("  redis-cli -p " + proxy.port() + " set foo bar");
       state
           .members(ProcessRole.PROXY)
           .forEach(
               one ->
-                  out.println("  http://127.0.0.1:" + one.member().httpPort() + " in a browser"));
+                  out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
       out.println("  sentinels: " + state.sentinels());
       return 0;
     }
@@ -170,8 +178,9 @@ public final class ClusterCommands {
   @Command(
       name = "status",
       description = {
-        "Show shards, masters, replicas, offsets, lag, sentinels, epochs and pids.",
-        "The exit status is 0 when the cluster is ready."
+        "Show the state of a cluster: shards, masters, replicas, replication lag and"
+            + " processes.",
+        "Exits with status 0 if the cluster is ready."
       },
       mixinStandardHelpOptions = true)
   static final class Status implements Callable<Integer> {
@@ -179,13 +188,13 @@ public final class ClusterCommands {
 
     @Mixin private AnyCluster cluster;
 
-    @Option(names = "--json", description = "as JSON, for tools")
+    @Option(names = "--json", description = "Print the output as JSON.")
     private boolean json;
 
     @Option(
         names = "--wait",
         paramLabel = "SECONDS",
-        description = "wait until it is ready, at most so long")
+        description = "Wait up to this many seconds for the cluster to become ready.")
     private int waitSeconds;
 
     @Override
@@ -210,14 +219,14 @@ public final class ClusterCommands {
 
   @Command(
       name = "down",
-      description = "End every process of a cluster; its data are there at the next up.",
+      description = "Stop a local cluster. Its data is kept for the next 'up'.",
       mixinStandardHelpOptions = true)
   static final class Down implements Callable<Integer> {
     @Mixin private ClusterFolder folder;
 
     @Option(
         names = "--force",
-        description = "also kill nodes that cannot save; what they have not saved is lost")
+        description = "Kill nodes that cannot save their data. Unsaved data is lost.")
     private boolean force;
 
     @Override
@@ -225,14 +234,15 @@ public final class ClusterCommands {
       LocalCluster cluster = folder.cluster();
       int ended = force ? cluster.destroy() : cluster.down(System.out::println);
       System.out.println(
-          ended == 0 ? "nothing runs in " + cluster.dir() : "ended " + ended + " processes");
+          ended == 0 ? "no cluster is running in " + cluster.dir() : "stopped " + ended + " processes");
       return 0;
     }
   }
 
   @Command(
       name = "train",
-      description = "Record how the processes start (the launcher calls this after a build).",
+      description =
+          "Record a startup profile for faster starts (run by the launcher after a build).",
       hidden = true)
   static final class Train implements Callable<Integer> {
     @Parameters(paramLabel = "FOLDER")

@@ -18,16 +18,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "handover",
     description =
-        "Have a node hand its masters over to others, so that clients do not notice its end.",
+        "Move all masters off a node, so that it can be stopped without a failover.",
     mixinStandardHelpOptions = true)
 final class HandoverCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NODE", description = "its name, as status shows it")
+  @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
   private String node;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "how long others may take to be ready for it (default: 30)")
+      description = "Timeout in seconds (default: 30).")
   private int timeoutSeconds = 30;
 
   @Mixin private AnyCluster cluster;
@@ -36,15 +36,15 @@ final class HandoverCommand implements Callable<Integer> {
   public Integer call() {
     Roster roster = cluster.roster();
     if (roster.replicas() == 0) {
-      System.out.println("there are no other copies to hand over to");
+      System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;
     }
     Patience patience = Patience.atMost(Duration.ofSeconds(timeoutSeconds));
     List<String> shards = new NodeHandover(roster, patience, System.out::println).run(node);
     System.out.println(
         shards.isEmpty()
-            ? node + " has no master"
-            : node + " has handed over " + String.join(", ", shards));
+            ? node + " hosts no masters"
+            : node + " handed over " + String.join(", ", shards));
     return 0;
   }
 }

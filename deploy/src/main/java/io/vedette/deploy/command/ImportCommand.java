@@ -22,10 +22,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "import",
     description = {
-      "Copy all data of a running Redis or Valkey into a database, and go on with what is written"
-          + " there meanwhile.",
-      "It follows as a replica does, and where that is refused it copies key by key.",
-      "The exit status is 0 when both sides have the same."
+      "Import all data from a running Redis or Valkey server, and keep copying new writes.",
+      "Uses replication. If the source refuses replication, copies key by key with SCAN.",
+      "Exits with status 0 if the source and the target match."
     },
     mixinStandardHelpOptions = true)
 final class ImportCommand implements Callable<Integer> {
@@ -34,29 +33,32 @@ final class ImportCommand implements Callable<Integer> {
       required = true,
       paramLabel = "URL",
       description = {
-        "redis://[[USER]:PASSWORD@]HOST[:PORT]: a master, or any of a Redis Cluster",
-        "rediss://...: the same by TLS",
-        "redis-sentinel://HOST[:PORT][,...]/NAME: the master that sentinels know by this name",
-        "Others see what a command line says: put it into a file, and say @FILE"
+        "redis://[[USER]:PASSWORD@]HOST[:PORT]: a master, or any node of a Redis Cluster.",
+        "rediss://...: the same over TLS.",
+        "redis-sentinel://HOST[:PORT][,...]/NAME: the master that the sentinels monitor as"
+            + " NAME.",
+        "Other users can see command lines. To hide a password, put the options in a file"
+            + " and pass @FILE."
       })
   private String from;
 
   @Option(
       names = "--to",
       paramLabel = "HOST:PORT",
-      description = "the database: a proxy or a server (default: the cluster's proxy)")
+      description = "Target proxy or server (default: the cluster's proxy).")
   private String to;
 
   /** At most one of them. */
   private static final class Finish {
-    @Option(names = "--once", description = "end as soon as all is there (default: follow on)")
+    @Option(names = "--once", description =
+        "Exit as soon as the target is in sync (default: keep replicating).")
     private boolean once;
 
     @Option(
         names = "--switch",
         description =
-            "then have the source take no more writes, once the last one is here; clients that"
-                + " write wait for that moment")
+            "Cut over: pause writes on the source, wait until the target has caught up,"
+                + " then make the source reject writes.")
     private boolean switches;
   }
 
@@ -65,35 +67,39 @@ final class ImportCommand implements Callable<Integer> {
 
   @Option(
       names = "--replace",
-      description = "the database may have keys; the source's replace them")
+      description =
+          "Allow a target that is not empty. Imported keys overwrite keys with the same name.")
   private boolean replaces;
 
-  @Option(names = "--scan", description = "copy key by key, although the source may have replicas")
+  @Option(names = "--scan", description =
+      "Copy key by key with SCAN, even if the source allows replication.")
   private boolean scans;
 
   @Option(
       names = "--skip-modules",
-      description = "leave out what modules keep (JSON, time series, ...), and say how many keys")
+      description =
+          "Skip module data (JSON, time series, ...) and report the number of skipped keys.")
   private boolean skipsModules;
 
   @Option(
       names = "--spool",
       paramLabel = "DIR",
       description =
-          "folder for what comes faster than the database takes it (default: that of temporary"
-              + " files)")
+          "Directory for buffering data that arrives faster than the target accepts it"
+              + " (default: the temporary directory).")
   private Path spool = Path.of(System.getProperty("java.io.tmpdir"));
 
   @Option(
       names = "--from-cacert",
       paramLabel = "FILE",
-      description = "authorities whose certificates are believed of the source")
+      description = "CA certificates for verifying the source.")
   private Path fromAuthorities;
 
-  @Option(names = "--from-cert", paramLabel = "FILE", description = "certificate to show there")
+  @Option(names = "--from-cert", paramLabel = "FILE", description =
+      "Client certificate for the source.")
   private Path fromCertificate;
 
-  @Option(names = "--from-key", paramLabel = "FILE", description = "its key")
+  @Option(names = "--from-key", paramLabel = "FILE", description = "Private key for --from-cert.")
   private Path fromKey;
 
   @Mixin private AnyCluster cluster;
@@ -107,7 +113,7 @@ final class ImportCommand implements Callable<Integer> {
             new CertificateFiles(fromAuthorities, fromCertificate, fromKey)
                 .encryption(
                     source.encrypted(),
-                    "--from-cacert, --from-cert and --from-key are for rediss://"));
+                    "--from-cacert, --from-cert and --from-key require a rediss:// URL"));
     End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_STEP : End.NEVER;
     Wish wish = new Wish(end, scans, skipsModules, replaces, spool);
     Address target;
@@ -117,7 +123,8 @@ final class ImportCommand implements Callable<Integer> {
       target =
           ClusterView.look(roster)
               .proxy()
-              .orElseThrow(() -> new ClusterException("no proxy is known: say --to HOST:PORT"));
+              .orElseThrow(() -> new ClusterException(
+                  "the cluster has no known proxy; specify the target with --to HOST:PORT"));
       access = roster.access();
     } else {
       target = address(to);
@@ -133,7 +140,7 @@ final class ImportCommand implements Callable<Integer> {
     try {
       return Address.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new ClusterException("--to wants HOST:PORT: " + e.getMessage(), e);
+      throw new ClusterException("invalid --to: " + e.getMessage(), e);
     }
   }
 }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "init",
     description = {
-      "Write what the hosts of a new cluster need: for each a folder with the configurations of its"
-          + " node, sentinel and proxy, and the secret that they share."
+      "Generate the configuration for a new multi-host cluster. Each host gets a directory"
+          + " with its node, sentinel and proxy configuration files and the shared secret."
     },
     mixinStandardHelpOptions = true)
 final class InitCommand implements Callable<Integer> {
@@ -26,23 +26,25 @@ final class InitCommand implements Callable<Integer> {
       required = true,
       split = ",",
       paramLabel = "HOST",
-      description = "names or addresses by which the hosts reach each other; three or more")
+      description =
+          "Names or addresses that the hosts use to reach each other. Failover requires at"
+              + " least three hosts.")
   private List<String> hosts;
 
   @Option(
       names = "--shards",
       defaultValue = "1",
-      description = "parts of the data, with a master each (default: ${DEFAULT-VALUE})")
+      description = "Number of shards (default: ${DEFAULT-VALUE}).")
   private int shards;
 
-  @Option(names = "--tls", description = "encrypt all connections, with certificates made here")
+  @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
   private boolean tls;
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
       defaultValue = "vedette-hosts",
-      description = "a new folder for all of it (default: ${DEFAULT-VALUE})")
+      description = "Output directory; must be new or empty (default: ${DEFAULT-VALUE}).")
   private Path dir;
 
   @Option(
@@ -50,15 +52,15 @@ final class InitCommand implements Callable<Integer> {
       paramLabel = "FOLDER",
       defaultValue = "/etc/vedette",
       description =
-          "where a host's folder will lie there; {host} stands for its name"
-              + " (default: ${DEFAULT-VALUE})")
+          "Directory where the files will be installed on each host; {host} is replaced by"
+              + " the host name (default: ${DEFAULT-VALUE}).")
   private String installed;
 
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
       defaultValue = "/var/lib/vedette",
-      description = "where a host keeps its data (default: ${DEFAULT-VALUE})")
+      description = "Data directory on each host (default: ${DEFAULT-VALUE}).")
   private String data;
 
   @Override

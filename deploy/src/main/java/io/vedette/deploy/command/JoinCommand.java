@@ -18,10 +18,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "join",
     description = {
-      "Make this machine a host of a cluster that runs: write the configurations of a node and a"
-          + " proxy that are like the others', start them, and wait until they serve.",
-      "Its folder must hold control.secret, and where the cluster uses TLS what 'certificates' makes.",
-      "Without MEMBER: add a node to the cluster that 'up' started on this machine."
+      "Add this machine to a running cluster. Copies the node and proxy configuration from"
+          + " an existing host, starts both processes, and waits until they are ready.",
+      "The configuration directory must contain control.secret and, if the cluster uses"
+          + " TLS, the files from 'vedette certificates'.",
+      "Without MEMBER, adds a node to the local cluster started by 'up'."
     },
     mixinStandardHelpOptions = true)
 final class JoinCommand implements Callable<Integer> {
@@ -30,35 +31,39 @@ final class JoinCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "MEMBER",
-      description = "any host of the cluster; HOST:PORT where its control ports are not the usual")
+      description =
+          "Any host of the cluster. Use HOST:PORT if it does not use the default control"
+              + " ports.")
   private String member;
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "folder of the configurations (default: /etc/vedette); without MEMBER that of the cluster")
+          "Configuration directory (default: /etc/vedette). Without MEMBER, the directory"
+              + " of the local cluster.")
   private Path dir;
 
   @Option(
       names = "--host",
       paramLabel = "HOST",
       description =
-          "name or address by which the others reach this machine (default: the address by which it"
-              + " reaches them)")
+          "Name or address that other hosts use to reach this machine (default: the local"
+              + " address of the route to MEMBER).")
   private String host;
 
   @Option(
       names = "--database",
       paramLabel = "NAME",
       defaultValue = "vedette",
-      description = "the cluster's database (default: ${DEFAULT-VALUE})")
+      description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
   private String database;
 
-  @Option(names = "--no-start", description = "only write the configurations")
+  @Option(names = "--no-start", description =
+      "Write the configuration files, but do not start the processes.")
   private boolean noStart;
 
-  @Option(names = "--no-wait", description = "do not wait until the processes serve")
+  @Option(names = "--no-wait", description = "Do not wait until the processes are ready.")
   private boolean noWait;
 
   private static void tell(String line) {
@@ -72,10 +77,12 @@ final class JoinCommand implements Callable<Integer> {
 
   private int joinHere() {
     if (host != null || noStart || noWait) {
-      throw new ClusterException("--host, --no-start and --no-wait are for a MEMBER to join");
+      throw new ClusterException("--host, --no-start and --no-wait require a MEMBER argument");
     }
     ClusterState state = ClusterFolder.cluster(dir).join(Patience.whileMoving(), JoinCommand::tell);
-    System.out.println("ready with " + state.processes().getLast().member().name());
+    System.out.println(
+        state.processes().getLast().member().name()
+            + " joined; the cluster is ready");
     return 0;
   }
 
@@ -84,7 +91,7 @@ final class JoinCommand implements Callable<Integer> {
     Joined joined = join.write(member, Optional.ofNullable(host));
     String names = String.join(" and ", joined.names());
     System.out.println(
-        "this host is " + joined.host() + ", with " + names + "; configured in " + folder);
+        "configured host " + joined.host() + " with " + names + " in " + folder);
     if (noStart) {
       return 0;
     }

@@ -15,23 +15,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "leave",
     description =
-        "Have a node's copies go to other nodes and then end its process, while clients go on. One"
-            + " that is lost is replaced at once.",
+        "Remove a node without downtime: move its shard copies to other nodes, then stop"
+            + " it. If the node is down, its copies are replaced immediately.",
     mixinStandardHelpOptions = true)
 final class LeaveCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NODE", description = "its name, as status shows it")
+  @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
   private String node;
 
-  @Option(names = "--cancel", description = "have it keep the copies that it still has")
+  @Option(names = "--cancel", description =
+      "Cancel the removal. The node keeps its remaining shard copies.")
   private boolean cancels;
 
-  @Option(names = "--no-wait", description = "return at once; status shows how far it is")
+  @Option(names = "--no-wait", description =
+      "Return immediately; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "how long all of it may take (default: as long as it gets on)")
+      description = "Timeout in seconds (default: wait while there is progress).")
   private Integer timeoutSeconds;
 
   @Mixin private AnyCluster cluster;
@@ -53,7 +55,7 @@ final class LeaveCommand implements Callable<Integer> {
       leave.await(node);
       cluster.local().ifPresent(local -> local.remove(node));
       System.out.printf(
-          Locale.ROOT, "%s has left after %.1f s%n", node, (System.nanoTime() - startNs) / 1e9);
+          Locale.ROOT, "%s left the cluster after %.1f s%n", node, (System.nanoTime() - startNs) / 1e9);
     }
     return 0;
   }

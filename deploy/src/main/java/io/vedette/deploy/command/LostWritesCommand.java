@@ -41,8 +41,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lost-writes",
     description = {
-      "Show writes that a new master did not have, and play them back.",
-      "Copies keep them in files when they return as replicas. Without a command: list."
+      "Inspect and replay writes that were lost in a failover.",
+      "When a shard copy rejoins as a replica, it saves the writes that the new master"
+          + " lacks to a file. The default command is 'list'."
     },
     mixinStandardHelpOptions = true,
     subcommands = {
@@ -67,10 +68,10 @@ final class LostWritesCommand implements Callable<Integer> {
     if (json) {
       System.out.println(Json.write(files.stream().map(LostWritesCommand::fileJson).toList()));
     } else if (files.isEmpty()) {
-      System.out.println("no copy below " + cluster.dir() + " has lost writes that it knows of");
+      System.out.println("no lost-writes files found in " + cluster.dir());
     } else {
       List<List<String>> rows = new ArrayList<>();
-      rows.add(List.of("FILE", "COPY", "WRITES", "NOT KEPT", "NEW MASTER"));
+      rows.add(List.of("FILE", "COPY", "WRITES", "NOT SAVED", "NEW MASTER"));
       for (LostFile file : files) {
         long missing = file.head().missingBytes();
         rows.add(
@@ -99,12 +100,13 @@ final class LostWritesCommand implements Callable<Integer> {
 
   @Command(
       name = "list",
-      description = "List the files, one for each time that a copy lost writes.",
+      description =
+          "List the lost-writes files. A shard copy creates one each time it loses writes.",
       mixinStandardHelpOptions = true)
   static final class ListFiles implements Callable<Integer> {
     @Mixin private AnyCluster cluster;
 
-    @Option(names = "--json", description = "as JSON, for tools")
+    @Option(names = "--json", description = "Print the output as JSON.")
     private boolean json;
 
     @Override
@@ -118,19 +120,19 @@ final class LostWritesCommand implements Callable<Integer> {
     @Parameters(
         paramLabel = "FILE",
         arity = "0..*",
-        description = "names as list shows them, or paths (default: all)")
+        description = "File names as shown by 'list', or paths (default: all files).")
     private List<String> names = List.of();
 
     @Option(
         names = "--only",
         paramLabel = "KEY",
-        description = "only writes to this key. Repeatable.")
+        description = "Select only writes to this key. Repeatable.")
     private List<String> keys = List.of();
 
     @Option(
         names = "--at",
         paramLabel = "HOST:PORT",
-        description = "the database: a proxy or a server (default: the cluster's proxy)")
+        description = "Proxy or server to connect to (default: the cluster's proxy).")
     private String at;
 
     @Mixin private AnyCluster cluster;
@@ -144,7 +146,7 @@ final class LostWritesCommand implements Callable<Integer> {
       for (String name : names) {
         List<LostFile> named = all.stream().filter(file -> file.name().equals(name)).toList();
         if (named.isEmpty() && !Files.isRegularFile(Path.of(name))) {
-          throw new ClusterException("there is no " + name + " below " + cluster.dir());
+          throw new ClusterException("no lost-writes file named " + name + " in " + cluster.dir());
         }
         chosen.addAll(named.isEmpty() ? List.of(LostFile.read(Path.of(name))) : named);
       }
@@ -184,7 +186,8 @@ final class LostWritesCommand implements Callable<Integer> {
       ClusterView view = ClusterView.look(roster);
       Address proxy =
           view.proxy()
-              .orElseThrow(() -> new ClusterException("no proxy is known: say --at HOST:PORT"));
+              .orElseThrow(() -> new ClusterException(
+                  "the cluster has no known proxy; specify a server with --at HOST:PORT"));
       Map<String, Address> masters =
           view.shards().stream()
               .collect(Collectors.toMap(ShardView::name, shard -> shard.master().address()));
@@ -197,24 +200,25 @@ final class LostWritesCommand implements Callable<Integer> {
   @Command(
       name = "show",
       description = {
-        "Show lost writes, and what the database holds today in their place:",
-        "  gone      nothing",
-        "  older     the value from before, which nobody has written since",
-        "  newer     something that was written since, or deleted again",
-        "  differs   another value; whether it is newer is no longer known",
-        "  same      what was lost: somebody has written it again",
-        "  adds      a value that the write would add to, such as a counter",
-        "  unsure    a value that does not tell",
-        "  replaced  a later lost write replaces it",
-        "  expired   it would have expired since",
-        "  played    it was played back",
-        "  no key    it concerns all keys, as FLUSHALL does, or none"
+        "Show lost writes and compare each with the current data.%nEach write has one of"
+            + " these states:",
+        "  gone      the key does not exist",
+        "  older     the key has an earlier value and has not changed since",
+        "  newer     the key was written or deleted after the lost write",
+        "  differs   the value differs; it is unknown which one is newer",
+        "  same      the key already has the lost value",
+        "  adds      the write adds to the current value, such as a counter",
+        "  unsure    the current value does not show whether the write is missing",
+        "  replaced  a later lost write overwrites this one",
+        "  expired   the lost value would have expired by now",
+        "  played    the write was already replayed",
+        "  no key    the command has no key, such as FLUSHALL"
       },
       mixinStandardHelpOptions = true)
   static final class Show implements Callable<Integer> {
     @Mixin private Choice choice;
 
-    @Option(names = "--json", description = "as JSON, for tools")
+    @Option(names = "--json", description = "Print the output as JSON.")
     private boolean json;
 
     private String before = "[";
@@ -249,7 +253,7 @@ final class LostWritesCommand implements Callable<Integer> {
       try {
         return Optional.of(choice.connect());
       } catch (ClusterException e) {
-        System.err.println("not compared with the database of today: " + e.getMessage());
+        System.err.println("cannot compare with the current data: " + e.getMessage());
         return Optional.empty();
       }
     }
@@ -263,7 +267,7 @@ final class LostWritesCommand implements Callable<Integer> {
         line.append("  (database ").append(write.database()).append(')');
       }
       if (!value.isEmpty() && today != Today.SAME) {
-        line.append("  (today ").append(ShownText.shortened(value)).append(')');
+        line.append("  (current ").append(ShownText.shortened(value)).append(')');
       }
       return line.toString();
     }
@@ -312,9 +316,9 @@ final class LostWritesCommand implements Callable<Integer> {
   @Command(
       name = "replay",
       description = {
-        "Put lost writes back that the database lacks. Asks before it replaces what may be newer.",
-        "Each write is played back once, also if this runs again.",
-        "The exit status is 0 when nothing is left to put back."
+        "Replay lost writes. Asks before overwriting a value that may be newer.",
+        "Replayed writes are recorded, so running the command again does not repeat them.",
+        "Exits with status 0 if no writes remain to be replayed."
       },
       mixinStandardHelpOptions = true)
   static final class PlayBack implements Callable<Integer> {
@@ -322,28 +326,29 @@ final class LostWritesCommand implements Callable<Integer> {
 
     @Mixin private Choice choice;
 
-    @Option(names = "--all", description = "writes to any key")
+    @Option(names = "--all", description = "Replay the writes to all keys.")
     private boolean all;
 
     @Option(
         names = {"--yes", "--force"},
-        description = "replace newer values without a question")
+        description = "Overwrite newer values without asking.")
     private boolean yes;
 
     @Override
     public Integer call() {
       if (all == !choice.keys.isEmpty()) {
-        throw new ClusterException("say which writes: --only KEY, or --all");
+        throw new ClusterException("specify either --only KEY or --all");
       }
       Choice.Present present = choice.connect();
       try (Database database = present.database()) {
         Replay.Result result =
             new Replay(database, this::mayReplace, System.err::println)
                 .run(choice.survey(Optional.of(present)));
-        System.out.println(count(result.played()) + " played back");
-        tell(result.left(), "left, since the database may have something newer there");
-        tell(result.failed(), "refused");
-        tell(result.keyless(), "without a key: do by hand what you want of them");
+        System.out.println(count(result.played()) + " replayed");
+        tell(result.left(), "skipped because the current value may be newer");
+        tell(result.failed(), "rejected by the server");
+        tell(result.keyless(),
+            "skipped because the command has no key; run such commands manually if needed");
         return result.left() + result.failed() + result.keyless() == 0 ? 0 : 1;
       }
     }
@@ -358,12 +363,12 @@ final class LostWritesCommand implements Callable<Integer> {
       if (yes) {
         return true;
       }
-      System.out.println("These keys have been written since, or may have been:");
+      System.out.println("These keys may have changed after the lost writes:");
       keys.stream().limit(KEYS_SHOWN).forEach(key -> System.out.println("  " + ShownText.of(key)));
       if (keys.size() > KEYS_SHOWN) {
         System.out.println("  and " + (keys.size() - KEYS_SHOWN) + " more");
       }
-      System.out.print("Replace them? [y/N]: ");
+      System.out.print("Overwrite them? [y/N]: ");
       System.out.flush();
       try {
         int answer = System.in.read();

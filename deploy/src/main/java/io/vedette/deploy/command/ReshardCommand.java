@@ -14,30 +14,34 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reshard",
     description =
-        "Give a running database another number of shards and spread its data and load, while"
-            + " clients go on.",
+        "Change the number of shards, or rebalance slots, without downtime.",
     mixinStandardHelpOptions = true)
 final class ReshardCommand implements Callable<Integer> {
   /** One of them. */
   private static final class Wish {
-    @Option(names = "--shards", paramLabel = "N", description = "how many there shall be")
+    @Option(names = "--shards", paramLabel = "N", description = "New number of shards.")
     private int shards;
 
     @Option(
         names = "--balance",
-        description = "as many as there are; slots go from the fullest and busiest to the others")
+        description =
+            "Keep the number of shards, and move slots from the largest and busiest shards"
+                + " to the others.")
     private boolean balances;
 
     @Option(
         names = "--cancel",
-        description = "leave slots where they are; what is half copied is given up")
+        description =
+            "Cancel resharding. Slots that are only partly copied stay on their current"
+                + " shard.")
     private boolean cancels;
   }
 
   @ArgGroup(exclusive = true, multiplicity = "1")
   private Wish wish;
 
-  @Option(names = "--no-wait", description = "return at once; status shows how far it is")
+  @Option(names = "--no-wait", description =
+      "Return immediately; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
   @Mixin private AnyCluster cluster;
@@ -51,7 +55,7 @@ final class ReshardCommand implements Callable<Integer> {
     } else if (wish.balances) {
       Optional<String> balanced = moves.balance();
       if (balanced.isPresent()) {
-        System.out.println("nothing moves: " + balanced.get());
+        System.out.println("no slots to move: " + balanced.get());
         return 0;
       }
     } else {

@@ -20,9 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restart",
     description = {
-      "Start processes of a running cluster anew, one at a time, while clients use it.",
-      "Nodes hand their masters over first. Each process runs this build afterwards, with the"
-          + " configuration that lies in the cluster's folder."
+      "Perform a rolling restart of a local cluster.",
+      "Processes restart one at a time, and nodes hand over their masters first. Restarted"
+          + " processes run this build with the configuration files in the cluster directory."
     },
     mixinStandardHelpOptions = true)
 final class RestartCommand implements Callable<Integer> {
@@ -32,24 +32,26 @@ final class RestartCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME",
-      description = "node-1, sentinel-2, proxy-1 ...; status lists them")
+      description =
+          "Processes to restart, as shown by 'status': node-1, sentinel-2, proxy-1, ...")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--all", description = "every process")
+  @Option(names = "--all", description = "Restart all processes.")
   private boolean all;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       description =
-          "how long to wait for each until it is in step (default: as long as the processes get on)")
+          "Timeout in seconds for each process to become ready (default: wait while there"
+              + " is progress).")
   private Integer timeoutSeconds;
 
   @Override
   public Integer call() {
     if (all != names.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(), "restart wants names of processes, or --all");
+          spec.commandLine(), "specify either process names or --all");
     }
     LocalCluster cluster = folder.cluster();
     Patience patience =

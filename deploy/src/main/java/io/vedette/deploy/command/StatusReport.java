@@ -90,7 +90,7 @@ final class StatusReport {
     for (SentinelView sentinel : view.sentinels()) {
       out.append("sentinel   ")
           .append(sentinel.address())
-          .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  does not answer")
+          .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
           .append('\n');
     }
     out.append('\n').append(shards(view)).append('\n');
@@ -152,7 +152,7 @@ final class StatusReport {
 
   private static String state(Entry process, MemberView member) {
     if (!process.isAlive()) {
-      return member.hasLeft() ? "ended, in order" : "ended";
+      return member.hasLeft() ? "exited cleanly" : "exited";
     }
     return member.state().equals("unreachable")
         ? "running, unreachable for " + member.forMs() / 1000 + " s"

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 /** The top of the command line. */
 @Command(
     name = "vedette",
-    description = "A Redis-compatible, replicated store that fails over before its clients notice.",
+    description = "A distributed, Redis-compatible data store with sub-second failover.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
@@ -35,13 +35,13 @@ import picocli.CommandLine.ParameterException;
     },
     footer = {
       "",
-      "Run by service managers, in the foreground:",
-      "  server [FILE] [--directive value]...   one shard copy alone, in the place of redis-server",
-      "  node|proxy|sentinel --config FILE      one process of a cluster",
-      "  ping [PORT]                            whether a server of this machine answers",
+      "Foreground processes, for service managers:",
+      "  server [FILE] [--directive value]...   Run a standalone server, like redis-server.",
+      "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
+      "  ping [PORT]                            Check that a local server responds.",
       "For developers:",
-      "  test [MAVEN ARGUMENTS]                 set up what the tests need, then mvn verify",
-      "  package [FOLDER]                       make what runs without JDK and checkout",
+      "  test [MAVEN ARGUMENTS]                 Install test dependencies and run the tests.",
+      "  package [DIR]                          Build packages that include a Java runtime.",
     })
 public final class VedetteCommand implements Runnable {
   private static final int FAILED = 1;
@@ -64,6 +64,6 @@ public final class VedetteCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "which command?");
+    throw new ParameterException(spec.commandLine(), "Missing command");
   }
 }

@@ -64,7 +64,7 @@ public final class HostJoin {
       for (String role : ROLES) {
         if (Files.exists(file(role))) {
           throw new ClusterException(
-              file(role) + " is there already: this machine is a host of a cluster, or was one");
+              file(role) + " already exists: this machine is, or was, a host of a cluster");
         }
       }
       List<Endpoint> members = SentinelSearch.members(List.of(member));
@@ -95,7 +95,11 @@ public final class HostJoin {
               .map(ProcessLine::control)
               .toList();
       if (alike.isEmpty()) {
-        throw new ClusterException("no " + role + " runs whose configuration this host could have");
+        throw new ClusterException(
+            "cannot copy the "
+                + role
+                + " configuration: the cluster has no running "
+                + role);
       }
       String name = role + "-" + number;
       names.add(name);
@@ -133,7 +137,8 @@ public final class HostJoin {
     if (!Files.exists(secret)) {
       throw new ClusterException(
           secret
-              + " is missing: bring it from a host of the cluster, or from where 'init' wrote it");
+              + " is missing; copy it from a host of the cluster or from the output of 'vedette"
+              + " init'");
     }
     return Admission.of(secret.toString(), Openness.NO, database, List.of("127.0.0.1"));
   }
@@ -142,7 +147,7 @@ public final class HostJoin {
   private static String ownAddress(Endpoint member) throws IOException {
     InetSocketAddress there = new InetSocketAddress(member.host(), member.port());
     if (there.isUnresolved()) {
-      throw new IOException("there is no host " + member.host());
+      throw new IOException("unknown host " + member.host());
     }
     try (DatagramSocket way = new DatagramSocket()) {
       way.connect(there);
@@ -184,8 +189,8 @@ public final class HostJoin {
           && !Files.exists(Path.of(words[1]))) {
         throw new ClusterException(
             words[1]
-                + " is missing, which the other hosts have: 'vedette certificates' makes it for this"
-                + " one");
+                + " is missing, but the cluster's configuration requires it; create it with"
+                + " 'vedette certificates'");
       }
     }
   }

@@ -27,21 +27,25 @@ final class HostNames {
     for (String word : said) {
       String host = word.strip().replaceFirst("^\\[(.*)]$", "$1");
       if (!isAddress(host) && (!host.matches(NAME) || host.matches(DIGITS))) {
-        throw new ClusterException("--hosts: '" + word + "' is neither a name nor an address");
+        throw new ClusterException(
+            "--hosts: '"
+                + word
+                + "' is not a valid host name or IP address");
       }
       if (!known.add(isAddress(host) ? InetAddress.ofLiteral(host) : lowerCase(host))) {
-        throw new ClusterException("--hosts: " + host + " is there twice; a host runs one node");
+        throw new ClusterException(
+            "--hosts: "
+                + host
+                + " is listed twice; each host runs one node");
       }
       if (said.size() > 1 && isLocal(host)) {
         throw new ClusterException(
-            "--hosts: other hosts cannot reach "
-                + host
-                + "; say its name or address in the network");
+            "--hosts: other hosts cannot reach " + host + "; use its network name or address");
       }
       hosts.add(host);
     }
     if (hosts.size() > MAX_HOSTS) {
-      throw new ClusterException("--hosts: at most " + MAX_HOSTS);
+      throw new ClusterException("--hosts: at most " + MAX_HOSTS + " hosts are supported");
     }
     return hosts;
   }

@@ -20,25 +20,25 @@ final class HostOverview {
     out.append(
         String.format(
             Locale.ROOT,
-            "%d hosts, %d shards, each a master and %d replicas. %s%n",
+            "%d hosts, %d shards, each with a master and %d replicas. %s%n",
             hosts,
             plan.shards(),
             plan.replicas(),
             plan.mayOneFail()
-                ? "One host may fail at a time, and all goes on."
-                : "No host may fail: that takes three."));
+                ? "The cluster tolerates the failure of one host at a time."
+                : "The cluster cannot tolerate a host failure; that requires three hosts."));
     if (plan.sentinels() < hosts) {
       out.append(
           String.format(
               Locale.ROOT,
-              "Sentinels run on %s: an odd number, of which the majority decides.%n",
+              "Sentinels run on %s (an odd number, because decisions need a majority).%n",
               String.join(", ", plan.hosts().subList(0, plan.sentinels()))));
     }
     if (plan.idleNodes() > 0) {
       out.append(
           String.format(
               Locale.ROOT,
-              "%d nodes will have no copy: more --shards would use them.%n",
+              "%d nodes will host no shard copy; increase --shards to use them.%n",
               plan.idleNodes()));
     }
     return out.toString();
@@ -50,12 +50,12 @@ final class HostOverview {
     rows.add(List.of("TCP PORT", "PROCESS", "FROM"));
     rows.add(List.of(text(HostPlan.PROXY_PORT), "proxy", "clients"));
     rows.add(
-        List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, clients that ask sentinels"));
+        List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, Sentinel clients"));
     rows.add(
         List.of(
             text(HostPlan.COPY_PORT) + (plan.shards() > 1 ? "-" + lastCopy : ""),
             "node",
-            "the cluster's hosts, operators, clients that ask sentinels"));
+            "cluster hosts, operators, Sentinel clients"));
     rows.add(
         List.of(
             text(HostPlan.PROXY_PORT + HostPlan.CONTROL)
@@ -64,7 +64,7 @@ final class HostOverview {
                 + ", "
                 + text(HostPlan.SENTINEL_PORT + HostPlan.CONTROL),
             "all",
-            "the cluster's hosts"));
+            "cluster hosts"));
     rows.add(
         List.of(
             text(HostPlan.HTTP_PORT) + "-" + text(HostPlan.HTTP_PORT + 2), "all", "monitoring"));

@@ -71,7 +71,7 @@ public record HostPlan(
 
   List<String> node(String host) {
     List<String> lines = new ArrayList<>();
-    lines.add("# Keeps copies of the data. Copy k of the shards listens on port-base + k.");
+    lines.add("# A node stores shard copies. The copy of shard k listens on port-base + k.");
     lines.addAll(common("node", host, "announce-host", COPY_PORT, HTTP_PORT));
     if (tls) {
       lines.add("port 0");
@@ -79,18 +79,20 @@ public record HostPlan(
     lines.add("port-base " + COPY_PORT);
     lines.add("dir " + quoted(of(data, host).resolve("node")));
     lines.add(
-        "# Every write goes to the disk, within a second. A host that lost its power has them.");
+        "# Log every write to the append-only file, which is synced to disk once per second.");
     lines.add("appendonly yes");
-    lines.add("# As much of the machine's memory as data may take; without it, a quarter.");
+    lines.add("# Memory limit for data (default: a quarter of the machine's memory).");
     lines.add("# maxmemory 4gb");
-    lines.add("# On a cluster for trying: operators may let this node fail, by 'vedette drill'.");
+    lines.add("# Allow 'vedette drill' to inject faults into this node. For test clusters only.");
     lines.add("# enable-drills yes");
     return lines;
   }
 
   List<String> proxy(String host) {
     List<String> lines = new ArrayList<>();
-    lines.add("# Makes all shards look like one Redis: clients connect here, on any host.");
+    lines.add(
+        "# The proxy presents all shards as one Redis server. Clients can use any host's"
+            + " proxy.");
     lines.addAll(common("proxy", host, "announce-host", PROXY_PORT, HTTP_PORT + 1));
     lines.addAll(port(PROXY_PORT));
     return lines;
@@ -98,15 +100,18 @@ public record HostPlan(
 
   List<String> sentinel(String host) {
     List<String> lines = new ArrayList<>();
-    lines.add("# Watches the nodes, and with the other sentinels appoints masters.");
+    lines.add("# A sentinel monitors the nodes. A majority of sentinels decides each failover.");
     lines.addAll(common("sentinel", host, "announce-ip", SENTINEL_PORT, HTTP_PORT + 2));
     lines.addAll(port(SENTINEL_PORT));
     lines.add("dir " + quoted(of(data, host).resolve("sentinel")));
     lines.add("quorum " + (sentinels() / 2 + 1));
-    lines.add("# What the cluster is made of. The shards stay as they are after the first start.");
+    lines.add(
+        "# Cluster size. 'shards' applies to the first start only; use 'vedette reshard'"
+            + " later.");
     lines.add("nodes " + hosts.size());
     lines.add("shards " + shards);
-    lines.add("# Of each shard; with more, nodes that have room get copies.");
+    lines.add(
+        "# Replicas per shard. If you raise this, new copies are created on available nodes.");
     lines.add("replicas " + replicas());
     return lines;
   }
@@ -126,13 +131,14 @@ public record HostPlan(
       lines.add("bind * -::*");
       lines.add(announce + " " + host);
     }
-    lines.add("# For monitoring: /metrics, /health, /ready.");
+    lines.add("# Monitoring endpoints: /metrics, /health, /ready.");
     lines.add("http-port " + httpPort);
-    lines.add("# Members only: they prove the secret, and encrypt what they say.");
+    lines.add("# Cluster-internal traffic, authenticated with the shared secret and encrypted.");
     lines.add("control-port " + (port + CONTROL));
     if (tls) {
       lines.add("include " + quoted(installedOn(host).resolve("closed.conf")));
-      lines.add("# The password is enough for clients; 'yes' wants a certificate as well.");
+      lines.add(
+          "# Clients need only the password. Set to 'yes' to require client certificates too.");
       lines.add("tls-auth-clients no");
     } else {
       lines.add("control-secret-file " + quoted(installedOn(host).resolve(SECRET)));

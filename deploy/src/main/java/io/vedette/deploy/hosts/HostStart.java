@@ -52,7 +52,7 @@ public final class HostStart {
           Program.run(
               List.of("systemctl", "enable", "--now", "vedette-node", "vedette-proxy"), START);
       if (output.status() != 0) {
-        throw new ClusterException("the services do not start: " + output.text().strip());
+        throw new ClusterException("cannot start the services: " + output.text().strip());
       }
       progress.accept("started the services vedette-node and vedette-proxy");
       return;
@@ -62,7 +62,7 @@ public final class HostStart {
       ProcessId id =
           Launcher.ofCheckout().start(log, List.of(role, "--config", host.file(role).toString()));
       started.add(new Started(role, id, log));
-      progress.accept("started the " + role + ", process " + id.pid() + "; its log is " + log);
+      progress.accept("started the " + role + " (pid " + id.pid() + "); log: " + log);
     }
   }
 
@@ -77,7 +77,7 @@ public final class HostStart {
           throw new ClusterException(
               "the "
                   + one.role()
-                  + " has ended; the end of its log:\n"
+                  + " exited; last lines of its log:\n"
                   + Launcher.endOf(one.log()));
         }
       }
@@ -94,7 +94,11 @@ public final class HostStart {
       }
       if (System.nanoTime() - toldNs > QUIET.toNanos()) {
         throw new ClusterException(
-            "for " + QUIET.toMinutes() + " minutes: " + missing + ". The processes go on");
+            "no progress for "
+                + QUIET.toMinutes()
+                + " minutes: "
+                + missing
+                + ". The processes are still running");
       }
       Pause.ms(POLL_MS);
     }
@@ -106,7 +110,7 @@ public final class HostStart {
           view.roster().processes().stream()
               .anyMatch(one -> one.name().equals(name) && one.isAlive());
       if (!isHeard) {
-        return "no sentinel hears " + name + " yet";
+        return "no sentinel has received a heartbeat from " + name + " yet";
       }
     }
     return view.missing().isEmpty() ? "" : view.missing().getFirst();

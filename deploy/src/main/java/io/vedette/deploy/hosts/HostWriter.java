@@ -59,7 +59,9 @@ public final class HostWriter {
     try (Stream<Path> files = Files.list(folder)) {
       if (files.findAny().isPresent()) {
         throw new ClusterException(
-            folder + " holds files already, which may be a cluster's; give --dir a new folder");
+            folder
+                + " is not empty and may contain another cluster's files; choose a new directory"
+                + " with --dir");
       }
     }
   }

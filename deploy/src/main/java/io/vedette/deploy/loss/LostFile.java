@@ -37,7 +37,7 @@ public record LostFile(Path path, LostWritesHead head) {
           .sorted(Comparator.comparing((LostFile file) -> file.head.at()))
           .toList();
     } catch (IOException | UncheckedIOException e) {
-      throw new ClusterException("cannot look into " + folder + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot list " + folder + ": " + e.getMessage(), e);
     }
   }
 

@@ -25,7 +25,7 @@ final class PlayedWrites {
     if (Files.exists(played.path)) {
       for (String line : Files.readAllLines(played.path)) {
         if (!line.matches("\\d{1,9}-\\d{1,9}")) {
-          throw new IOException(played.path + " has a line that is none of ours: " + line);
+          throw new IOException("invalid line in " + played.path + ": " + line);
         }
         String[] row = line.split("-");
         played.numbers.set(Integer.parseInt(row[0]), Integer.parseInt(row[1]) + 1);

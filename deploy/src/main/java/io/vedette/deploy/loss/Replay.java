@@ -113,7 +113,9 @@ public final class Replay {
       done.save();
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot note what was played back, do not do it again: " + e.getMessage(), e);
+          "cannot record which writes were replayed; do not run replay again, or they may"
+              + " be applied twice: "
+              + e.getMessage(), e);
     }
   }
 }

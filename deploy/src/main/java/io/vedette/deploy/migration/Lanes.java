@@ -24,7 +24,11 @@ final class Lanes implements Closeable {
       }
     } catch (IOException e) {
       close();
-      throw new ClusterException("the database at " + database + ": " + e.getMessage(), e);
+      throw new ClusterException(
+          "cannot connect to the target at "
+              + database
+              + ": "
+              + e.getMessage(), e);
     }
   }
 

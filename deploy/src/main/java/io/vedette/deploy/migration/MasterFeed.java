@@ -191,7 +191,8 @@ final class MasterFeed implements Closeable {
           return;
         }
         if (reply instanceof PsyncReply.FullResync) {
-          throw new ClusterException("can't go on where the connection was lost: begin again");
+          throw new ClusterException(
+              "partial resync failed after the connection was lost; restart the import");
         }
         last = new IOException(ReplicaConnection.reasonOf(reply));
       } catch (IOException e) {

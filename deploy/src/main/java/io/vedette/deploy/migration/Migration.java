@@ -101,7 +101,7 @@ public final class Migration implements AutoCloseable {
     told.accept(
         String.format(
             Locale.ROOT,
-            "%,d keys of %s go to %s",
+            "importing %,d keys from %s to %s",
             keys,
             String.join(", ", source.masters().stream().map(m -> m.address().toString()).toList()),
             at));
@@ -109,7 +109,7 @@ public final class Migration implements AutoCloseable {
     boolean isSame = follows ? runFollowing(keys) : runScanning(keys);
     if (progress.skipped() > 0) {
       told.accept(
-          String.format(Locale.ROOT, "left out: %,d keys that modules keep", progress.skipped()));
+          String.format(Locale.ROOT, "skipped %,d keys with module data", progress.skipped()));
     }
     return isSame;
   }
@@ -120,7 +120,12 @@ public final class Migration implements AutoCloseable {
     try {
       for (SourceServer master : source.masters()) {
         if (master.ask("EXISTS", mark).text().equals("1")) {
-          throw new ClusterException(master.address() + " and " + at + " are the same database");
+          throw new ClusterException(
+              "the source "
+                  + master.address()
+                  + " and the target "
+                  + at
+                  + " are the same database");
         }
       }
     } finally {
@@ -131,8 +136,8 @@ public final class Migration implements AutoCloseable {
       throw new ClusterException(
           String.format(
               Locale.ROOT,
-              "the database at %s has %,d keys already: say --replace if keys of the same name may"
-                  + " be replaced",
+              "the target at %s already has %,d keys; use --replace to overwrite keys with"
+                  + " the same name",
               at,
               present));
     }
@@ -141,7 +146,7 @@ public final class Migration implements AutoCloseable {
   private Reply ask(String... words) {
     Reply reply = target.ask(0, List.of(List.of(words))).getFirst();
     if (reply instanceof Reply.Failure(String message)) {
-      throw new ClusterException("the database at " + at + " refuses " + words[0] + ": " + message);
+      throw new ClusterException("the target at " + at + " rejected " + words[0] + ": " + message);
     }
     return reply;
   }
@@ -161,14 +166,15 @@ public final class Migration implements AutoCloseable {
       }
     } catch (MasterFeed.RefusedException | IOException e) {
       feeds.forEach(MasterFeed::close);
-      told.accept("not by replication, so key by key: " + e.getMessage());
+      told.accept("replication is not available, copying key by key: " + e.getMessage());
       return false;
     }
     if (!expiry.begin(nowMs())) {
       told.accept(
-          at
-              + " refuses CONFIG SET keep-expired-until: a key that expires there before its"
-              + " renewal at the source is copied will be missing");
+          "warning: "
+              + at
+              + " rejected CONFIG SET keep-expired-until; a key is lost if it expires on the"
+              + " target before a TTL extension arrives from the source");
     }
     for (int i = 0; i < feeds.size(); i++) {
       MasterCopy copy =
@@ -198,7 +204,7 @@ public final class Migration implements AutoCloseable {
     expiry.end();
     told.accept(
         String.format(
-            Locale.ROOT, "in step: %,d keys after %.1f s", progress.copied(), seconds(startMs)));
+            Locale.ROOT, "in sync: %,d keys after %.1f s", progress.copied(), seconds(startMs)));
     boolean isSame = compare();
     if (wish.end() == End.NEVER) {
       followOn();
@@ -240,14 +246,14 @@ public final class Migration implements AutoCloseable {
   }
 
   private void followOn() {
-    told.accept("it follows until you end this command (Ctrl-C); --switch has writers change over");
+    told.accept("the target follows the source until you press Ctrl-C; use --switch to cut over");
     while (true) {
       Pause.ms(TELL_FOLLOWING_MS);
       awaitStep(TELL_FOLLOWING_MS);
       told.accept(
           String.format(
               Locale.ROOT,
-              "in step, %,d writes a second",
+              "in sync, %,d writes per second",
               progress.newWrites() * 1000 / TELL_FOLLOWING_MS));
     }
   }
@@ -301,7 +307,7 @@ public final class Migration implements AutoCloseable {
         found += scan.mend(databases, deletes);
       }
       changed = found;
-      told.accept(String.format(Locale.ROOT, "%,d keys had changed meanwhile", changed));
+      told.accept(String.format(Locale.ROOT, "%,d keys changed during the previous pass", changed));
       if (changed >= before / 2) {
         // No pass will ever find nothing while so much is written.
         break;
@@ -341,9 +347,9 @@ public final class Migration implements AutoCloseable {
     told.accept(
         String.format(
             Locale.ROOT,
-            "compared: %,d keys are the same on both sides%s",
+            "verified: %,d sampled keys match%s",
             compared - busy,
-            busy == 0 ? "" : ", " + busy + " change too often to tell"));
+            busy == 0 ? "" : ", " + busy + " change too often to compare"));
     return true;
   }
 
@@ -355,7 +361,7 @@ public final class Migration implements AutoCloseable {
     if (!different.isEmpty()) {
       told.accept(
           different.size()
-              + " keys differ, such as "
+              + " keys differ, for example "
               + String.join(", ", different.subList(0, Math.min(KEYS_SHOWN, different.size()))));
     }
     return different.isEmpty();
@@ -378,14 +384,16 @@ public final class Migration implements AutoCloseable {
       source.masters().forEach(SourceServer::resumeWrites);
     }
     if (nowMs() - pausedMs > PAUSE_MS) {
-      throw new ClusterException("it took longer than writes may be paused: begin again");
+      throw new ClusterException(
+          "the cutover took longer than the write pause on the source; restart the import");
     }
     if (isDone) {
       told.accept(
           String.format(
               Locale.ROOT,
-              "writes waited for %.1f s and are refused by the source from now on (-NOREPLICAS)."
-                  + " Clients go to %s. To take it back: CONFIG SET min-replicas-to-write 0 there",
+              "cutover complete: writes were paused for %.1f s, and the source now rejects"
+                  + " them (-NOREPLICAS). Point clients to %s. To undo, run CONFIG SET"
+                  + " min-replicas-to-write 0 on the source",
               seconds(pausedMs),
               at));
     }
@@ -400,7 +408,7 @@ public final class Migration implements AutoCloseable {
     long here = targetKeys().values().stream().mapToLong(Long::longValue).sum();
     if (there != here) {
       told.accept(
-          String.format(Locale.ROOT, "the source has %,d keys, the database %,d", there, here));
+          String.format(Locale.ROOT, "the source has %,d keys, but the target has %,d", there, here));
     }
     return there == here;
   }

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param commands those of the source's modules, in lower case
  */
 record ModuleData(boolean isSkipped, Set<String> commands) {
-  private static final String ADVICE = ": say --skip-modules to leave out what modules keep";
+  private static final String ADVICE = "; use --skip-modules to skip module data";
 
   /** Asks a server for its modules' commands; one that does not tell is taken to have none. */
   static ModuleData of(SourceServer server, boolean isSkipped) {
@@ -42,7 +42,7 @@ record ModuleData(boolean isSkipped, Set<String> commands) {
       throw new ClusterException(
           "key '"
               + new String(key, StandardCharsets.UTF_8)
-              + "' has a value of module '"
+              + "' holds a value of module '"
               + module
               + "'"
               + ADVICE);
@@ -53,7 +53,7 @@ record ModuleData(boolean isSkipped, Set<String> commands) {
   /** The same of a command. */
   boolean skipsCommand(String name) {
     if (commands.contains(name) && !isSkipped) {
-      throw new ClusterException("the source did " + name + ", a module's command" + ADVICE);
+      throw new ClusterException("the source executed the module command " + name + ADVICE);
     }
     return commands.contains(name);
   }

@@ -114,9 +114,9 @@ final class Pipeline implements CommandSink, Closeable {
   private static void refuse(Reply reply, byte[][] of) {
     if (reply instanceof Reply.Failure(String message)) {
       throw new ClusterException(
-          "the database refuses "
+          "the target rejected "
               + text(of[0])
-              + " of '"
+              + " for '"
               + (of.length > 1 ? text(of[1]) : "")
               + "': "
               + message);
@@ -146,7 +146,11 @@ final class Pipeline implements CommandSink, Closeable {
   private ClusterException lost(IOException e) {
     return failure != null
         ? failure
-        : new ClusterException("the database at " + database + ": " + e.getMessage(), e);
+        : new ClusterException(
+            "connection to the target at "
+                + database
+                + " failed: "
+                + e.getMessage(), e);
   }
 
   private static ClusterException interrupted(InterruptedException e) {

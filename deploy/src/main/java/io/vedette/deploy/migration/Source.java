@@ -36,7 +36,7 @@ final class Source implements AutoCloseable {
       masters.getFirst().close();
       throw new ClusterException(
           first
-              + " is a replica: say its master, "
+              + " is a replica; import from its master, "
               + new Address(
                   replication.get("master_host"),
                   Integer.parseInt(replication.get("master_port"))));
@@ -59,7 +59,12 @@ final class Source implements AutoCloseable {
         if (master.size() == 2) {
           return new Address(master.get(0).text(), Integer.parseInt(master.get(1).text()));
         }
-        reason = sentinel + " knows no master '" + name + "'";
+        reason =
+            "the sentinel at "
+                + sentinel
+                + " does not monitor a master named '"
+                + name
+                + "'";
       } catch (IOException e) {
         reason = sentinel + ": " + e.getMessage();
       }

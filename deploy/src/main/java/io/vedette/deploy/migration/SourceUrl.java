@@ -21,7 +21,7 @@ import java.util.Optional;
 public record SourceUrl(
     List<Address> hosts, Optional<Login> login, boolean encrypted, Optional<String> masterName) {
   private static final String FORMS =
-      "--from wants redis://[[USER]:PASSWORD@]HOST[:PORT], the same with rediss:// for TLS, or"
+      "--from must be redis://[[USER]:PASSWORD@]HOST[:PORT] (rediss:// for TLS) or"
           + " redis-sentinel://HOST[:PORT][,...]/NAME";
 
   private static final int PORT = 6379;
@@ -51,7 +51,10 @@ public record SourceUrl(
     String path = slash < 0 ? "" : hosts.substring(slash + 1);
     if (hasSentinels == path.isEmpty()) {
       throw new ClusterException(
-          hasSentinels ? FORMS : "all databases are copied: leave out /" + path);
+          hasSentinels ? FORMS :
+              "import always copies all databases; remove /"
+                  + path
+                  + " from the URL");
     }
     int port = hasSentinels ? SENTINEL_PORT : PORT;
     return new SourceUrl(

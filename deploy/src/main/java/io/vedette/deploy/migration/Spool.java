@@ -55,7 +55,10 @@ final class Spool implements Closeable {
       write(from);
     } catch (IOException e) {
       throw new IOException(
-          "no room in " + folder + " for what comes faster than it is taken: " + e.getMessage(), e);
+          "cannot buffer the replication stream in "
+              + folder
+              + " (see --spool): "
+              + e.getMessage(), e);
     }
   }
 

@@ -49,7 +49,7 @@ final class StreamCopy {
     try {
       parser.parse(batch, RespLimits.AUTHENTICATED);
     } catch (ProtocolException e) {
-      throw new ClusterException("the master's stream is not understood: " + e.getMessage(), e);
+      throw new ClusterException("cannot parse the replication stream: " + e.getMessage(), e);
     }
     int writes = 0;
     for (int i = 0; i < batch.size(); i++) {
@@ -110,7 +110,10 @@ final class StreamCopy {
         if (!isAlone) {
           // It concerns the keys of one master, and would do so to those of all.
           throw new ClusterException(
-              "the source did " + name + " on one of its masters: begin again");
+              "the source executed "
+                  + name
+                  + " on one of its masters, which cannot be replicated to the target; restart"
+                  + " the import");
         }
         yield true;
       }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bench",
     description = {
-      "Measure server CPU and speed beside the machine's redis-server, and the proxy beside a"
-          + " direct port, of processes that it starts.",
-      "With --sentinel or --dir: what clients here get from that cluster. It writes 10000 keys, and deletes"
-          + " them."
+      "Benchmark CPU time and throughput against the installed redis-server, and the proxy"
+          + " against a direct connection. Starts its own servers.",
+      "With --sentinel or --dir, benchmarks that cluster from this machine instead. Writes"
+          + " 10000 keys and deletes them afterward."
     },
     mixinStandardHelpOptions = true,
     subcommands = {
@@ -30,13 +30,14 @@ import picocli.CommandLine.Option;
       LayerBenchCommand.class
     })
 public final class BenchCommand implements Callable<Integer> {
-  @Option(names = "--quick", description = "a fifth of the commands, for a first impression")
+  @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "5", description = "rounds a workload (default: 5)")
+  @Option(names = "--rounds", defaultValue = "5", description =
+      "Rounds per workload (default: 5).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Mixin private AnyCluster cluster;

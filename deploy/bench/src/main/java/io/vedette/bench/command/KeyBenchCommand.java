@@ -13,26 +13,27 @@ import picocli.CommandLine.Option;
 @Command(
     name = "keys",
     description =
-        "Measure random access to 100 thousand and to 10 million keys beside the machine's"
-            + " redis-server: CPU, and waits at half load.",
+        "Benchmark random access to 100,000 and 10 million keys against redis-server: CPU"
+            + " time, and latency at half load.",
     mixinStandardHelpOptions = true)
 final class KeyBenchCommand implements Callable<Integer> {
-  @Option(names = "--quick", description = "a fifth of the commands, for a first impression")
+  @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
   private boolean quick;
 
-  @Option(names = "--keys", description = "so many keys (default: 100000 and 10000000)")
+  @Option(names = "--keys", description = "Number of keys (default: 100000 and 10000000).")
   private List<Integer> keys = List.of();
 
-  @Option(names = "--pipeline", description = "commands sent at once (default: 1, 16 and 64)")
+  @Option(names = "--pipeline", description = "Pipeline depth (default: 1, 16 and 64).")
   private List<Integer> pipelines = List.of();
 
-  @Option(names = "--connections", description = "so many clients (default: 50)")
+  @Option(names = "--connections", description = "Number of connections (default: 50).")
   private int connections = KeyLoad.CONNECTIONS;
 
-  @Option(names = "--rounds", defaultValue = "1", description = "rounds of 9 turns (default: 1)")
+  @Option(names = "--rounds", defaultValue = "1", description =
+      "Number of rounds, with 9 measurements each (default: 1).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

@@ -10,14 +10,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "layers",
     description =
-        "Show what each layer of the server, from the kernel to the reply, takes of a command's"
-            + " CPU time.",
+        "Break down the CPU time per command by server layer, from the kernel to the reply.",
     mixinStandardHelpOptions = true)
 final class LayerBenchCommand implements Callable<Integer> {
-  @Option(names = "--keys", defaultValue = "1000000", description = "so many (default: 1000000)")
+  @Option(names = "--keys", defaultValue = "1000000", description =
+      "Number of keys (default: 1000000).")
   private int keys;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

@@ -11,23 +11,25 @@ import picocli.CommandLine.Option;
 @Command(
     name = "memory",
     description =
-        "Measure a cache with maxmemory beside the machine's redis-server: what eviction costs, how"
-            + " well it chooses, and resident memory under values of all sizes.",
+        "Benchmark a cache with maxmemory against redis-server: eviction cost, hit ratio,"
+            + " and resident memory with mixed value sizes.",
     mixinStandardHelpOptions = true)
 final class MemoryBenchCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       defaultValue = "120",
-      description = "of values of all sizes for each server (default: 120)")
+      description = "Duration of the mixed-size load on each server, in seconds (default: 120).")
   private int seconds;
 
-  @Option(names = "--maxmemory", defaultValue = "256", description = "in MiB (default: 256)")
+  @Option(names = "--maxmemory", defaultValue = "256", description =
+      "Memory limit in MiB (default: 256).")
   private int limitMib;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "rounds each (default: 3)")
+  @Option(names = "--rounds", defaultValue = "3", description =
+      "Rounds per measurement (default: 3).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

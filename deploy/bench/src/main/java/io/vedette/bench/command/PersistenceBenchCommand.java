@@ -11,25 +11,25 @@ import picocli.CommandLine.Option;
 @Command(
     name = "persistence",
     description =
-        "Measure what durability costs beside the machine's redis-server: appends, WAITAOF, BGSAVE,"
-            + " loading.",
+        "Benchmark persistence against redis-server: AOF writes, WAITAOF, BGSAVE and loading.",
     mixinStandardHelpOptions = true)
 final class PersistenceBenchCommand implements Callable<Integer> {
   private static final int KEYS = 5_000_000;
   private static final int QUICK_KEYS = 300_000;
 
-  @Option(names = "--quick", description = "few commands and keys, for a first impression")
+  @Option(names = "--quick", description = "Quick run with fewer commands and keys.")
   private boolean quick;
 
   @Option(
       names = "--keys",
-      description = "keys that are saved and loaded (default: 5000000, quick: 300000)")
+      description = "Number of keys to save and load (default: 5000000, or 300000 with --quick).")
   private int keys;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "rounds each (default: 3)")
+  @Option(names = "--rounds", defaultValue = "3", description =
+      "Rounds per measurement (default: 3).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

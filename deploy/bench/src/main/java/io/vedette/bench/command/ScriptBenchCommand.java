@@ -11,17 +11,18 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scripts",
     description =
-        "Measure scripts beside the machine's redis-server: calls of short ones, loops, JSON, first"
+        "Benchmark Lua scripts against redis-server: short scripts, loops, JSON and first"
             + " calls.",
     mixinStandardHelpOptions = true)
 final class ScriptBenchCommand implements Callable<Integer> {
-  @Option(names = "--quick", description = "few calls, for a first impression")
+  @Option(names = "--quick", description = "Quick run with fewer calls.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "rounds each (default: 3)")
+  @Option(names = "--rounds", defaultValue = "3", description =
+      "Rounds per measurement (default: 3).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

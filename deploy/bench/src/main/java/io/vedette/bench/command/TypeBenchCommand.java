@@ -11,17 +11,18 @@ import picocli.CommandLine.Option;
 @Command(
     name = "types",
     description =
-        "Measure the data types beside the machine's redis-server: the commands of"
-            + " redis-benchmark's suite, large values, memory, growing tables.",
+        "Benchmark the data types against redis-server: the redis-benchmark suite, large"
+            + " values, memory use and hash table growth.",
     mixinStandardHelpOptions = true)
 final class TypeBenchCommand implements Callable<Integer> {
-  @Option(names = "--quick", description = "few commands, for a first impression")
+  @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "rounds each (default: 3)")
+  @Option(names = "--rounds", defaultValue = "3", description =
+      "Rounds per measurement (default: 3).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

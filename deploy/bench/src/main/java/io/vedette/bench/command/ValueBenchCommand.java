@@ -11,16 +11,17 @@ import picocli.CommandLine.Option;
 @Command(
     name = "values",
     description =
-        "Measure SET and GET of values from 10 kB to 10 MB beside the machine's redis-server.",
+        "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
     mixinStandardHelpOptions = true)
 final class ValueBenchCommand implements Callable<Integer> {
-  @Option(names = "--quick", description = "few commands, for a first impression")
+  @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "rounds each (default: 3)")
+  @Option(names = "--rounds", defaultValue = "3", description =
+      "Rounds per measurement (default: 3).")
   private int rounds;
 
-  @Option(names = "--json", description = "as JSON, for tools")
+  @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
   @Override

@@ -65,7 +65,7 @@ public final class Contender implements AutoCloseable {
               && process.isAlive();
       if (!serves) {
         process.signal("KILL");
-        throw new ClusterException(name + " does not serve:\n" + Launcher.endOf(log));
+        throw new ClusterException(name + " failed to start:\n" + Launcher.endOf(log));
       }
       return new Contender(name, at, process, (System.nanoTime() - before) / 1_000_000);
     } catch (IOException e) {

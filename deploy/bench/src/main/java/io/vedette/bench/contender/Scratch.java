@@ -38,7 +38,7 @@ public final class Scratch implements AutoCloseable {
     try {
       Folders.delete(folder);
     } catch (IOException e) {
-      progress.accept("some files stay in " + folder + ": " + e.getMessage());
+      progress.accept("cannot delete some files in " + folder + ": " + e.getMessage());
     }
   }
 }

@@ -28,7 +28,7 @@ public final class MemoryPlot {
       rows[row(at(redis, x), top)][x] = 'r';
       rows[row(at(vedette, x), top)][x] = 'V';
     }
-    StringBuilder text = new StringBuilder("resident MiB (V: vedette, r: redis, -: bound)\n");
+    StringBuilder text = new StringBuilder("resident MiB (V: vedette, r: redis, -: target)\n");
     for (int i = HEIGHT; i >= 0; i--) {
       text.append(String.format(Locale.ROOT, "%6.0f |", top / MIB * i / HEIGHT));
       text.append(new String(rows[i]).stripTrailing()).append('\n');

@@ -33,7 +33,7 @@ public final class DurableWrites {
   private static void waitAof(RespClient client) throws IOException {
     List<Reply> copies = client.require("WAITAOF", "1", "1", "0").items();
     if (!copies.equals(List.of(new Reply.Number(1), new Reply.Number(1)))) {
-      throw new IOException("WAITAOF 1 1 answers " + copies);
+      throw new IOException("WAITAOF 1 1 returned " + copies);
     }
   }
 

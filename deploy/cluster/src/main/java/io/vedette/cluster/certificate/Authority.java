@@ -107,7 +107,7 @@ final class Authority {
       try {
         return Der.of(0x87, InetAddress.getByName(address).getAddress());
       } catch (UnknownHostException e) {
-        throw new IllegalArgumentException(address + " is no address", e);
+        throw new IllegalArgumentException(address + " is not a valid IP address", e);
       }
     }
     return Der.of(0x82, address.getBytes(StandardCharsets.US_ASCII));

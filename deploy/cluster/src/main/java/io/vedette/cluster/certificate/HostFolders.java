@@ -72,7 +72,8 @@ public record HostFolders(Path folder, Path installed, Duration validity) {
    */
   public static List<String> configuration(Path installed) {
     return List.of(
-        "# for the configuration of every node, proxy and sentinel of this host: include",
+        "# Include this file in the configuration of every node, proxy and sentinel on"
+            + " this host.",
         "control-secret-file " + installed.resolve(SECRET),
         "tls-cert-file " + installed.resolve(CERTIFICATE),
         "tls-key-file " + installed.resolve(KEY),

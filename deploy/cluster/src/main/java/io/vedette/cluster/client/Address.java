@@ -7,7 +7,7 @@ public record Address(String host, int port) {
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon <= 0) {
-      throw new IllegalArgumentException("not host:port: " + text);
+      throw new IllegalArgumentException("expected HOST:PORT, got '" + text + "'");
     }
     String host = text.substring(0, colon);
     if (host.startsWith("[") && host.endsWith("]")) {
@@ -16,7 +16,7 @@ public record Address(String host, int port) {
     try {
       return new Address(host, Integer.parseInt(text.substring(colon + 1)));
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("not host:port: " + text, e);
+      throw new IllegalArgumentException("expected HOST:PORT, got '" + text + "'", e);
     }
   }
 

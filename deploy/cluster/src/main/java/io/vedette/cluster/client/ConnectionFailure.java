@@ -36,9 +36,11 @@ public final class ConnectionFailure {
       case SSLException _ -> new IOException(ofTls(said), failure);
       case SocketTimeoutException timeout -> timeout;
       case EOFException _ when inTls ->
-          new IOException("closed while TLS began: is it a port for plain connections?", failure);
+          new IOException(
+              "connection closed during the TLS handshake; check that this is a TLS port", failure);
       case SocketException _ when inTls ->
-          new IOException("closed while TLS began: is it a port for plain connections?", failure);
+          new IOException(
+              "connection closed during the TLS handshake; check that this is a TLS port", failure);
       default -> failure;
     };
   }
@@ -46,19 +48,26 @@ public final class ConnectionFailure {
   /** The same of one that ends a connection once TLS has begun, and nothing was answered yet. */
   static IOException beforeFirstAnswer(IOException failure) {
     return failure instanceof SocketException
-        ? new IOException("closed once TLS had begun: perhaps it asks for a certificate", failure)
+        ? new IOException(
+            "connection closed after the TLS handshake; the server may require a client"
+                + " certificate", failure)
         : explained(failure, true);
   }
 
   private static String ofTls(String said) {
     if (said.contains("certification path") || said.contains("PKIX")) {
-      return "its certificate is not one of the authorities that are believed";
+      return
+          "the server's certificate is not signed by a trusted CA (check --cacert, or"
+              + " --from-cacert for an import source)";
     }
     if (said.contains("certificate_required") || said.contains("bad_certificate")) {
-      return "it asks for a certificate of its authority (" + said + ")";
+      return
+          "the server requires a client certificate signed by a CA that it trusts ("
+              + said
+              + ")";
     }
     if (said.contains("Unsupported or unrecognized SSL message")) {
-      return "it does not speak TLS";
+      return "the server does not use TLS on this port";
     }
     return "TLS failed: " + said;
   }

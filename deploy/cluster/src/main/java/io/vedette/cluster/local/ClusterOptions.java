@@ -69,7 +69,7 @@ public record ClusterOptions(
     public static Setting parse(String text) {
       int equals = text.indexOf('=');
       if (equals <= 0) {
-        throw new ClusterException("--set wants directive=value, not '" + text + "'");
+        throw new ClusterException("--set expects DIRECTIVE=VALUE, got '" + text + "'");
       }
       return new Setting(
           text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
@@ -108,8 +108,8 @@ public record ClusterOptions(
         replicas < nodes,
         String.format(
             Locale.ROOT,
-            "--replicas %d needs %d nodes: a shard's copies are all on different nodes (--nodes is"
-                + " %d)",
+            "--replicas %d needs %d nodes, because each copy of a shard runs on a"
+                + " different node (--nodes is %d)",
             replicas,
             replicas + 1,
             nodes));
@@ -121,12 +121,13 @@ public record ClusterOptions(
       List<String> said = settings.stream().map(Setting::directive).toList();
       require(
           said.containsAll(OF_CLOSED),
-          "--set port=0 closes all plain ports, so it needs " + String.join(", ", OF_CLOSED));
+          "--set port=0 disables all non-TLS ports, so it requires "
+              + String.join(", ", OF_CLOSED));
     }
     for (Setting setting : settings) {
       require(
           setting.equals(CLOSED) || !LAID_OUT.contains(setting.directive()),
-          "--set " + setting.directive() + ": up decides this directive itself");
+          "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
   }
 

@@ -92,7 +92,7 @@ public record ClusterState(
     for (String name : names) {
       if (!known.contains(name)) {
         throw new ClusterException(
-            "no process '" + name + "'; there are " + String.join(", ", known));
+            "unknown process '" + name + "'; choose from " + String.join(", ", known));
       }
     }
     return all.stream().filter(one -> names.isEmpty() || names.contains(one.name())).toList();
@@ -211,7 +211,7 @@ public record ClusterState(
       switch (word[0]) {
         case "version" -> {
           if (!word[1].equals("1")) {
-            throw new IllegalArgumentException("version " + word[1]);
+            throw new IllegalArgumentException("unsupported version " + word[1]);
           }
         }
         case "shards" -> shards = Integer.parseInt(word[1]);

@@ -80,7 +80,7 @@ final class Ending {
         left.forEach(one -> requireSaving(one, logBytes.get(one), movement, nowMs));
       }
       if (!told && nowMs - startMs >= TELL_AFTER_MS) {
-        progress.accept("waiting for " + names(left));
+        progress.accept("waiting for " + names(left) + " to stop");
         told = true;
       }
       Pause.ms(POLL_MS);
@@ -92,7 +92,9 @@ final class Ending {
     long deadlineMs = nowMs() + KILLED.toMillis();
     while (processes.stream().anyMatch(one -> one.id().isAlive())) {
       if (nowMs() > deadlineMs) {
-        throw new ClusterException("some processes do not end: " + names(processes));
+        throw new ClusterException(
+            "some processes did not exit after SIGKILL: "
+                + names(processes));
       }
       Pause.ms(POLL_MS);
     }
@@ -105,14 +107,14 @@ final class Ending {
     if (said.contains(REFUSAL) || Patience.whileMoving().isOver(0, movement.quietMs(nowMs))) {
       throw new ClusterException(
           node.name()
-              + " (process "
+              + " (pid "
               + node.id().pid()
-              + ") does not end, since it has not saved its data; the end of its log ("
+              + ") did not stop because it could not save its data; last lines of its log ("
               + log(node)
               + "):\n"
               + said
-              + "\nSee to its disk and try again; 'vedette down --force' ends it as it is, and what"
-              + " it has not saved is lost.");
+              + "\nCheck its disk and retry, or run 'vedette down --force' to kill it and lose"
+              + " the unsaved data.");
     }
   }
 

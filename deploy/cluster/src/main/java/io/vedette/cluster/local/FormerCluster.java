@@ -58,12 +58,12 @@ public record FormerCluster(Shape shape, Map<String, ClusterMember> members, boo
       throw new ClusterException(
           "the data in "
               + dir
-              + " are those of a cluster with "
+              + " belongs to a cluster with "
               + shape
               + ", not "
               + wanted
-              + ".\nLeave these options out to go on with it, give --dir another folder, or begin anew"
-              + " with --delete-data, which deletes them");
+              + ".\nOmit these options to keep using it, choose another directory with --dir, or"
+              + " delete the data with --delete-data");
     }
   }
 
@@ -102,7 +102,8 @@ public record FormerCluster(Shape shape, Map<String, ClusterMember> members, boo
               (int) sentinels);
       return Optional.of(new FormerCluster(shape, members, hasData));
     } catch (NullPointerException | NumberFormatException e) {
-      throw new ClusterException("config/sentinel-1.conf does not tell the cluster's shape", e);
+      throw new ClusterException(
+          "config/sentinel-1.conf lacks valid nodes, shards and replicas directives", e);
     }
   }
 

@@ -61,7 +61,10 @@ public final class LocalCluster {
         .orElseThrow(
             () ->
                 new ClusterException(
-                    "no cluster runs in " + dir + "; start one with: vedette up --dir " + dir));
+                    "no cluster is running in "
+                        + dir
+                        + "; start one with: vedette up --dir "
+                        + dir));
   }
 
   /**
@@ -97,7 +100,10 @@ public final class LocalCluster {
           running()
               .ifPresent(
                   _ -> {
-                    throw new ClusterException("a cluster runs in " + dir + "; end it first: down");
+                    throw new ClusterException(
+                        "a cluster is running in "
+                            + dir
+                            + "; stop it first with 'vedette down'");
                   });
           Path data = dir.resolve("data");
           if (Files.exists(data)) {
@@ -126,7 +132,7 @@ public final class LocalCluster {
           try (PortClaims claims = new PortClaims()) {
             ClusterMember node = new NodeAddition(dir, state).write(FreePorts.search(claims));
             state = restart(state.withAdded(node), node);
-            progress.accept("started " + node.name() + "; its log is " + node.logFile(dir));
+            progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
             awaitReady(state, patience, progress);
             CopySpread.complete(state.roster(), progress);
             return state;
@@ -154,7 +160,7 @@ public final class LocalCluster {
     for (Running one : state.processes()) {
       if (!one.id().isAlive()) {
         state = restart(state, one.member());
-        progress.accept(one.member().name() + " had ended and is started again");
+        progress.accept(one.member().name() + " was not running and has been restarted");
       }
     }
     awaitReady(state, patience, progress);
@@ -190,13 +196,16 @@ public final class LocalCluster {
                   dir.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           FileLock lock = lockFile.tryLock()) {
         if (lock == null) {
-          throw new ClusterException("another 'up' or 'restart' is at work in " + dir);
+          throw new ClusterException(
+              "another vedette command, such as 'up' or 'restart', is running in "
+                  + dir
+                  + "; retry when it has finished");
         }
         return work.run();
       }
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot prepare " + dir + ": " + e + "\nAnother folder is chosen by --dir.", e);
+          "cannot prepare " + dir + ": " + e + "\nUse --dir to choose another directory.", e);
     }
   }
 
@@ -206,7 +215,9 @@ public final class LocalCluster {
           && files.findAny().isPresent()
           && FormerCluster.in(dir).isEmpty()) {
         throw new ClusterException(
-            dir + " holds other files; give --dir a new or empty folder, or one of a cluster");
+            dir
+                + " contains unrelated files; --dir must be a new or empty directory, or a"
+                + " cluster directory");
       }
     }
   }
@@ -252,7 +263,7 @@ public final class LocalCluster {
   private void endLeftovers(Consumer<String> progress) {
     List<Found> left = ClusterProcesses.of(dir);
     if (!left.isEmpty()) {
-      progress.accept("ending " + left.size() + " processes that an earlier start left");
+      progress.accept("stopping " + left.size() + " processes left over from an earlier start");
       Ending.saving(dir, progress).end(left);
     }
   }
@@ -304,7 +315,7 @@ public final class LocalCluster {
 
   /** Returns when no {@link #down} is under way; one that was interrupted is completed. */
   public void awaitDown(Consumer<String> progress) {
-    Runnable tell = () -> progress.accept("waiting for the processes that 'down' has told to end");
+    Runnable tell = () -> progress.accept("waiting for an earlier 'down' to finish");
     if (Files.isDirectory(dir) && alone(() -> EndingMark.isAbandoned(dir, tell))) {
       down(progress);
     }

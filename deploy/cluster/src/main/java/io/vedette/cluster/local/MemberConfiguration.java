@@ -71,7 +71,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       }
       return new ClientAccess(logins, encryption());
     } catch (ConfigException | IOException e) {
-      throw new ClusterException("cannot log in by " + file + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot load credentials from " + file + ": " + e.getMessage(), e);
     }
   }
 

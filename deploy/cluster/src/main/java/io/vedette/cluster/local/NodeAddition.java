@@ -23,7 +23,8 @@ record NodeAddition(Path dir, ClusterState state) {
             .map(ClusterState.Running::member)
             .max(Comparator.comparingInt(NodeAddition::number))
             .orElseThrow(
-                () -> new ClusterException("there is no node that the new one could be like"));
+                () -> new ClusterException(
+                    "the cluster has no node to copy the configuration from"));
     ClusterMember added =
         new ClusterMember(
             ProcessRole.NODE,

@@ -51,7 +51,7 @@ final class Readiness {
         throw new ClusterException(
             String.format(
                 Locale.ROOT,
-                "not ready after %d s, and nothing has moved for %d s:\n  %s%s",
+                "not ready after %d s, with no progress for %d s:\n  %s%s",
                 (nowMs - startMs) / 1000,
                 quietMs / 1000,
                 String.join("\n  ", missing),
@@ -68,7 +68,7 @@ final class Readiness {
       throw new ClusterException(
           String.format(
               Locale.ROOT,
-              "%s has ended; the end of its log (%s):\n%s",
+              "%s exited; last lines of its log (%s):\n%s",
               one.member().name(),
               log,
               Launcher.endOf(log)));
@@ -90,7 +90,7 @@ final class Readiness {
   private void report(String missing, long nowMs) {
     long everyMs = missing.equals(reported) ? REPEAT_EVERY_MS : REPORT_EVERY_MS;
     if (nowMs - reportedMs >= everyMs) {
-      progress.accept("waiting for " + (nowMs - startMs) / 1000 + " s: " + missing);
+      progress.accept("waiting (" + (nowMs - startMs) / 1000 + " s): " + missing);
       reportedMs = nowMs;
       reported = missing;
     }

@@ -95,7 +95,7 @@ final class RollingRestart {
             "%s restarted in %.1f s%s",
             member.name(),
             (System.nanoTime() - startNs) / 1e9,
-            masters.isEmpty() ? "" : ", after it had handed over " + String.join(", ", masters)));
+            masters.isEmpty() ? "" : ", after handing over " + String.join(", ", masters)));
   }
 
   /**
@@ -112,13 +112,16 @@ final class RollingRestart {
       if (!young.isAlive()) {
         progress.accept(
             proxy.name()
-                + " closes its port for a moment: "
+                + " cannot transfer its connections, so its port closes briefly: "
                 + Launcher.endOf(proxy.logFile(cluster.dir())).lines().toList().getLast());
         return false;
       }
       if (System.nanoTime() - startNs > REPLACED_NS) {
         throw new ClusterException(
-            "process " + old.pid() + " has not left its place to another " + proxy.name());
+            "timed out waiting for process "
+                + old.pid()
+                + " to hand over to the new "
+                + proxy.name());
       }
       Pause.ms(POLL_MS);
     }
@@ -128,7 +131,10 @@ final class RollingRestart {
 
   private List<String> handOver(String node) {
     if (state.replicas() == 0) {
-      progress.accept("nobody can take over from " + node + ": its clients wait until it is back");
+      progress.accept(
+          "there are no replicas to take over from "
+              + node
+              + "; its shards are unavailable until it has restarted");
       return List.of();
     }
     List<String> masters = handover().run(node);

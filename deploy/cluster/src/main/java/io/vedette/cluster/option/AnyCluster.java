@@ -20,15 +20,16 @@ public final class AnyCluster {
       names = "--sentinel",
       paramLabel = "HOST:PORT",
       split = ",",
-      description = "a cluster that runs anywhere, by some of its sentinels, instead of --dir's")
+      description =
+          "Connect to a cluster through one or more of its sentinels, instead of using --dir.")
   private List<String> sentinels;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       description =
-          "on a host of the cluster: log in as the process whose configuration this is, such as"
-              + " /etc/vedette/sentinel.conf")
+          "Authenticate with the credentials in the configuration file of a cluster"
+              + " process, such as /etc/vedette/sentinel.conf.")
   private Path configuration;
 
   @Mixin private Entrance entrance;
@@ -56,7 +57,9 @@ public final class AnyCluster {
                 .orElseThrow(
                     () ->
                         new ClusterException(
-                            configuration + " is no sentinel's: say --sentinel as well")));
+                            configuration
+                                + " is not a sentinel configuration; also specify --sentinel"
+                                + " HOST:PORT")));
   }
 
   /** The folder, whether or not a cluster was made there. */
@@ -85,7 +88,7 @@ public final class AnyCluster {
     try {
       return sentinels.stream().map(Address::parse).toList();
     } catch (IllegalArgumentException e) {
-      throw new ClusterException("--sentinel wants HOST:PORT: " + e.getMessage(), e);
+      throw new ClusterException("invalid --sentinel: " + e.getMessage(), e);
     }
   }
 }

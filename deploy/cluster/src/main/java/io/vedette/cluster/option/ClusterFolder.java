@@ -13,8 +13,8 @@ public final class ClusterFolder {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "folder of the cluster (default: .vedette/default in the checkout, or"
-              + " ~/.local/state/vedette/default)")
+          "Directory of the local cluster (default: .vedette/default in the checkout, or"
+              + " ~/.local/state/vedette/default).")
   private Path dir;
 
   public LocalCluster cluster() {
@@ -44,7 +44,7 @@ public final class ClusterFolder {
     // As shells understand it: the JVM's user.home is that of the user's entry in /etc/passwd.
     String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
     if (state.isEmpty() && !Path.of(user).isAbsolute()) {
-      throw new ClusterException("this user has no home: say --dir, or set HOME");
+      throw new ClusterException("cannot find a home directory; use --dir or set HOME");
     }
     Path base = state.isEmpty() ? Path.of(user, ".local", "state") : Path.of(state);
     return base.resolve("vedette/default");

@@ -16,34 +16,34 @@ final class Entrance {
       names = "--user",
       paramLabel = "NAME",
       defaultValue = "",
-      description = "user (default: default)")
+      description = "ACL user name (default: the 'default' user).")
   private String user;
 
   @Option(
       names = {"--pass", "--password"},
       paramLabel = "PASSWORD",
       description =
-          "password, which other users of the machine can see; better in the environment's "
+          "Password. Other users can see command lines, so prefer the "
               + PASSWORD
-              + ", or with all options in a file: @FILE")
+              + " environment variable, or put the options in a file and pass @FILE.")
   private String password;
 
-  @Option(names = "--askpass", description = "ask for the password")
+  @Option(names = "--askpass", description = "Prompt for the password.")
   private boolean askpass;
 
-  @Option(names = "--tls", description = "encrypt connections")
+  @Option(names = "--tls", description = "Connect with TLS.")
   private boolean tls;
 
   @Option(
       names = "--cacert",
       paramLabel = "FILE",
-      description = "authorities whose certificates are believed (default: those the JVM knows)")
+      description = "CA certificates for verifying servers (default: the JVM's trust store).")
   private Path authorities;
 
-  @Option(names = "--cert", paramLabel = "FILE", description = "certificate to show")
+  @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
   private Path certificate;
 
-  @Option(names = "--key", paramLabel = "FILE", description = "its key")
+  @Option(names = "--key", paramLabel = "FILE", description = "Private key for --cert.")
   private Path key;
 
   private ClientAccess known;
@@ -58,12 +58,15 @@ final class Entrance {
     String given = askpass ? ask() : password;
     given = given == null ? System.getenv(PASSWORD) : given;
     if (given == null && !user.isEmpty()) {
-      throw new ClusterException("--user needs a password: " + PASSWORD + ", --askpass or --pass");
+      throw new ClusterException(
+          "--user requires a password; use "
+              + PASSWORD
+              + ", --askpass or --pass");
     }
     return new ClientAccess(
         given == null || given.isEmpty() ? List.of() : List.of(new Login(user, given)),
         new CertificateFiles(authorities, certificate, key)
-            .encryption(tls, "--cacert, --cert and --key are for --tls"));
+            .encryption(tls, "--cacert, --cert and --key require --tls"));
   }
 
   /** The same, but what is not said is as there. */

@@ -35,7 +35,7 @@ final class CpuClock {
       MemorySegment secondsAndNanos = arena.allocate(ValueLayout.JAVA_LONG, 2);
       int clock = (int) ~pid << 3 | SCHEDULED;
       if ((int) GET_TIME.invokeExact(clock, secondsAndNanos) != 0) {
-        throw new ClusterException("process " + pid + " has ended");
+        throw new ClusterException("process " + pid + " has exited");
       }
       return secondsAndNanos.getAtIndex(ValueLayout.JAVA_LONG, 0) * NANOS_PER_SECOND
           + secondsAndNanos.getAtIndex(ValueLayout.JAVA_LONG, 1);

@@ -51,7 +51,10 @@ public final class FreePorts {
         from = Integer.parseInt(ends[0].strip());
         to = Integer.parseInt(ends[1].strip());
       } catch (RuntimeException e) {
-        throw new ClusterException("VEDETTE_PORTS must be from-to, not '" + range + "'", e);
+        throw new ClusterException(
+            "VEDETTE_PORTS must be a range such as 12000-31999, not '"
+                + range
+                + "'", e);
       }
     }
     int size = to - from + 1;
@@ -66,7 +69,7 @@ public final class FreePorts {
         return port;
       }
     }
-    throw new ClusterException("no free port from " + wished + " upwards");
+    throw new ClusterException("no free port at or above " + wished);
   }
 
   /**
@@ -103,7 +106,14 @@ public final class FreePorts {
         return first;
       }
     }
-    throw new ClusterException("no " + count + " free ports in a row in " + from + "-" + to);
+    throw new ClusterException(
+        "cannot find "
+            + count
+            + " consecutive free ports in "
+            + from
+            + "-"
+            + to
+            + "; set VEDETTE_PORTS to another range");
   }
 
   private boolean allFree(int first, int count) {

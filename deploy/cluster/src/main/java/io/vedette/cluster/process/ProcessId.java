@@ -31,7 +31,7 @@ public record ProcessId(long pid, long startTicks) {
   /** The process that has this number now; fails when there is none. */
   public static ProcessId of(long pid) {
     return find(pid)
-        .orElseThrow(() -> new ClusterException("process " + pid + " has ended already"));
+        .orElseThrow(() -> new ClusterException("process " + pid + " has already exited"));
   }
 
   /** The same; empty when there is none. */

@@ -38,14 +38,16 @@ public final class Program {
       Thread.ofPlatform().daemon().start(output);
       if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly();
-        throw new ClusterException("does not end: " + command);
+        throw new ClusterException("command timed out: " + command);
       }
       byte[] printed = output.get(END_OF_OUTPUT_SECONDS, TimeUnit.SECONDS);
       return new Output(process.exitValue(), new String(printed, StandardCharsets.UTF_8));
     } catch (IOException | ExecutionException e) {
       throw new ClusterException("cannot run " + command + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
-      throw new ClusterException("has ended, but not its children: " + command, e);
+      throw new ClusterException(
+          "command exited, but its child processes are still running: "
+              + command, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted", e);

@@ -164,16 +164,16 @@ public record ClusterView(
     for (Entry node : roster.members(ProcessRole.NODE)) {
       boolean isSpare = node.condition() == Condition.SILENT && !nodes.containsValue(node.name());
       if (node.condition() != Condition.RUNNING && !isSpare) {
-        String reason = member(node).hasLeft() ? ": it left in order" : "";
+        String reason = member(node).hasLeft() ? " (it shut down cleanly)" : "";
         missing.add(node.name() + " " + node.condition().text() + reason);
       }
     }
     for (SentinelView sentinel : sentinels) {
       if (!sentinel.reachable()) {
         missing.add(
-            "sentinel at " + sentinel.address() + " does not answer: " + sentinel.refusal());
+            "sentinel at " + sentinel.address() + " is not responding: " + sentinel.refusal());
       } else if (sentinel.epoch() == 0) {
-        missing.add("sentinel at " + sentinel.address() + " knows no topology yet");
+        missing.add("sentinel at " + sentinel.address() + " has no topology yet");
       }
     }
     if (shards.isEmpty() && roster.shards() > 0) {
@@ -185,7 +185,7 @@ public record ClusterView(
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
     for (ProxyView proxy : proxies) {
       if (!proxy.serves() && !(proxy.silent() && isServed)) {
-        missing.add("proxy at " + proxy.address() + " does not answer yet: " + proxy.answer());
+        missing.add("proxy at " + proxy.address() + " is not ready: " + proxy.answer());
       }
     }
     return missing;
@@ -243,12 +243,12 @@ public record ClusterView(
    */
   private static String askProxy(Entry proxy, ClientAccess access, boolean hasMasters) {
     if (proxy.condition() != Condition.RUNNING) {
-      return "it " + proxy.condition().text();
+      return "process " + proxy.condition().text();
     }
     try (RespClient client = RespClient.connect(proxy.address(), TIMEOUT_MS, access)) {
       String pong = client.call("PING").text();
       if (!hasMasters) {
-        return pong.equals("PONG") ? "waits for masters" : pong;
+        return pong.equals("PONG") ? "waiting for masters" : pong;
       }
       // PING is the proxy's own; DBSIZE takes the masters of all shards.
       return client.call("DBSIZE") instanceof Reply.Failure(String message) ? message : pong;

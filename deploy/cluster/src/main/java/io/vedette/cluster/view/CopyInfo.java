@@ -46,7 +46,7 @@ public record CopyInfo(
     if (role.size() == 5 && role.getFirst().is("slave")) {
       return new CopyInfo(copy, true, "slave", role.get(3).is("connected"), offset(role.get(4)), 0);
     }
-    return new CopyInfo(copy, true, "without a role: " + answer.text(), false, 0, 0);
+    return new CopyInfo(copy, true, "unknown role: " + answer.text(), false, 0, 0);
   }
 
   /** A replica that never synchronized says -1. */

@@ -42,7 +42,7 @@ public final class CopySpread {
     int wanted = view.roster().replicas();
     for (ShardView shard : view.shards()) {
       if (shard.replicas().size() > wanted) {
-        return Optional.of(shard.name() + " has a copy more than it shall");
+        return Optional.of(shard.name() + " has more replicas than configured");
       }
     }
     List<String> nodes =
@@ -56,7 +56,10 @@ public final class CopySpread {
     List<Long> copies = nodes.stream().map(node -> counts.getOrDefault(node, 0L)).toList();
     return copies.isEmpty() || Collections.max(copies) - Collections.min(copies) < 2
         ? Optional.empty()
-        : Optional.of("some nodes have " + (Collections.max(copies)) + " copies, others fewer");
+        : Optional.of(
+            "some nodes have "
+                + (Collections.max(copies))
+                + " shard copies, others fewer");
   }
 
   /**
@@ -72,7 +75,7 @@ public final class CopySpread {
     while (left(view).isPresent() && System.nanoTime() - changedNs < QUIET_NS) {
       String now = left(view).get();
       if (!now.equals(told)) {
-        progress.accept("copies spread: " + now);
+        progress.accept("rebalancing shard copies: " + now);
         told = now;
       }
       Pause.ms(POLL_MS);

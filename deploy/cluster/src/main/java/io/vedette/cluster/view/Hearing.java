@@ -28,11 +28,11 @@ final class Hearing {
     for (String name : running) {
       Map<String, Reply> fields = known.getOrDefault(name, Map.of());
       if (!fields.getOrDefault("alive", new Reply.Nil()).equals(new Reply.Number(1))) {
-        gaps.add(sentinel + " does not hear " + name);
+        gaps.add(sentinel + " receives no heartbeats from " + name);
       } else if (fields.get("silent-ms") instanceof Reply.Number(long silentMs) && silentMs > 0) {
         gaps.add(
             String.format(
-                Locale.ROOT, "%s has not answered %s for %d ms", name, sentinel, silentMs));
+                Locale.ROOT, "%s has not responded to %s for %d ms", name, sentinel, silentMs));
       }
     }
     return gaps;

@@ -47,7 +47,11 @@ public final class NodeHandover {
       long nowMs = nowMs();
       if (patience.isOver(nowMs - startMs, nowMs - startMs)) {
         throw new ClusterException(
-            node + " is still the master of " + String.join(", ", left) + ": nobody takes over");
+            "handover timed out: "
+                + node
+                + " is still the master of "
+                + String.join(", ", left)
+                + "; check the replicas with 'vedette status'");
       }
       if (nowMs - askedMs >= ASK_AGAIN_MS) {
         ask(left);
@@ -69,7 +73,7 @@ public final class NodeHandover {
 
   /** One sentinel leads them all; any does. */
   private void ask(List<String> shards) {
-    String refusal = "there is none";
+    String refusal = "no sentinel is known";
     for (Address address : roster.sentinels()) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
         for (String shard : shards) {
@@ -83,7 +87,7 @@ public final class NodeHandover {
         refusal = address + ": " + e.getMessage();
       }
     }
-    throw new ClusterException("no sentinel to ask for a planned handover: " + refusal);
+    throw new ClusterException("cannot reach a sentinel to request the handover: " + refusal);
   }
 
   private static long nowMs() {

@@ -73,7 +73,7 @@ public final class NodeLeave {
       if (!left.equals(told)) {
         progress.accept(
             left.isEmpty()
-                ? node + " has no copy any more, and ends"
+                ? node + " has no shard copies left and is stopping"
                 : node + " still has copies of " + String.join(", ", left));
         told = left;
         movedMs = nowMs();
@@ -82,10 +82,12 @@ public final class NodeLeave {
         throw new ClusterException(
             node
                 + (left.isEmpty()
-                    ? " has no copy any more, but its process goes on"
-                    : " still has copies of "
-                        + String.join(", ", left)
-                        + ": others are not ready for them; 'status' says what is missing"));
+                    ? " has no shard copies left, but its process is still running"
+                    :
+                        " still has copies of "
+                            + String.join(", ", left)
+                            + " because other nodes are not ready to take them; run 'vedette"
+                            + " status' for details"));
       }
       Pause.ms(POLL_MS);
     }
@@ -122,7 +124,7 @@ public final class NodeLeave {
   }
 
   private <T> T ask(Question<T> question) {
-    String refusal = "there is none";
+    String refusal = "no sentinel is known";
     for (Address address : roster.sentinels()) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
         return question.ask(sentinel);
@@ -130,7 +132,7 @@ public final class NodeLeave {
         refusal = address + ": " + e.getMessage();
       }
     }
-    throw new ClusterException("no sentinel answers: " + refusal);
+    throw new ClusterException("cannot reach a sentinel: " + refusal);
   }
 
   private static long nowMs() {

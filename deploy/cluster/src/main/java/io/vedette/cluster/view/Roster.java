@@ -18,10 +18,10 @@ public record Roster(int shards, int replicas, List<Entry> processes, ClientAcce
   public enum Condition {
     RUNNING("running"),
     /** By a signal: it is there, and does nothing. */
-    STOPPED("is stopped"),
-    ENDED("has ended; up starts it"),
+    STOPPED("is suspended by a signal"),
+    ENDED("has exited; run 'vedette up' to restart it"),
     /** On another machine, perhaps: no sentinel hears it. */
-    SILENT("is heard by no sentinel");
+    SILENT("is unreachable from all sentinels");
 
     private final String text;
 

@@ -47,7 +47,7 @@ record SentinelWord(
             sentinel,
             true,
             message.contains("nknown subcommand")
-                ? "it is a sentinel of Redis: " + message
+                ? "this is a Redis sentinel, not a Vedette sentinel: " + message
                 : message);
       }
       Map<String, Reply> told = answer.fields();
@@ -97,7 +97,7 @@ record SentinelWord(
   private static ClusterException refused(List<SentinelWord> words) {
     String refusals =
         words.stream()
-            .map(word -> "the sentinel at " + word.from + " does not tell: " + word.refusal)
+            .map(word -> "cannot query the sentinel at " + word.from + ": " + word.refusal)
             .collect(Collectors.joining("\n"));
     return words.stream().anyMatch(SentinelWord::isThere)
         ? new ClusterException(refusals)
@@ -107,7 +107,12 @@ record SentinelWord(
   int number(String directive) {
     Reply value = settings.get(directive);
     if (value == null) {
-      throw new ClusterException("the sentinel at " + from + " does not tell its " + directive);
+      throw new ClusterException(
+          "the sentinel at "
+              + from
+              + " did not report its '"
+              + directive
+              + "' setting");
     }
     return Integer.parseInt(value.text());
   }

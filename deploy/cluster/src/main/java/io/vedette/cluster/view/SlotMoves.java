@@ -64,7 +64,8 @@ public final class SlotMoves {
   }
 
   private Map<String, Reply> topology() {
-    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(), "how slots move");
+    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(),
+        "query slot migrations");
   }
 
   private static List<Move> moves(Map<String, Reply> topology) {
@@ -113,7 +114,7 @@ public final class SlotMoves {
   }
 
   private Reply order(String what) {
-    return ask(sentinel -> sentinel.call("SENTINEL", "RESHARD", what), "for other shards");
+    return ask(sentinel -> sentinel.call("SENTINEL", "RESHARD", what), "request resharding");
   }
 
   private static void check(Reply reply) {
@@ -161,7 +162,7 @@ public final class SlotMoves {
     moves.stream().filter(m -> !m.phase().equals("planned")).forEach(m -> lines.add(m.text()));
     long planned = moves.stream().filter(m -> m.phase().equals("planned")).count();
     if (planned > 0 && !lines.isEmpty()) {
-      lines.add(planned + " more to go");
+      lines.add(planned + " more planned");
     }
     return String.join("; ", lines);
   }
@@ -171,7 +172,7 @@ public final class SlotMoves {
   }
 
   private <T> T ask(Question<T> question, String what) {
-    String refusal = "there is none";
+    String refusal = "no sentinel is known";
     for (Address address : roster.sentinels()) {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
         return question.ask(sentinel);
@@ -179,7 +180,7 @@ public final class SlotMoves {
         refusal = address + ": " + e.getMessage();
       }
     }
-    throw new ClusterException("no sentinel to ask " + what + ": " + refusal);
+    throw new ClusterException("cannot reach a sentinel to " + what + ": " + refusal);
   }
 
   private static long nowMs() {

@@ -63,7 +63,8 @@ public interface Blow {
           local.orElseThrow(
               () ->
                   new ClusterException(
-                      "the drill 'join' starts a node: it is for clusters that 'up' made here")));
+                      "the 'join' drill starts a node, so it needs a local cluster started"
+                          + " by 'vedette up'")));
     }
     if (fault == MasterFault.RESHARD) {
       return new Reshard(new SlotMoves(roster, line -> {}), roster);

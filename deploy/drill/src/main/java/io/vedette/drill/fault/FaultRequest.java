@@ -36,7 +36,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
       case CUT_MASTER -> new String[] {"VEDETTE", "DRILL", "CUT", length};
       case SLOW_DISK -> new String[] {"VEDETTE", "DRILL", "SLOW-DISK", length, DISK_DELAY_MS};
       case HANDOVER, LEAVE, JOIN, RESHARD, POWER_LOSS, TOTAL_POWER_LOSS ->
-          throw new IllegalStateException("no process can do that to itself");
+          throw new IllegalStateException("this fault cannot be injected with VEDETTE DRILL");
     };
   }
 
@@ -44,13 +44,17 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
   public void strike() {
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
       if (client.call(command()) instanceof Reply.Failure(String message)) {
-        throw new ClusterException(master + " does not take part: " + message);
+        throw new ClusterException(master + " rejected the drill: " + message);
       }
       if (fault != MasterFault.SLOW_DISK) {
         awaitSilence(client);
       }
     } catch (IOException e) {
-      throw new ClusterException("cannot ask " + master + ": " + e.getMessage(), e);
+      throw new ClusterException(
+          "cannot send the fault request to "
+              + master
+              + ": "
+              + e.getMessage(), e);
     }
   }
 
@@ -64,7 +68,11 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
         return;
       }
     }
-    throw new ClusterException(master + " agreed to " + fault.command() + ", and goes on");
+    throw new ClusterException(
+        master
+            + " accepted "
+            + fault.command()
+            + ", but is still responding");
   }
 
   @Override

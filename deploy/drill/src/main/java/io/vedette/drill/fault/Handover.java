@@ -16,7 +16,7 @@ record Handover(Roster roster, String shard) implements Blow {
 
   @Override
   public String victim() {
-    return "by a sentinel";
+    return "requested through a sentinel";
   }
 
   @Override
@@ -29,20 +29,20 @@ record Handover(Roster roster, String shard) implements Blow {
         if (Await.until(DONE, () -> !master(client).equals(before))) {
           return;
         }
-        refusal = sentinel + " has appointed no other master within " + DONE.toSeconds() + " s";
+        refusal = sentinel + " did not promote a new master within " + DONE.toSeconds() + " s";
         break;
       } catch (IOException e) {
         refusal = sentinel + ": " + e.getMessage();
       }
     }
-    throw new ClusterException("no handover: " + refusal);
+    throw new ClusterException("handover failed: " + refusal);
   }
 
   private Reply master(RespClient sentinel) {
     try {
       return sentinel.require("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
     } catch (IOException e) {
-      throw new ClusterException("the sentinel has gone silent: " + e.getMessage(), e);
+      throw new ClusterException("the sentinel stopped responding: " + e.getMessage(), e);
     }
   }
 

@@ -19,7 +19,7 @@ final class JoinNode implements Blow {
 
   @Override
   public String victim() {
-    return "with one node more";
+    return "one additional node";
   }
 
   @Override

@@ -46,7 +46,7 @@ final class Leave implements Blow {
     return cluster.require().processes().stream()
         .filter(running -> running.member().name().equals(node))
         .findFirst()
-        .orElseThrow(() -> new ClusterException("there is no " + node + " any more"));
+        .orElseThrow(() -> new ClusterException(node + " is no longer part of the cluster"));
   }
 
   /** Of a drill that broke off before. */

@@ -27,7 +27,7 @@ public interface ClientRoute {
           if (address.size() == 2) {
             return new Address(address.get(0).text(), Integer.parseInt(address.get(1).text()));
           }
-          unreachable = new IOException("no sentinel knows " + master);
+          unreachable = new IOException("no sentinel monitors " + master);
         } catch (IOException e) {
           unreachable = e;
         }

@@ -98,7 +98,7 @@ final class KeyHistory {
   Optional<String> contradiction() {
     for (Life life : lives.values()) {
       if (life.firstReadNanos < life.calledNanos) {
-        return Optional.of("'" + life.value + "' was read before anybody wrote it");
+        return Optional.of("'" + life.value + "' was read before it was written");
       }
     }
     List<Life> held = lives.values().stream().filter(Life::isLong).toList();
@@ -109,7 +109,7 @@ final class KeyHistory {
         return Optional.of(
             String.format(
                 Locale.ROOT,
-                "'%s' and '%s' were both there at the same time",
+                "'%s' and '%s' were both the current value at the same time",
                 ordered.get(i - 1).value,
                 ordered.get(i).value));
       }
@@ -121,7 +121,8 @@ final class KeyHistory {
             return Optional.of(
                 String.format(
                     Locale.ROOT,
-                    "'%s' was written while '%s' was there before and after",
+                    "'%s' was written, but '%s' was the value both before and after that"
+                        + " write",
                     brief.value,
                     life.value));
           }

@@ -160,7 +160,7 @@ public final class LoadClient implements Runnable {
 
   private static String kindOf(IOException e) {
     if (e instanceof SocketTimeoutException) {
-      return "no answer within " + READ_TIMEOUT_MS / 1000 + " s";
+      return "no reply within " + READ_TIMEOUT_MS / 1000 + " s";
     }
     return String.valueOf(e.getMessage());
   }

@@ -37,7 +37,11 @@ public final class LoopDisk implements AutoCloseable {
       disk.make();
       return disk;
     } catch (IOException e) {
-      throw new ClusterException("cannot make a disk in " + folder + ": " + e.getMessage(), e);
+      throw new ClusterException(
+          "cannot create a disk image in "
+              + folder
+              + ": "
+              + e.getMessage(), e);
     }
   }
 
@@ -51,8 +55,8 @@ public final class LoopDisk implements AutoCloseable {
     if (mounted.status() != 0) {
       Files.delete(image);
       throw new ClusterException(
-          "a disk that can lose its power is a file system in a file, which root may mount, outside of"
-              + " most containers: "
+          "cannot mount the disk image; power-loss drills need root and loop devices,"
+              + " which most containers lack: "
               + mounted.text().strip());
     }
   }
@@ -87,7 +91,7 @@ public final class LoopDisk implements AutoCloseable {
       return Program.run(List.of(command), PATIENCE);
     } catch (ClusterException e) {
       throw new ClusterException(
-          e.getMessage() + "\nDisks that can lose their power need the package xfsprogs.", e);
+          e.getMessage() + "\nPower-loss drills require the xfsprogs package.", e);
     }
   }
 

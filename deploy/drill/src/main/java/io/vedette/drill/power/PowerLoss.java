@@ -33,7 +33,7 @@ record PowerLoss(
   @Override
   public void strike() {
     signal("STOP");
-    require("stopped", ProcessId::isHalted);
+    require("been suspended", ProcessId::isHalted);
     disks.forEach(LoopDisk::cutPower);
   }
 
@@ -41,7 +41,7 @@ record PowerLoss(
   @Override
   public void heal() {
     signal("KILL");
-    require("ended", id -> !id.isAlive());
+    require("exited", id -> !id.isAlive());
     disks.forEach(LoopDisk::restorePower);
     ClusterState state = ClusterState.load(cluster.dir()).orElseThrow();
     boolean nobodyIsLeft = processes.size() == state.processes().size();
@@ -59,7 +59,7 @@ record PowerLoss(
 
   private void require(String what, Predicate<ProcessId> condition) {
     if (!Await.until(IN_FORCE, () -> processes.stream().map(Running::id).allMatch(condition))) {
-      throw new ClusterException("not all processes of " + victim + " are " + what);
+      throw new ClusterException("not all processes of " + victim + " have " + what);
     }
   }
 }

@@ -80,7 +80,7 @@ public final class DrillPage {
           out,
           "first write " + ledger.route(),
           WritePlot.time(Math.rint(first)),
-          first <= target ? "within " + target + " ms" : "later than " + target + " ms");
+          first <= target ? "target of " + target + " ms met" : "target of " + target + " ms missed");
     }
     headline(
         out,
@@ -97,7 +97,7 @@ public final class DrillPage {
         out,
         "confirmed writes lost",
         Long.toString(lost),
-        "of " + confirmed + " by " + options.confirmedBy());
+        "of " + confirmed + " confirmed by " + options.confirmedBy());
     return out.append("</dl>").toString();
   }
 
@@ -106,10 +106,11 @@ public final class DrillPage {
   }
 
   private static String legend() {
-    return "<p class=\"key\"><span class=\"one\">via the proxy</span><span class=\"two\">via"
-        + " sentinels</span><span class=\"bad\">refused, or without an answer</span></p>"
-        + "<p class=\"quiet\">Each dot is a write to the shard, at the time that it took; below, how"
-        + " many were acknowledged.</p>";
+    return
+        "<p class=\"key\"><span class=\"one\">via the proxy</span><span class=\"two\">via"
+            + " sentinels</span><span class=\"bad\">rejected or no reply</span></p><p"
+            + " class=\"quiet\">Each dot shows the latency of one write to the shard. The bars"
+            + " show acknowledged writes per second.</p>";
   }
 
   /** From shortly before the fault until the shard takes writes again. */
@@ -153,8 +154,8 @@ public final class DrillPage {
                 ? List.of(new Moment(blow(), 0))
                 : List.of(
                     new Moment(blow(), 0),
-                    new Moment("the fault is over", backMs),
-                    new Moment("the old master is in sync", backMs + report.rejoinMs())));
+                    new Moment("fault removed", backMs),
+                    new Moment("old master in sync", backMs + report.rejoinMs())));
   }
 
   /** The load goes on for longer where it takes long until anybody serves again. */
@@ -176,13 +177,13 @@ public final class DrillPage {
         report.ledgers().stream().<Object>map(Ledger::replicated).toList());
     rows.put("lost", report.ledgers().stream().<Object>map(Ledger::lost).toList());
     rows.put(
-        "… of those confirmed",
+        "… confirmed but lost",
         report.ledgers().stream().<Object>map(Ledger::lostReplicated).toList());
-    rows.put("done twice", report.ledgers().stream().<Object>map(Ledger::duplicated).toList());
-    rows.put("of unknown fate", report.ledgers().stream().<Object>map(Ledger::unknown).toList());
+    rows.put("duplicated", report.ledgers().stream().<Object>map(Ledger::duplicated).toList());
+    rows.put("outcome unknown", report.ledgers().stream().<Object>map(Ledger::unknown).toList());
     rows.put("reads", report.ledgers().stream().<Object>map(Ledger::reads).toList());
     StringBuilder out =
-        new StringBuilder("<section><h2>Every write, read back</h2><table><thead><tr><td></td>");
+        new StringBuilder("<section><h2>Write verification</h2><table><thead><tr><td></td>");
     report
         .ledgers()
         .forEach(one -> out.append("<th scope=\"col\">").append(text(one.route())).append("</th>"));
@@ -204,18 +205,19 @@ public final class DrillPage {
 
   private String order() {
     Registers.Verdict verdict = report.registers();
-    return "<section><h2>Order</h2>"
-        + element(
+    return
+        "<section><h2>Linearizability</h2>"
+            + element(
             "p",
             fill(
-                "%d operations of several clients on %d shared keys: %s",
+                "%d concurrent operations on %d shared keys: %s",
                 verdict.operations(),
                 verdict.keys(),
                 verdict.isLinearizable() ? "linearizable" : "not linearizable"))
-        + verdict.contradictions().stream()
+            + verdict.contradictions().stream()
             .map(one -> element("p", one))
             .collect(Collectors.joining())
-        + "</section>";
+            + "</section>";
   }
 
   private String settings() {
@@ -232,17 +234,17 @@ public final class DrillPage {
         + element(
             "p",
             fill(
-                "%d writes a second in all, for %d s; the %s after %.1f s%s. %s.",
+                "%d writes per second in total for %d s. The %s starts after %.1f s%s. %s.",
                 options.ratePerSecond(),
                 options.seconds(),
                 blow(),
                 options.faultAfterMs() / 1e3,
                 options.fault() == MasterFault.HANDOVER
                     ? ""
-                    : fill(", for %.1f s", (options.healAfterMs() - options.faultAfterMs()) / 1e3),
+                    : fill(" and lasts %.1f s", (options.healAfterMs() - options.faultAfterMs()) / 1e3),
                 options.databaseConfirms()
                     ? "The database confirms every write"
-                    : "Every second client follows each write with WAIT 1"))
+                    : "Half of the clients send WAIT 1 after each write"))
         + "</section>";
   }
 }

@@ -77,7 +77,7 @@ public record DrillReport(
       failures.add("no failover: " + oldMaster + " is still the master");
     }
     if (isMoved && options.fault().keepsTheMaster()) {
-      failures.add("a failover for no need: " + newMaster + " is the master now");
+      failures.add("unnecessary failover: " + newMaster + " is now the master");
     }
     for (Ledger ledger : routes()) {
       if (Double.isNaN(firstWriteMs(ledger))) {
@@ -89,7 +89,7 @@ public record DrillReport(
         failures.add(
             String.format(
                 Locale.ROOT,
-                "%d writes that %s had confirmed were lost (%s)",
+                "%d writes confirmed by %s were lost (%s)",
                 ledger.lostReplicated(),
                 options.confirmedBy(),
                 ledger.route()));
@@ -98,7 +98,7 @@ public record DrillReport(
         failures.add(
             String.format(
                 Locale.ROOT,
-                "%d writes happened more than once (%s)",
+                "%d writes were applied more than once (%s)",
                 ledger.duplicated(),
                 ledger.route()));
       }
@@ -110,14 +110,14 @@ public record DrillReport(
       failures.add(
           String.format(
               Locale.ROOT,
-              "a client of the proxy saw %d errors; at most the one write in flight may fail",
+              "a proxy client saw %d errors; only its one in-flight write may fail",
               viaProxy.mostErrorsOfOneClient()));
     }
     for (String contradiction : registers.contradictions()) {
       failures.add("not linearizable: " + contradiction);
     }
     if (Double.isNaN(rejoinMs)) {
-      failures.add("the old master did not come back as a replica in sync");
+      failures.add("the old master did not rejoin as an in-sync replica");
     }
     return failures;
   }

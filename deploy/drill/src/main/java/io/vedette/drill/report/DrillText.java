@@ -74,7 +74,7 @@ public final class DrillText {
         ms(report.rejoinMs())
             + (options.fault().keepsTheMaster()
                 ? " until all copies were in sync"
-                : " until the old master was a replica in sync"));
+                : " until the old master was an in-sync replica"));
     out.append('\n');
     drawWrites(out);
     report.failures().forEach(failure -> line(out, "RED", failure));
@@ -129,7 +129,8 @@ public final class DrillText {
           ledger.route(),
           String.format(
               Locale.ROOT,
-              "%d clients, %d writes acknowledged (%d by %s), %d reads, %d of unknown fate",
+              "%d clients, %d writes acknowledged (%d confirmed by %s), %d reads, %d with"
+                  + " unknown outcome",
               ledger.pages().size(),
               ledger.acknowledged(),
               ledger.replicated(),
@@ -141,7 +142,7 @@ public final class DrillText {
           "",
           String.format(
               Locale.ROOT,
-              "lost %d (of those by %s: %d), duplicated %d",
+              "lost %d (confirmed by %s: %d), duplicated %d",
               ledger.lost(),
               report.options().confirmedBy(),
               ledger.lostReplicated(),
@@ -154,7 +155,7 @@ public final class DrillText {
     }
     line(
         out,
-        "order",
+        "consistency",
         String.format(
             Locale.ROOT,
             "%d operations on %d shared keys: %s",

@@ -83,7 +83,7 @@ final class WritePlot {
     out.append(
         fill(
             "<svg viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" role=\"img\""
-                + " aria-label=\"Time that each write took\">",
+                + " aria-label=\"Latency of each write\">",
             WIDTH, HEIGHT));
     String[] names = {"1 ms", "10 ms", "100 ms", "1 s"};
     for (int i = 0; i < names.length; i++) {
@@ -151,7 +151,7 @@ final class WritePlot {
     out.append(
         fill(
             "<svg viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" role=\"img\""
-                + " aria-label=\"Writes acknowledged a second, at most %.0f\">",
+                + " aria-label=\"Acknowledged writes per second, peak %.0f\">",
             RATE_SPANS, RATE_HEIGHT, most * 1e9 / spanNanos));
     double[] below = new double[RATE_SPANS];
     for (int route = 0; route < counts.size(); route++) {
