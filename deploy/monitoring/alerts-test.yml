@@ -20,22 +20,22 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, role: node, name: node-1}
             exp_annotations:
-              summary: A thread of node node-1 does not get on
-              description: 'Its log says what it is doing there. Start the process again if nobody does.'
+              summary: A thread of node node-1 is stuck
+              description: 'The process log shows where the thread is stuck. Restart the process if no supervisor does.'
       - alertname: VedetteProcessDown
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette, instance: a}
             exp_annotations:
-              summary: a does not answer
-              description: 'See its log, and start it again: up, or systemctl start.'
+              summary: a is down
+              description: 'Prometheus cannot scrape the process. Check its log, and restart it with "vedette up" or "systemctl start".'
       - alertname: VedetteShardWithoutMaster
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical, master_name: shard-0}
             exp_annotations:
               summary: shard-0 has no master
-              description: 'Its keys cannot be written, and the sentinels have not found a new master yet. SENTINEL CKQUORUM and their logs say why.'
+              description: 'The shard cannot accept writes, and the sentinels have not promoted a replica yet. Run SENTINEL CKQUORUM and check the sentinel logs.'
   - interval: 10s
     input_series:
       - {series: 'redis_memory_used_bytes{job="vedette", instance="a", shard="shard-0"}', values: '50x60'}
@@ -54,27 +54,27 @@ tests:
           - exp_labels: {severity: warning, job: vedette, instance: a}
             exp_annotations:
               summary: a uses 97% of maxmemory
-              description: 'Keys are evicted, or writes refused, as maxmemory-policy says. For a cache this is normal.'
+              description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
       - alertname: VedetteWritesLessSafe
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: critical, job: vedette, instance: b, shard: shard-0}
             exp_annotations:
-              summary: b confirms writes to shard-0 by less than was asked for
-              description: 'confirm-fallback allows it. Bring the replicas back, or look at slow disks: an acknowledged write may be lost until then.'
+              summary: b confirms writes to shard-0 with a weaker policy than requested
+              description: 'confirm-fallback is in effect, so acknowledged writes can be lost. Restore the missing replicas, or check for slow disks.'
       - alertname: VedetteWritesLost
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette, instance: b, shard: shard-0}
             exp_annotations:
-              summary: A new master of shard-0 did not have all writes of b
-              description: 'On that host "vedette lost-writes show" says what they were, and "replay" puts them back.'
+              summary: A failover of shard-0 lost writes from b
+              description: 'On that host, run "vedette lost-writes show" to inspect the writes and "vedette lost-writes replay" to restore them.'
       - alertname: VedetteDiskSlow
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette, instance: b}
             exp_annotations:
-              summary: Writers at b waited for the disk
+              summary: Writes on b waited for the disk
               description: An fsync took longer than two seconds.
   - interval: 10s
     input_series:
@@ -89,5 +89,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: vedette, instance: p}
             exp_annotations:
-              summary: 'One in a hundred commands at p takes 460ms or more'
-              description: 'Slow commands hold up all others of their shard: see the slow commands on the page of any process. Else the machines or the network are overloaded.'
+              summary: 'p99 command latency on p is 460ms'
+              description: 'A slow command blocks all other commands on its shard. Check the slow log on the dashboard of any process, then check for host or network overload.'

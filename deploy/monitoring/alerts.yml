@@ -1,4 +1,4 @@
-# Rules for Prometheus. They expect the scrape job of Vedette's processes to be called "vedette".
+# Prometheus alerting rules. They assume that the scrape job for Vedette is named "vedette".
 groups:
   - name: vedette
     rules:
@@ -7,105 +7,105 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} does not answer'
-          description: 'See its log, and start it again: up, or systemctl start.'
+          summary: '{{ $labels.instance }} is down'
+          description: 'Prometheus cannot scrape the process. Check its log, and restart it with "vedette up" or "systemctl start".'
       - alert: VedetteProcessHangs
         expr: max by (role, name) (vedette_process_hangs) == 1
         for: 10s
         labels: {severity: warning}
         annotations:
-          summary: 'A thread of {{ $labels.role }} {{ $labels.name }} does not get on'
-          description: 'Its log says what it is doing there. Start the process again if nobody does.'
+          summary: 'A thread of {{ $labels.role }} {{ $labels.name }} is stuck'
+          description: 'The process log shows where the thread is stuck. Restart the process if no supervisor does.'
       - alert: VedetteShardWithoutMaster
         expr: max by (master_name) (redis_sentinel_master_status) == 0
         for: 10s
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.master_name }} has no master'
-          description: 'Its keys cannot be written, and the sentinels have not found a new master yet. SENTINEL CKQUORUM and their logs say why.'
+          description: 'The shard cannot accept writes, and the sentinels have not promoted a replica yet. Run SENTINEL CKQUORUM and check the sentinel logs.'
       - alert: VedetteWritesRefused
         expr: max by (shard) (vedette_accepts_writes{job="vedette"}) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: 'No copy of {{ $labels.shard }} accepts writes'
-          description: 'A write tells the reason: no lease, a failed disk, or too few replicas.'
+          description: 'The error reply to a write gives the reason: an expired lease, a disk failure, or too few replicas.'
       - alert: VedetteNoQuorum
         expr: max by (master_name) (redis_sentinel_master_ckquorum_status) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: 'Too few sentinels to replace the master of {{ $labels.master_name }}'
-          description: 'Start those that are down: the next failure of a master stops writes.'
+          summary: 'Too few sentinels to fail over {{ $labels.master_name }}'
+          description: 'Restart the sentinels that are down. Until then, a master failure makes the shard unavailable for writes.'
       - alert: VedetteReplicaMissing
         expr: max by (master_name) (redis_sentinel_master_ok_slaves) < max by (master_name) (redis_sentinel_master_slaves)
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.master_name }} has fewer replicas than it should'
-          description: 'A copy is down or has no link to its master; the log of its node says why.'
+          summary: '{{ $labels.master_name }} is missing a replica'
+          description: 'A replica is down or disconnected from its master. Check the log of its node.'
       - alert: VedetteReplicaLags
         expr: vedette_replica_lag_bytes > 64e6 or redis_connected_slave_lag_seconds > 10
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'The replica {{ $labels.slave_ip }}:{{ $labels.slave_port }} falls behind'
-          description: 'Network, disk or processor of the replica cannot keep up with the writes.'
+          summary: 'Replica {{ $labels.slave_ip }}:{{ $labels.slave_port }} is lagging'
+          description: 'The network, disk or CPU of the replica cannot keep up with the write rate.'
       - alert: VedetteWritesLessSafe
         expr: vedette_confirm_fallback_active > 0 or increase(vedette_confirm_fallbacks_total[10m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.instance }} confirms writes to {{ $labels.shard }} by less than was asked for'
-          description: 'confirm-fallback allows it. Bring the replicas back, or look at slow disks: an acknowledged write may be lost until then.'
+          summary: '{{ $labels.instance }} confirms writes to {{ $labels.shard }} with a weaker policy than requested'
+          description: 'confirm-fallback is in effect, so acknowledged writes can be lost. Restore the missing replicas, or check for slow disks.'
       - alert: VedetteWritesLost
         expr: increase(vedette_lost_writes_total[1h]) > 0 or increase(vedette_lost_writes_missing_bytes_total[1h]) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'A new master of {{ $labels.shard }} did not have all writes of {{ $labels.instance }}'
-          description: 'On that host "vedette lost-writes show" says what they were, and "replay" puts them back.'
+          summary: 'A failover of {{ $labels.shard }} lost writes from {{ $labels.instance }}'
+          description: 'On that host, run "vedette lost-writes show" to inspect the writes and "vedette lost-writes replay" to restore them.'
       - alert: VedetteMemoryFull
         expr: sum by (job, instance) (redis_memory_used_bytes) / on (job, instance) (redis_memory_max_bytes > 0) > 0.95
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of maxmemory'
-          description: 'Keys are evicted, or writes refused, as maxmemory-policy says. For a cache this is normal.'
+          description: 'At the limit, keys are evicted or writes are rejected, depending on maxmemory-policy. This is normal for a cache.'
       - alert: VedetteDiskFails
         expr: redis_aof_last_write_status == 0 or redis_rdb_last_bgsave_status == 0
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} cannot write to its disk'
-          description: 'Writes are refused until it can. The log has the error of the system.'
+          description: 'Writes are rejected until the disk is writable again. The log contains the operating system error.'
       - alert: VedetteDiskSlow
         expr: increase(redis_aof_delayed_fsync[5m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Writers at {{ $labels.instance }} waited for the disk'
+          summary: 'Writes on {{ $labels.instance }} waited for the disk'
           description: 'An fsync took longer than two seconds.'
       - alert: VedetteMastersChange
         expr: sum(increase(vedette_sentinel_failovers_led_total[10m])) > 3
         labels: {severity: warning}
         annotations:
-          summary: 'Masters were replaced again and again in ten minutes'
-          description: 'Machines or the network between them are overloaded, or down-after-milliseconds is too short for them.'
+          summary: 'More than three failovers in ten minutes'
+          description: 'The hosts or the network are overloaded, or down-after-milliseconds is too low.'
       - alert: VedetteClientsWait
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(vedette_proxy_command_duration_seconds_bucket[5m]))) > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'One in a hundred commands at {{ $labels.instance }} takes {{ $value | humanizeDuration }} or more'
-          description: 'Slow commands hold up all others of their shard: see the slow commands on the page of any process. Else the machines or the network are overloaded.'
+          summary: 'p99 command latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}'
+          description: 'A slow command blocks all other commands on its shard. Check the slow log on the dashboard of any process, then check for host or network overload.'
       - alert: VedetteClientsFull
         expr: redis_connected_clients / redis_config_maxclients > 0.9 or vedette_proxy_connected_clients / vedette_proxy_max_clients > 0.9
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} has {{ $value | humanizePercentage }} of the clients that it takes'
-          description: 'More will be refused: raise maxclients, or look for clients that do not close.'
+          summary: '{{ $labels.instance }} is at {{ $value | humanizePercentage }} of its client limit'
+          description: 'Connections above the limit are rejected. Raise maxclients, or look for connection leaks.'
       - alert: VedettePauses
         expr: sum by (job, instance) (rate(jvm_gc_collection_seconds_sum{job="vedette", gc!~".*Cycles"}[5m])) > 0.01
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Garbage collections stop {{ $labels.instance }} for more than 1 % of the time'
-          description: 'The heap is too small for what is alive in it: see "Memory" in the manual.'
+          summary: '{{ $labels.instance }} spends more than 1% of its time in garbage collection pauses'
+          description: 'The heap is too small for the live data. See "Memory" in docs/LIMITS.md.'

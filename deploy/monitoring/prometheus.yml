@@ -1,9 +1,9 @@
-# One job for all of Vedette's processes, each by its http-port.
+# One job scrapes all Vedette processes, each on its http-port.
 scrape_configs:
   - job_name: vedette
     scrape_interval: 5s
-    # A user that all processes know: redis-cli ACL SETUSER prometheus on '>password'
-    # Not needed on the same machine, nor where "http-open yes" is said.
+    # An ACL user that exists on all processes: redis-cli ACL SETUSER prometheus on '>password'
+    # Not needed for scrapes from the same machine, or with "http-open yes".
     basic_auth: {username: prometheus, password_file: vedette.password}
     static_configs:
       - targets:

@@ -1,16 +1,16 @@
-# Three nodes, each with a proxy inside, and three sentinels. Clients may use any of the ports 6379 to 6381.
+# Three nodes, each with an embedded proxy, and three sentinels. Clients can use any port from 6379 to 6381.
 #
 #   echo "CONTROL_SECRET=$(openssl rand -hex 32)" >.env
 #   podman compose up          (or docker compose up)
 x-process: &process
   image: vedette
-  # Also after the machine's own start: of podman `systemctl enable podman-restart` wants that.
+  # To also start at boot with podman, run `systemctl enable podman-restart`.
   restart: always
   read_only: true
-  # At its end a node hands its masters over, and saves.
+  # On shutdown, a node hands over its masters and saves its data.
   stop_grace_period: 2m
   environment:
-    VEDETTE_CONTROL_SECRET: ${CONTROL_SECRET:?must be set to a random text of 32 characters or more}
+    VEDETTE_CONTROL_SECRET: ${CONTROL_SECRET:?must be set to a random string of at least 32 characters}
 
 services:
   node-1:

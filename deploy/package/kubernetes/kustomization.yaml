@@ -1,9 +1,9 @@
-# A database of one shard with a copy on each of three hosts:
+# A cluster with one shard, replicated on three hosts:
 #
 #   kubectl create secret generic vedette --from-literal=control-secret="$(openssl rand -hex 32)"
 #   kubectl apply -k share/kubernetes
 #
-# Clients of the cluster use the service `vedette`, port 6379; those that know Redis Sentinel, vedette-sentinels:26379.
+# Clients connect to the service `vedette` on port 6379. Sentinel clients use vedette-sentinels:26379.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -11,6 +11,6 @@ resources:
   - nodes.yaml
   - sentinels.yaml
 images:
-  # Where your cluster finds the image that share/image/Containerfile makes.
+  # Point this at the image built from share/image/Containerfile.
   - name: vedette
     newTag: latest

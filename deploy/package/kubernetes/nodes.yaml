@@ -1,5 +1,5 @@
-# Each holds a copy, and a proxy that knows the way to the master. `maxmemory` is 512 MB: see Memory in LIMITS.md
-# for what the process takes beside it.
+# Each pod hosts one shard copy and a proxy that routes to the master. `maxmemory` is 512 MB; see Memory in
+# LIMITS.md for the additional memory that the process needs.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,7 +8,7 @@ metadata:
 spec:
   serviceName: vedette-nodes
   replicas: 3
-  # They need each other to become ready.
+  # Start the pods in parallel, because they need each other to become ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: node}
@@ -30,7 +30,7 @@ spec:
         runAsGroup: 6379
         fsGroup: 6379
         seccompProfile: {type: RuntimeDefault}
-      # Before it ends a node hands its masters over, so that clients notice nothing, and saves.
+      # On shutdown, a node hands over its masters and saves its data.
       terminationGracePeriodSeconds: 120
       containers:
         - name: node
@@ -60,7 +60,7 @@ spec:
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            # Sentinels tell clients of other namespaces, too, where the masters are.
+            # Announced addresses include the namespace, so that Sentinel clients in other namespaces can use them.
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: VEDETTE_CONTROL_SECRET
@@ -86,7 +86,7 @@ spec:
             timeoutSeconds: 4
           lifecycle:
             preStop:
-              # Meanwhile the service learns to send new clients elsewhere.
+              # Give the Service time to stop routing new connections to this pod.
               exec: {command: [sleep, "3"]}
           resources:
             requests: {cpu: 250m, memory: 1Gi}

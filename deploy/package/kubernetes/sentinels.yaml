@@ -1,4 +1,4 @@
-# They watch over the copies and appoint the masters; two of the three must agree.
+# The sentinels monitor the shard copies and perform failovers. Two of the three must agree.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,7 +7,7 @@ metadata:
 spec:
   serviceName: vedette-sentinels
   replicas: 3
-  # They need each other to become ready.
+  # Start the pods in parallel, because they need each other to become ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
@@ -58,7 +58,7 @@ spec:
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            # Sentinels tell clients of other namespaces, too, where the masters are.
+            # Announced addresses include the namespace, so that Sentinel clients in other namespaces can use them.
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: VEDETTE_CONTROL_SECRET

@@ -1,4 +1,4 @@
-# For clients: any node's proxy.
+# Client endpoint: routes to the proxy of any node.
 apiVersion: v1
 kind: Service
 metadata:
@@ -9,7 +9,7 @@ spec:
   ports:
     - {name: redis, port: 6379}
 ---
-# Gives each node a name. Processes must find each other before they can be ready.
+# Headless service that gives each node a DNS name. Pods must resolve each other before they are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -36,7 +36,7 @@ spec:
     - {name: sentinel, port: 26379}
     - {name: control, port: 7200}
 ---
-# One at a time may be taken away: with two copies and two sentinels left, everything goes on.
+# Evict one pod at a time: the cluster stays available with two shard copies and two sentinels.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

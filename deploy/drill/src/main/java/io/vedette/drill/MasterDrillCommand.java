@@ -32,6 +32,26 @@ import picocli.CommandLine.Spec;
     description =
         "Inject a fault into a master under load, measure the failover, and verify every"
             + " write.",
+    footer = {
+      "",
+      "Faults:",
+      "  kill-master       Kill the master's process, then restart it. [1]",
+      "  pause-master      Pause the master's process, then resume it. [1]",
+      "  suspend-master    Simulate host sleep: the monotonic clock stops. [2]",
+      "  freeze-master     Simulate a frozen virtual machine: all clocks stop. [2]",
+      "  cut-master        Cut the master off from the network. [2]",
+      "  slow-disk         Delay the master's disk; no failover is expected. [2]",
+      "  power-loss        Cut the power to the master's host. [3]",
+      "  total-power-loss  Cut the power to all hosts at once. [3]",
+      "  handover          Perform a planned master switch.",
+      "  leave             Remove the master's node; needs a spare node.",
+      "  join              Add a node, then remove it; needs a cluster from 'up'.",
+      "  reshard           Add a shard, then remove it.",
+      "",
+      "[1] Needs 'enable-drills yes' on the node, or a cluster started by 'up'.",
+      "[2] Needs 'enable-drills yes' on the node.",
+      "[3] Creates a temporary cluster; needs root and xfsprogs."
+    },
     subcommands = ChaosCommand.class,
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
@@ -42,12 +62,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FAULT",
       arity = "0..1",
-      description =
-          "kill-master, pause-master, cut-master (no network), slow-disk, handover, which is"
-              + " planned, leave, which takes a spare node, join, or reshard. Except for the last"
-              + " four, and for the first two of a cluster that up made, the master's node needs"
-              + " enable-drills yes. power-loss of its host and total-power-loss of all hosts make a"
-              + " cluster for it, and need root",
+      description = "One of: ${COMPLETION-CANDIDATES}.",
       completionCandidates = Faults.class)
   private String fault;
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class CertificatesCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FOLDER", description =
+  @Parameters(index = "0", paramLabel = "DIR", description =
       "Output directory, which also stores the CA.")
   private Path folder;
 
@@ -42,7 +42,7 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Option(
       names = "--installed",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "/etc/vedette",
       description =
           "Directory where the files will be installed on each host (default:"

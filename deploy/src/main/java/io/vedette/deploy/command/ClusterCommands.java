@@ -245,7 +245,7 @@ public final class ClusterCommands {
           "Record a startup profile for faster starts (run by the launcher after a build).",
       hidden = true)
   static final class Train implements Callable<Integer> {
-    @Parameters(paramLabel = "FOLDER")
+    @Parameters(paramLabel = "DIR")
     private Path folder;
 
     @Override

@@ -49,7 +49,7 @@ final class InitCommand implements Callable<Integer> {
 
   @Option(
       names = "--installed",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "/etc/vedette",
       description =
           "Directory where the files will be installed on each host; {host} is replaced by"
@@ -58,7 +58,7 @@ final class InitCommand implements Callable<Integer> {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "/var/lib/vedette",
       description = "Data directory on each host (default: ${DEFAULT-VALUE}).")
   private String data;

@@ -80,7 +80,8 @@ final class HostOverview {
     return String.format(
         Locale.ROOT,
         """
-        Bring what is in each host's folder to %s there, and start its processes. Then, from here:
+        Copy the contents of each host's directory to %s on that host and start its processes.
+        Then check the cluster from the output directory:
           REDISCLI_AUTH=$(cat password) vedette status --sentinel %s%s
         """,
         plan.installed(),

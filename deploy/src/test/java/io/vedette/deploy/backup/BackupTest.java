@@ -85,7 +85,7 @@ class BackupTest {
     assertThat(folder.resolve("shard-0.rdb")).hasBinaryContent(rdb);
     assertThat(new Backup(folder, line -> {}).verify()).isEqualTo(made);
     assertThatThrownBy(() -> backUp(answer("$" + rdb.length, rdb, "")))
-        .hasMessageContaining("holds a backup already");
+        .hasMessageContaining("already contains a backup");
   }
 
   @Test
@@ -141,6 +141,6 @@ class BackupTest {
     BackupManifest manifest =
         new BackupManifest(List.of(new BackupFile("../x", "-", "-", 1, "0".repeat(64), ID, 0)));
     assertThatThrownBy(() -> BackupManifest.parse(manifest.toBytes()))
-        .hasMessageContaining("outside of its folder");
+        .hasMessageContaining("outside the backup directory");
   }
 }

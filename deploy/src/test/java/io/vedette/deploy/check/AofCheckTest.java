@@ -163,7 +163,7 @@ class AofCheckTest {
       file("x.2.incr.aof", increment(wrong, select + SET));
       assertThat(check(file, false, 0, "")).isFalse();
       assertThat(printed.toString())
-          .contains("begins at stream offset " + wrong + ", but what comes before ends at " + end);
+          .contains("begins at stream offset " + wrong + ", but the previous file ends at " + end);
     }
   }
 

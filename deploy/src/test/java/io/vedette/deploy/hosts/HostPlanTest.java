@@ -46,7 +46,7 @@ class HostPlanTest {
     assertThat(four.hasSentinel("d")).isFalse();
     assertThat(four.sentinel("a")).contains("quorum 2", "nodes 4", "replicas 2");
     assertThat(plan(false, "a", "b").mayOneFail()).isFalse();
-    assertThat(HostOverview.of(plan(false, "a", "b"))).contains("that takes three");
+    assertThat(HostOverview.of(plan(false, "a", "b"))).contains("requires three hosts");
     assertThat(plan(false, "localhost").sentinel("localhost")).contains("nodes 1", "replicas 0");
   }
 
@@ -83,6 +83,6 @@ class HostPlanTest {
     assertThat(host.resolve("proxy.conf"))
         .content()
         .contains("port 0", "tls-port 6379", "include /etc/vedette/closed.conf");
-    assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("holds files");
+    assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("is not empty");
   }
 }

@@ -53,6 +53,7 @@ class SourceUrlTest {
   void saysWhatIsWanted(String wrong) {
     assertThatThrownBy(() -> SourceUrl.parse(wrong))
         .isInstanceOf(ClusterException.class)
-        .hasMessageMatching("--from wants redis://.*|all databases are copied: leave out /2");
+        .hasMessageMatching(
+            "--from must be redis://.*|import always copies all databases; remove /2 from the URL");
   }
 }

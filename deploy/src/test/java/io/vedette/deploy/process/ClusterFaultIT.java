@@ -95,7 +95,7 @@ class ClusterFaultIT {
     Program.Output output =
         Launcher.ofCheckout()
             .run(PATIENCE, List.of("handover", node.member().name(), "--sentinel", sentinel));
-    assertThat(output.text()).contains("has handed over " + SHARD);
+    assertThat(output.text()).contains("handed over " + SHARD);
     assertThat(cluster.nodeOfMaster(0)).isNotEqualTo(node);
     cluster.awaitReady();
   }

@@ -56,7 +56,7 @@ class ImportIT {
       writer.awaitRefusal();
       writer.stop();
       assertThat(writer.errors()).allMatch(error -> error.startsWith("NOREPLICAS"));
-      assertThat(text).contains("the same on both sides");
+      assertThat(text).contains("sampled keys match");
       assertThat(Content.of(here)).containsAllEntriesOf(Content.of(there));
       assertThat(here.call("DBSIZE")).isEqualTo(there.call("DBSIZE"));
       assertThat(here.call("XPENDING", "stream", "group"))
@@ -115,7 +115,7 @@ class ImportIT {
       there.require("ACL", "SETUSER", "reader", "on", ">p@ss", "~*", "&*", "+@all", "-psync");
       String text =
           importFrom("redis://reader:p%40ss@" + redis.address(), server.address(), "--once");
-      assertThat(text).contains("not by replication, so key by key");
+      assertThat(text).contains("replication is not available, copying key by key");
       assertThat(here.call("FCALL", "f", "0").text()).isEqualTo("7");
       assertThat(here.call("DBSIZE")).isEqualTo(there.call("DBSIZE"));
       assertThat(here.call("PEXPIRETIME", "csoon").text()).isNotEqualTo("-1");

@@ -56,7 +56,7 @@ class KeptClusterIT {
     node.id().signal("KILL");
     Program.Output status = run("status");
     assertThat(status.status()).as(status.text()).isEqualTo(1);
-    assertThat(succeed("up")).contains(node.member().name() + " had ended", "already", "shard-0");
+    assertThat(succeed("up")).contains(node.member().name() + " was not running", "already", "shard-0");
     assertThat(succeed("status")).doesNotContain("not ready");
   }
 
@@ -80,7 +80,7 @@ class KeptClusterIT {
     try (ServerSocket one = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
         ServerSocket two = new ServerSocket(control, 1, InetAddress.getLoopbackAddress())) {
       assertThat(one.isBound() && two.isBound()).isTrue();
-      assertThat(succeed("up")).contains("data of last time").doesNotContain("already");
+      assertThat(succeed("up")).contains("existing data was loaded").doesNotContain("already");
       assertThat(saving.isAlive()).isFalse();
     }
     assertThat(portOf("node-1", "port-base")).isNotEqualTo(port);
@@ -113,7 +113,7 @@ class KeptClusterIT {
   private void onlyAnOptionDeletes() throws IOException {
     Program.Output refused = run("up", "--delete-data");
     assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.text()).contains("runs in");
+    assertThat(refused.text()).contains("a cluster is running in");
     succeed("down");
     assertThat(succeed("up", "--delete-data", "--nodes", "1", "--shards", "1", "--sentinels", "1"))
         .contains("deleting " + dir.resolve("data"));

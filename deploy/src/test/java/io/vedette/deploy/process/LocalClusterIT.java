@@ -223,7 +223,7 @@ class LocalClusterIT {
 
   @Test
   void aSecondUpSaysWhatRuns() {
-    assertThat(vedette("up").ofSuccess()).contains("runs in", "already", "shard-0");
+    assertThat(vedette("up").ofSuccess()).contains("running in", "already", "shard-0");
     assertThat(cluster.cluster().running().map(ClusterState::processes))
         .contains(cluster.state().processes());
   }
@@ -236,8 +236,8 @@ class LocalClusterIT {
           .contains("in use");
     }
     assertThat(vedetteIn(other, "up", "--replicas", "3").text()).contains("needs 4 nodes");
-    assertThat(vedetteIn(other, "status").text()).contains("no cluster runs");
-    assertThat(vedetteIn(other.getParent(), "up").text()).contains("holds other files");
+    assertThat(vedetteIn(other, "status").text()).contains("no cluster is running");
+    assertThat(vedetteIn(other.getParent(), "up").text()).contains("contains unrelated files");
   }
 
   @Test
@@ -262,7 +262,7 @@ class LocalClusterIT {
       ClusterState state = other.state();
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("ended 4");
       assertThat(state.processes()).noneMatch(one -> one.id().isAlive());
-      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("nothing runs");
+      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("no cluster is running");
     }
     assertThat(Await.answersPing(cluster.proxy())).as("the other cluster stays").isTrue();
   }

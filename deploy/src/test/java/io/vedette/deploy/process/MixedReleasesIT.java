@@ -94,7 +94,7 @@ class MixedReleasesIT {
         .until(
             () ->
                 cluster.view().missing().stream()
-                    .allMatch(line -> line.endsWith(" does not hear proxy-1")));
+                    .allMatch(line -> line.endsWith(" receives no heartbeats from proxy-1")));
   }
 
   /** Kills the master; afterwards the same release comes back as the replica. */

@@ -107,7 +107,7 @@ class PackageIT {
       assertThat(refused.status()).isEqualTo(1);
       assertThat(refused.text()).contains("needs a checkout");
     }
-    assertThat(run("record").text()).contains("may not");
+    assertThat(run("record").text()).contains("needs write access");
   }
 
   /** Its runtime has no more modules than were asked for when it was made. */

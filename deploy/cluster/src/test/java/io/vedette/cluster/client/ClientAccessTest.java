@@ -98,21 +98,21 @@ class ClientAccessTest {
   void anotherAuthorityIsNamedAsTheReason() throws IOException {
     Address at = encrypting("+PONG\r\n");
     assertThatThrownBy(() -> ping(at, encrypted("theirs", true)))
-        .hasMessageContaining("not one of the authorities");
+        .hasMessageContaining("not signed by a trusted CA");
   }
 
   @Test
   void aMissingCertificateIsNamedAsTheReason() throws IOException {
     Address at = encrypting("+PONG\r\n");
     assertThatThrownBy(() -> ping(at, encrypted("ours", false)))
-        .hasMessageContaining("asks for a certificate");
+        .hasMessageContaining("a client certificate");
   }
 
   @Test
   void aPlainPortIsNamedAsTheReason() throws IOException {
     Address at = answering(new ServerSocket(0), "-ERR unknown command\r\n");
     assertThatThrownBy(() -> ping(at, encrypted("ours", true)))
-        .hasMessageContaining("does not speak TLS");
+        .hasMessageContaining("does not use TLS");
   }
 
   @Test

@@ -21,7 +21,8 @@ class ClusterOptionsTest {
     assertThatThrownBy(() -> new ClusterOptions(2, 1, 2, 3, 6379, false, List.of()))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "--replicas 2 needs 3 nodes: a shard's copies are all on different nodes (--nodes is"
+            "--replicas 2 needs 3 nodes, because each copy of a shard runs on a different node"
+                + " (--nodes is"
                 + " 2)");
   }
 
@@ -38,7 +39,7 @@ class ClusterOptionsTest {
   @Test
   void refusesSettingsThatTheLayoutDecides() {
     assertThatThrownBy(() -> withSettings("port-base=1")).hasMessageContaining("port-base");
-    assertThatThrownBy(() -> Setting.parse("=1")).hasMessageContaining("directive=value");
+    assertThatThrownBy(() -> Setting.parse("=1")).hasMessageContaining("DIRECTIVE=VALUE");
   }
 
   @Test
@@ -78,7 +79,7 @@ class ClusterOptionsTest {
         .contains("tls-port 26379", "tls-cert-file /c");
     assertThat(configuration(layout, "proxy-1")).contains("port 0", "tls-port 6379");
     assertThatThrownBy(() -> withSettings("port=0")).hasMessageContaining("tls-cert-file");
-    assertThatThrownBy(() -> withSettings("port=1")).hasMessageContaining("decides this");
+    assertThatThrownBy(() -> withSettings("port=1")).hasMessageContaining("manages this");
   }
 
   @Test

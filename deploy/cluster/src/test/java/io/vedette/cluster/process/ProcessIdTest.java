@@ -42,7 +42,7 @@ class ProcessIdTest {
       assertThat(id.cpuNanos()).isEqualTo(id.cpuNanos());
       id.signal("KILL");
       process.waitFor();
-      assertThatThrownBy(id::cpuNanos).hasMessageContaining("has ended");
+      assertThatThrownBy(id::cpuNanos).hasMessageContaining("has exited");
     } finally {
       process.destroyForcibly();
     }

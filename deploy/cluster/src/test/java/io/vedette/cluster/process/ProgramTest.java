@@ -25,7 +25,7 @@ class ProgramTest {
       assertThatThrownBy(
               () -> Program.run(List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
           .isInstanceOf(ClusterException.class)
-          .hasMessageContaining("does not end");
+          .hasMessageContaining("timed out");
     }
   }
 

@@ -43,14 +43,14 @@ class ClusterViewTest {
   @Test
   void whatHasADutyIsMissed() {
     assertThat(missing(Condition.SILENT, Map.of(NODE, "node-4"), SERVING))
-        .containsExactly("node-4 is heard by no sentinel: it left in order");
+        .containsExactly("node-4 is unreachable from all sentinels (it shut down cleanly)");
     assertThat(missing(Condition.ENDED, Map.of(), SERVING)).hasSize(1);
     assertThat(missing(Condition.RUNNING, Map.of(), GONE)).hasSize(1);
   }
 
   @Test
   void aProxyThatIsHeardAndDoesNotServeIsMissed() {
-    ProxyView waiting = new ProxyView(Address.local(4), "waits for masters", false);
+    ProxyView waiting = new ProxyView(Address.local(4), "waiting for masters", false);
     assertThat(missing(Condition.RUNNING, Map.of(), SERVING, waiting)).hasSize(1);
   }
 }

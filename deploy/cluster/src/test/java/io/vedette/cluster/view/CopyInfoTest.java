@@ -26,7 +26,7 @@ class CopyInfoTest {
     CopyInfo replica = CopyInfo.read(Address.local(2), slave("connected", 100));
     assertThat(CopyInfo.read(Address.local(2), slave("sync", -1)).follows()).isFalse();
     assertThat(CopyInfo.read(Address.local(2), new Reply.Failure("LOADING wait")).role())
-        .isEqualTo("without a role: LOADING wait");
+        .isEqualTo("unknown role: LOADING wait");
     assertThat(replica.follows()).isTrue();
     ShardView shard = new ShardView("shard-0", "0-1", 1, 110, master, List.of(replica), 0, 0);
     assertThat(shard.lagBytes(replica)).isEqualTo(20);

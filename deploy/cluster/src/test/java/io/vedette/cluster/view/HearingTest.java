@@ -26,9 +26,9 @@ class HearingTest {
             Hearing.gaps(
                 "sentinel-1", processes, List.of("node-1", "node-2", "proxy-1", "sentinel-2")))
         .containsExactly(
-            "sentinel-1 does not hear node-2",
-            "proxy-1 has not answered sentinel-1 for 4000 ms",
-            "sentinel-1 does not hear sentinel-2");
+            "sentinel-1 receives no heartbeats from node-2",
+            "proxy-1 has not responded to sentinel-1 for 4000 ms",
+            "sentinel-1 receives no heartbeats from sentinel-2");
   }
 
   @Test

@@ -67,7 +67,7 @@ class LedgerTest {
     healthyFailover();
     assertThat(report("a:1", "a:1", 900).failures()).anyMatch(it -> it.contains("no failover"));
     assertThat(report("a:1", "b:1", Double.NaN).failures())
-        .anyMatch(it -> it.contains("did not come back"));
+        .anyMatch(it -> it.contains("did not rejoin"));
     Page page = proxy.pages().getFirst();
     page.errors.add(new ClientError(500 * MS, false, "ERR unknown fate"));
     assertThat(report("a:1", "b:1", 900).green()).isTrue();
@@ -126,7 +126,7 @@ class LedgerTest {
     assertThat(report("a", "b", 1).failures()).as("it was not confirmed").isEmpty();
     write.replicated = true;
     assertThat(report("a", "b", 1).failures())
-        .containsExactly("1 writes that WAIT 1 had confirmed were lost (at the old master)");
+        .containsExactly("1 writes confirmed by WAIT 1 were lost (at the old master)");
   }
 
   private void healthyFailover() {
