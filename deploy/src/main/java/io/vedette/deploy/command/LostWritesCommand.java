@@ -202,7 +202,7 @@ final class LostWritesCommand implements Callable<Integer> {
       description = {
         "Show lost writes and compare each with the current data.%nEach write has one of"
             + " these states:",
-        "  gone      the key does not exist",
+        "  gone      the key, field or member does not exist",
         "  older     the key has an earlier value and has not changed since",
         "  newer     the key was written or deleted after the lost write",
         "  differs   the value differs; it is unknown which one is newer",

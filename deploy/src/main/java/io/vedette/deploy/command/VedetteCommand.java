@@ -36,12 +36,12 @@ import picocli.CommandLine.ParameterException;
     footer = {
       "",
       "Foreground processes, for service managers:",
-      "  server [FILE] [--directive value]...   Run a standalone server, like redis-server.",
+      "  server [FILE] [--directive value]...   Run a standalone server.",
       "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
       "  ping [PORT]                            Check that a local server responds.",
       "For developers:",
-      "  test [MAVEN ARGUMENTS]                 Install test dependencies and run the tests.",
-      "  package [DIR]                          Build packages that include a Java runtime.",
+      "  test [MAVEN ARGUMENTS]                 Build and run the tests.",
+      "  package [DIR]                          Build self-contained packages.",
     })
 public final class VedetteCommand implements Runnable {
   private static final int FAILED = 1;

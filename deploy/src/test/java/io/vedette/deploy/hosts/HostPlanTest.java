@@ -54,9 +54,9 @@ class HostPlanTest {
   void whatCannotBeMeantIsRefused() {
     assertRefused("twice", "db1", "DB1");
     assertRefused("twice", "fd00::1", "fd00:0::1");
-    assertRefused("neither", "db1", "");
-    assertRefused("neither", "10.0.0.256", "10.0.0.2");
-    assertRefused("neither", "db 1");
+    assertRefused("not a valid", "db1", "");
+    assertRefused("not a valid", "10.0.0.256", "10.0.0.2");
+    assertRefused("not a valid", "db 1");
     assertRefused("cannot reach", "localhost", "db2");
     assertRefused("cannot reach", "127.0.0.1", "db2");
     assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA))

@@ -63,7 +63,7 @@ class KeptClusterIT {
   private void nothingIsLeftWithoutTheListOfProcesses() throws IOException {
     List<Running> processes = ClusterState.load(dir).orElseThrow().processes();
     Files.move(dir.resolve("cluster.state"), dir.resolve("former.state"));
-    assertThat(succeed("down")).contains("ended 4 processes");
+    assertThat(succeed("down")).contains("stopped 4 processes");
     assertThat(processes).noneMatch(one -> one.id().isAlive());
   }
 

@@ -260,7 +260,7 @@ class LocalClusterIT {
   void downEndsEveryProcessOfItsOwnCluster() {
     try (TestDeployment other = TestDeployment.startSmall("local-cluster-down", 1)) {
       ClusterState state = other.state();
-      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("ended 4");
+      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");
       assertThat(state.processes()).noneMatch(one -> one.id().isAlive());
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("no cluster is running");
     }

@@ -87,10 +87,10 @@ class LostWritesIT {
     assertThat(file.head().writes()).isEqualTo(4);
     assertThat(file.head().missingBytes()).isZero();
     assertThat(lostWrites(old.folder(), next.address(), "show").text())
-        .containsPattern("newer +SET balance 90 +\\(today 75\\)")
-        .containsPattern("older +SET stock 6 +\\(today 7\\)")
+        .containsPattern("newer +SET balance 90 +\\(current 75\\)")
+        .containsPattern("older +SET stock 6 +\\(current 7\\)")
         .containsPattern("gone +SET order paid")
-        .containsPattern("adds +INCR visits +\\(today 5\\)")
+        .containsPattern("adds +INCR visits +\\(current 5\\)")
         .contains("4 writes: 1 gone, 1 older, 1 newer, 1 adds");
     Program.Output replay = lostWrites(old.folder(), next.address(), "replay", "--all");
     assertThat(replay.status()).as(replay.text()).isEqualTo(1);

@@ -96,7 +96,7 @@ class PackageIT {
       }
       assertThat(run("status").ofSuccess()).contains("ready");
     } finally {
-      assertThat(run("down").ofSuccess()).contains("ended 3");
+      assertThat(run("down").ofSuccess()).contains("stopped 3");
     }
   }
 
