@@ -46,7 +46,7 @@ class HostPlanTest {
     assertThat(four.hasSentinel("d")).isFalse();
     assertThat(four.sentinel("a")).contains("quorum 2", "nodes 4", "replicas 2");
     assertThat(plan(false, "a", "b").mayOneFail()).isFalse();
-    assertThat(HostOverview.of(plan(false, "a", "b"))).contains("that takes three");
+    assertThat(HostOverview.of(plan(false, "a", "b"))).contains("requires three hosts");
     assertThat(plan(false, "localhost").sentinel("localhost")).contains("nodes 1", "replicas 0");
   }
 
@@ -54,9 +54,9 @@ class HostPlanTest {
   void whatCannotBeMeantIsRefused() {
     assertRefused("twice", "db1", "DB1");
     assertRefused("twice", "fd00::1", "fd00:0::1");
-    assertRefused("neither", "db1", "");
-    assertRefused("neither", "10.0.0.256", "10.0.0.2");
-    assertRefused("neither", "db 1");
+    assertRefused("not a valid", "db1", "");
+    assertRefused("not a valid", "10.0.0.256", "10.0.0.2");
+    assertRefused("not a valid", "db 1");
     assertRefused("cannot reach", "localhost", "db2");
     assertRefused("cannot reach", "127.0.0.1", "db2");
     assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA))
@@ -83,6 +83,6 @@ class HostPlanTest {
     assertThat(host.resolve("proxy.conf"))
         .content()
         .contains("port 0", "tls-port 6379", "include /etc/vedette/closed.conf");
-    assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("holds files");
+    assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("is not empty");
   }
 }
