@@ -39,7 +39,7 @@ record Flush(String password) {
     for (String command : commands) {
       String reply = replies.readLine();
       if (!"+OK".equals(reply)) {
-        throw new IOException("the server did not obey " + command + ": " + reply);
+        throw new IOException(command + " failed on the server: " + reply);
       }
     }
   }

@@ -54,24 +54,28 @@ public final class NodeMain {
           """
           usage: vedette server [FILE] [-] [--DIRECTIVE VALUE]...
 
-          Serves one data set, as redis-server does and with its configuration files. FILE is such a
-          file, - reads one from standard input, and what follows overrules both:
+          Runs a standalone server, like redis-server. FILE is a Redis configuration file; - reads
+          the configuration from standard input. Directives on the command line override both:
 
             vedette server /etc/redis/redis.conf --port 7000 --appendonly yes
 
-          docs/CONFIGURATION.md has all directives.""";
+          See docs/CONFIGURATION.md for all directives.""";
       case "node" ->
           """
           usage: vedette node --config FILE [--DIRECTIVE VALUE]...
 
-          Hosts copies of a database's shards, as its sentinels say. FILE must say name, port-base,
-          control-port and sentinels; docs/CONFIGURATION.md has all directives.""";
+          Runs a cluster node, which hosts the shard copies (masters and replicas) that the
+          sentinels assign to it. FILE must set name, port-base, control-port and sentinels.
+
+          See docs/CONFIGURATION.md for all directives.""";
       default ->
           """
           usage: vedette proxy --config FILE [--DIRECTIVE VALUE]...
 
-          Lets clients use a database as if it were one server. FILE must say name, control-port and
-          sentinels; docs/CONFIGURATION.md has all directives.""";
+          Runs a proxy, which lets clients use a cluster as if it were a single server. FILE must
+          set name, control-port and sentinels.
+
+          See docs/CONFIGURATION.md for all directives.""";
     };
   }
 }

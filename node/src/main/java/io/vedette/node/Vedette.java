@@ -165,7 +165,7 @@ public final class Vedette implements AutoCloseable {
         Files.delete(file);
       }
     } catch (IOException e) {
-      LOG.warn("The folder {} stays", folder, e);
+      LOG.warn("Could not delete directory {}", folder, e);
     }
   }
 
@@ -186,7 +186,7 @@ public final class Vedette implements AutoCloseable {
     @Override
     public void fail(Throwable cause) {
       if (!serves.completeExceptionally(cause)) {
-        LOG.error("A server cannot go on", cause);
+        LOG.error("The server is stopping after a fatal error", cause);
         leave();
       }
     }

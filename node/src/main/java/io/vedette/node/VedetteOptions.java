@@ -129,7 +129,8 @@ public final class VedetteOptions {
 
   private static String refusal(Directive<?> directive) {
     return "'"
-        + directive.name()
-        + "' concerns the process, and this server is a guest in one: start 'vedette server' for it";
+            + directive.name()
+            + "' affects the whole process and cannot be set on an embedded server; use"
+            + " 'vedette server' instead";
   }
 }

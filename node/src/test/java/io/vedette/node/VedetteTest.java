@@ -83,12 +83,12 @@ class VedetteTest {
   void refusesWhatConcernsTheProcess() {
     assertThatThrownBy(() -> Vedette.with("logfile", "log").start())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("'logfile' concerns the process");
+        .hasMessageContaining("'logfile' affects the whole process");
     try (Vedette redis = Vedette.start();
         Jedis client = client(redis)) {
       assertThatThrownBy(() -> client.configSet("loglevel", "debug"))
           .isInstanceOf(JedisDataException.class)
-          .hasMessageContaining("concerns the process");
+          .hasMessageContaining("affects the whole process");
     }
   }
 

@@ -27,7 +27,7 @@ public final class CopyDirectives {
   /** For the log: which of the directives that were set need no effect, and why. */
   public static List<String> idle(ConfigSet config) {
     return config.idle().entrySet().stream()
-        .map(group -> String.join(", ", group.getValue()) + ": " + group.getKey())
+        .map(group -> "Ignoring " + String.join(", ", group.getValue()) + ": " + group.getKey())
         .toList();
   }
 

@@ -35,7 +35,8 @@ public final class DatabaseConfigCommand implements Part {
 
   private void run(Execution x) {
     if (!x.session().account().user().isUnlimited()) {
-      throw new CommandError("NOPERM settings of the database are for users with all rights");
+      throw new CommandError(
+          "NOPERM changing database-wide settings requires a user with all permissions");
     }
     List<String> names = new ArrayList<>();
     List<String> pairs = new ArrayList<>();
@@ -64,6 +65,6 @@ public final class DatabaseConfigCommand implements Part {
                 new CommandError(
                     "ERR '"
                         + name
-                        + "' is no setting of the whole database: set it at the copies"));
+                        + "' is not a database-wide setting; set it on each shard copy"));
   }
 }

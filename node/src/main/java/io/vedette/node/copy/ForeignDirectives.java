@@ -10,8 +10,8 @@ import java.util.Map;
  * versions of Redis.
  */
 final class ForeignDirectives {
-  private static final String VALKEY = "Valkey's ways of working have no counterpart here";
-  private static final String GONE = "Redis itself passes over them since version 7";
+  private static final String VALKEY = "Valkey-specific, with no equivalent in Vedette";
+  private static final String GONE = "obsolete; Redis also ignores these since version 7";
 
   /** Valkey's names of Redis's directives. */
   static final Map<String, String> NAMES =
@@ -73,6 +73,6 @@ final class ForeignDirectives {
     return Directive.text(name, value)
         .onlyInFiles()
         .idle(VALKEY)
-        .unless(word -> word.equals(value) ? null : "only '" + value + "' is offered");
+        .unless(word -> word.equals(value) ? null : "only '" + value + "' is supported");
   }
 }

@@ -6,26 +6,29 @@ import java.util.List;
 
 /** Redis's directives that a copy obeys without doing anything, with Redis's defaults. */
 final class IdleDirectives {
-  private static final String COLLECTED = "the JVM frees and compacts memory beside the commands";
+  private static final String COLLECTED = "the JVM frees and compacts memory in the background";
   private static final String STEADY =
-      "tables grow piece by piece, expired keys are found without sampling, and periodic work has"
-          + " timers of its own";
+      "hash tables grow incrementally, expired keys are found without sampling, and"
+          + " periodic tasks use their own timers";
   private static final String DISKLESS =
-      "snapshots for replicas cost no fork and touch no disk on either side, and what is written"
-          + " together leaves together";
+      "full resyncs are always diskless on both sides and do not fork, and writes to"
+          + " replicas are batched";
   private static final String LOGGED =
-      "the backlog is a part of the log of writes, which is always there";
+      "the backlog is part of the replication log, which is always kept";
   private static final String ONE_FORMAT =
-      "append-only files begin with a snapshot, written like any other, and old ones are deleted";
+      "append-only files always start with a snapshot, which is written like any other"
+          + " snapshot, and old files are always deleted";
   private static final String NO_CHILDREN =
-      "event loops do the reading, and no process is forked that could be bound to processors";
+      "the event loops always read from the sockets, and there are no child processes to"
+          + " pin to CPUs";
   private static final String JVM =
-      "the title, the crash report and the warnings of the process are the JVM's";
+      "the process title, crash reports and startup warnings are controlled by the JVM";
   private static final String DISK_ERRORS =
-      "a replica that cannot write to its disk leaves the stream to its master until it can";
-  private static final String FAILURES = "a write that fails on a replica only is counted";
-  private static final String NO_MODULES = "there are no modules";
-  private static final String NO_CLUSTER = "cluster-enabled is no";
+      "a replica that cannot write to its disk pauses replication until it can write again";
+  private static final String FAILURES =
+      "a write that fails only on a replica is counted, and replication continues";
+  private static final String NO_MODULES = "modules are not supported";
+  private static final String NO_CLUSTER = "these apply only with cluster-enabled yes";
 
   private IdleDirectives() {}
 
@@ -48,7 +51,7 @@ final class IdleDirectives {
         number("active-defrag-cycle-max", 25, 1, 99, COLLECTED),
         number("active-defrag-max-scan-fields", 1000, 1, Long.MAX_VALUE, COLLECTED),
         yesNo("jemalloc-bg-thread", true, COLLECTED),
-        yesNo("disable-thp", true, "the JVM uses huge pages only if its own options say so")
+        yesNo("disable-thp", true, "the JVM uses huge pages only if a JVM option enables them")
             .immutable(),
         yesNo("lazyfree-lazy-user-del", false, COLLECTED),
         yesNo("lazyfree-lazy-user-flush", false, COLLECTED),
@@ -57,7 +60,7 @@ final class IdleDirectives {
                 "loading-process-events-interval-bytes",
                 2 << 20,
                 1024,
-                "data are loaded beside the thread that answers")
+                "data is loaded in a background thread, so loading does not block replies")
             .unlisted(),
         yesNo("activerehashing", true, STEADY),
         yesNo("dynamic-hz", true, STEADY),
@@ -68,14 +71,14 @@ final class IdleDirectives {
             0,
             0,
             Integer.MAX_VALUE,
-            "lists stay uncompressed in memory, which no reply shows"),
-        choice("sanitize-dump-payload", Sanitizing.NO, "every payload is checked in full"),
-        text("locale-collate", "", "SORT ALPHA compares bytes, as in the locale C")
+            "lists are not compressed in memory; this does not affect replies"),
+        choice("sanitize-dump-payload", Sanitizing.NO, "every payload is always fully validated"),
+        text("locale-collate", "", "SORT ALPHA always compares bytes, as in the C locale")
             .unless(
                 name ->
                     name.isEmpty() || name.equals("C") || name.equals("POSIX")
                         ? null
-                        : "SORT ALPHA compares bytes: leave this empty"));
+                        : "SORT ALPHA always compares bytes; leave this directive empty"));
   }
 
   private static List<Directive<?>> replication() {

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
  */
 final class RefusedDirectives {
   private static final String CLUSTER =
-      "this server is no member of a cluster: 'vedette up' starts one, behind a proxy that needs no"
-          + " cluster client";
-  private static final String MODULES = "modules cannot be loaded";
-  private static final String MARK = "sockets cannot be marked: leave this at 0";
+      "a standalone server cannot join a cluster; use 'vedette up' to start a cluster,"
+          + " whose proxy works with non-cluster clients";
+  private static final String MODULES = "modules are not supported";
+  private static final String MARK = "socket marks are not supported; leave this directive at 0";
 
   private RefusedDirectives() {}
 

@@ -116,7 +116,7 @@ public final class ServingState implements CopyState, Part {
         && confirm.guardsReads(client)
         && replication.isMaster()
         && !mayAcknowledge()) {
-      return "MASTERDOWN This master has no lease: another one may have changed what it would show.";
+      return "MASTERDOWN This master has no lease, so its data may be stale.";
     }
     return replication.refusesStaleReads()
         ? "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."

@@ -19,8 +19,9 @@ public final class AttackAlarm {
     raisedAtNs = nowNs;
     LoggerFactory.getLogger("Server")
         .warn(
-            "Possible SECURITY ATTACK detected. {} sends POST or Host: commands, as a web page"
-                + " would that uses its reader's browser to reach this port. Connection aborted.",
+            "Possible SECURITY ATTACK detected. {} sent a POST or Host: command. This"
+                + " may be a cross-protocol scripting attack from a web page. Connection"
+                + " aborted.",
             session.remoteAddress());
   }
 }

@@ -96,7 +96,7 @@ public final class Copy {
    */
   public <T> T the(Class<T> type) {
     return find(type)
-        .orElseThrow(() -> new IllegalStateException("no part offers " + type.getName()));
+        .orElseThrow(() -> new IllegalStateException("no subsystem provides " + type.getName()));
   }
 
   /** The same where there may be none. */

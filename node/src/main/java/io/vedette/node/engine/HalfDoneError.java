@@ -14,7 +14,7 @@ public final class HalfDoneError extends Error {
   private static final HalfDoneError WITHOUT_MEMORY = new HalfDoneError("a command", null);
 
   private HalfDoneError(String command, Throwable cause) {
-    super(command + " may have been executed by half", cause);
+    super(command + " may have been only partially executed", cause);
   }
 
   /** The error to throw; a ready-made one if there is no memory even for that. */
@@ -39,6 +39,6 @@ public final class HalfDoneError extends Error {
       return "OOM not enough memory to execute '" + spec.name() + "'";
     }
     LOG.error("{} failed", spec.name(), failure);
-    return "ERR '" + spec.name() + "' failed by a fault of the server, which its log tells";
+    return "ERR '" + spec.name() + "' failed with an internal error; check the server log";
   }
 }

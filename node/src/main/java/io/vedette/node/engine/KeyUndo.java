@@ -117,7 +117,8 @@ final class KeyUndo {
           new Before(database, key, null, entry.value().copy(), null, Entry.expiresAtMs(entry));
       case ObjectEntry entry ->
           new Before(database, key, null, null, entry.value().freeze(), Entry.expiresAtMs(entry));
-      case Object other -> throw new IllegalStateException("an entry of " + other.getClass());
+      case Object other -> throw new IllegalStateException(
+          "unexpected entry type: " + other.getClass());
     };
   }
 
@@ -165,7 +166,7 @@ final class KeyUndo {
           DumpPayload.read(
               payload, 0, payload.length, type -> Types.decoder(type, keyspace.limits()));
     } catch (RdbException e) {
-      throw new IllegalStateException("a value that was written just now", e);
+      throw new IllegalStateException("cannot decode a value that was just serialized", e);
     }
   }
 }

@@ -64,7 +64,7 @@ final class LeavingKeys {
     try {
       new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
     } catch (ProtocolException e) {
-      throw new IllegalStateException("effects are commands", e);
+      throw new IllegalStateException("cannot parse the replicated effects as commands", e);
     }
     return batch;
   }

@@ -141,7 +141,7 @@ public final class ProxiedWaits {
   private record PushSocket(Session connection, long id) implements ClientSocket {
     @Override
     public void send(byte[] bytes, int offset, int length) {
-      throw new IllegalStateException("a client of a proxy is answered in a frame");
+      throw new IllegalStateException("replies to a proxied client must be sent in a frame");
     }
 
     @Override

@@ -37,9 +37,9 @@ public final class ShardCore {
 
   /** What a client is told whose reply got lost for its size. */
   static final String TOO_LARGE =
-      "ERR the command was executed, but its reply is larger than "
+      "ERR the command was executed, but its reply exceeds "
           + ReplyBuffer.MAX_REPLY_BYTES
-          + " bytes or than what memory is free";
+          + " bytes or the available memory";
 
   private final Keyspace keyspace;
   private final Commands commands;

@@ -54,7 +54,7 @@ public final class ReplicationHistory {
 
   private static String checked(String id) {
     if (id.length() != ID_LENGTH) {
-      throw new IllegalArgumentException("a replication id has 40 characters, not: " + id);
+      throw new IllegalArgumentException("a replication ID must have 40 characters: " + id);
     }
     return id;
   }

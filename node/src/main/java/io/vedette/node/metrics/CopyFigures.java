@@ -136,12 +136,12 @@ public final class CopyFigures implements Figures {
   /** Why it cannot serve what its role asks of it; empty if it can. */
   public String trouble() {
     if (number("loading") != 0) {
-      return "loads its data";
+      return "is loading its data";
     }
     if (isMaster()) {
-      return number("has_lease") == 0 ? "is master without a lease" : "";
+      return number("has_lease") == 0 ? "is a master without a lease" : "";
     }
-    return text("master_link_status").equals("up") ? "" : "is no master, and has no link to one";
+    return text("master_link_status").equals("up") ? "" : "is not a master and is not connected to one";
   }
 
   /** Commands that were called or refused. */

@@ -32,7 +32,7 @@ public final class CopyMetrics {
    */
   public static MetricSet of(List<CopyFigures> copies, String ofParts) {
     CopyMetrics metrics = new CopyMetrics(new MetricSet(), MetricNames.entries(ofParts));
-    metrics.out.gauge("redis_up", "Whether every copy of the process answers", 1);
+    metrics.out.gauge("redis_up", "Whether every shard copy in the process responds", 1);
     if (!copies.isEmpty()) {
       metrics.numbers(MetricNames.OF_PROCESS, copies.getFirst(), new String[0]);
     }
@@ -70,7 +70,7 @@ public final class CopyMetrics {
     numbers(ofParts, copy, labels);
     out.gauge(
         "redis_instance_info",
-        "Always 1; the labels tell what it is",
+        "Always 1; the labels describe the instance",
         1,
         labels(
             copy,
@@ -83,8 +83,10 @@ public final class CopyMetrics {
             "maxmemory_policy",
             copy.text("maxmemory_policy")));
     status("redis_rdb_last_bgsave_status", "Whether the last save succeeded", copy, labels);
-    status("redis_aof_last_write_status", "Whether the last write to the file did", copy, labels);
-    status("redis_aof_last_bgrewrite_status", "Whether its last rewrite did", copy, labels);
+    status("redis_aof_last_write_status",
+        "Whether the last write to the append-only file succeeded", copy, labels);
+    status("redis_aof_last_bgrewrite_status",
+        "Whether the last AOF rewrite succeeded", copy, labels);
     if (copy.isMaster()) {
       replicas(copy);
     } else {
@@ -92,15 +94,17 @@ public final class CopyMetrics {
     }
     for (KeyCount keys : copy.databases()) {
       String[] database = labels(copy, "db", "db" + keys.database());
-      out.gauge("redis_db_keys", "Keys", keys.keys(), database);
+      out.gauge("redis_db_keys", "Number of keys", keys.keys(), database);
       out.gauge("redis_db_keys_expiring", "Keys with a time to live", keys.expiring(), database);
-      out.gauge("redis_db_avg_ttl_seconds", "Their mean", keys.averageTtlMs() / MILLIS, database);
+      out.gauge("redis_db_avg_ttl_seconds",
+          "Average time to live of keys that have one", keys.averageTtlMs() / MILLIS, database);
     }
     copy.errors()
         .forEach(
             (code, count) ->
                 out.counter(
-                    "redis_errors_total", "Errors answered", count, labels(copy, "err", code)));
+                    "redis_errors_total",
+                        "Error replies, by error prefix", count, labels(copy, "err", code)));
     commands(copy);
   }
 
@@ -119,7 +123,7 @@ public final class CopyMetrics {
             Long.toString((long) copy.number("master_port")));
     out.gauge(
         "redis_master_link_up",
-        "Whether the stream of the master comes in",
+        "Whether the replication link to the master is up",
         copy.text("master_link_status").equals("up") ? 1 : 0,
         labels);
     numbers(MetricNames.OF_REPLICA, copy, labels);
@@ -139,17 +143,17 @@ public final class CopyMetrics {
               replica.state());
       out.gauge(
           "redis_connected_slave_lag_seconds",
-          "Time since a replica was heard of",
+          "Time since the last contact with the replica",
           replica.lagMs() / MILLIS,
           labels);
       out.gauge(
           "redis_connected_slave_offset_bytes",
-          "Up to where a replica has the stream",
+          "Replication offset of the replica",
           replica.offset(),
           labels);
       out.gauge(
           "vedette_replica_lag_bytes",
-          "What a replica does not have of the stream",
+          "Bytes by which the replica lags behind the master",
           Math.max(0, offset - replica.offset()),
           labels);
     }
@@ -158,20 +162,22 @@ public final class CopyMetrics {
   private void commands(CopyFigures copy) {
     for (CommandUse use : copy.commands()) {
       String[] labels = labels(copy, "cmd", use.spec().name());
-      out.counter("redis_commands_total", "Calls", use.calls(), labels);
+      out.counter("redis_commands_total", "Calls, by command", use.calls(), labels);
       out.counter(
           "redis_commands_duration_seconds_total",
-          "Time spent in a command",
+          "Total execution time, by command",
           use.nanos() / NANOS,
           labels);
-      out.counter("redis_commands_rejected_calls_total", "Calls refused", use.rejected(), labels);
-      out.counter("redis_commands_failed_calls_total", "Calls that failed", use.failed(), labels);
+      out.counter("redis_commands_rejected_calls_total",
+          "Calls rejected before execution, by command", use.rejected(), labels);
+      out.counter("redis_commands_failed_calls_total",
+          "Calls that failed during execution, by command", use.failed(), labels);
     }
     copy.times()
         .tell(
             out,
             "vedette_command_duration_seconds",
-            "How long commands took, by what they work on",
+            "Command execution time, by command family",
             labels(copy));
   }
 }

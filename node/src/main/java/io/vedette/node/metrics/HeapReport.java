@@ -12,14 +12,14 @@ final class HeapReport {
 
   static String now() {
     StringBuilder out = new StringBuilder(1024);
-    out.append("pool: bytes in use, committed, limit (-1: none), most in use\n");
+    out.append("pool: bytes used, committed, limit (-1: none), peak used\n");
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       MemoryUsage usage = pool.getUsage();
       MemoryUsage peak = pool.getPeakUsage();
       line(out, pool.getName(), usage.getUsed(), usage.getCommitted(), usage.getMax());
       out.append(", ").append(peak.getUsed()).append('\n');
     }
-    out.append("buffers outside of the heap: count, bytes in use, capacity\n");
+    out.append("off-heap buffers: count, bytes used, capacity\n");
     for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
       line(out, pool.getName(), pool.getCount(), pool.getMemoryUsed(), pool.getTotalCapacity());
       out.append('\n');

@@ -22,24 +22,25 @@ final class MetricNames {
   static final List<Entry> OF_PROCESS =
       entries(
           """
-          start_time_ms redis_start_time_seconds 1e-3 When the process started
-          uptime_in_seconds redis_uptime_in_seconds 1 Time since the start
-          used_memory_rss redis_memory_used_rss_bytes 1 Memory that the process occupies
-          maxmemory redis_memory_max_bytes 1 maxmemory, for all copies together; 0: none
-          total_system_memory redis_total_system_memory_bytes 1 Memory of the machine
-          used_cpu_sys redis_cpu_sys_seconds_total 1 Processor time in the kernel
-          used_cpu_user redis_cpu_user_seconds_total 1 Processor time outside of the kernel
+          start_time_ms redis_start_time_seconds 1e-3 Start time of the process, in Unix time
+          uptime_in_seconds redis_uptime_in_seconds 1 Time since the process started
+          used_memory_rss redis_memory_used_rss_bytes 1 Resident set size of the process
+          maxmemory redis_memory_max_bytes 1 maxmemory for all shard copies together; 0 if unlimited
+          total_system_memory redis_total_system_memory_bytes 1 Total memory of the machine
+          used_cpu_sys redis_cpu_sys_seconds_total 1 System CPU time
+          used_cpu_user redis_cpu_user_seconds_total 1 User CPU time
           """);
 
   /** Of a copy that follows a master. */
   static final List<Entry> OF_REPLICA =
       entries(
           """
-          master_last_io_seconds_ago redis_master_last_io_seconds_ago 1 Since the master was heard
-          master_sync_in_progress redis_master_sync_in_progress 1 Whether all data are being taken
-          master_link_down_since_seconds redis_master_link_down_since_seconds 1 Without the stream
-          slave_priority redis_slave_priority 1 replica-priority
-          slave_repl_offset redis_slave_repl_offset 1 Where this copy is in the stream
+          master_last_io_seconds_ago redis_master_last_io_seconds_ago 1 \
+          Time since the master sent data
+          master_sync_in_progress redis_master_sync_in_progress 1 Whether a full resync is running
+          master_link_down_since_seconds redis_master_link_down_since_seconds 1 Master link downtime
+          slave_priority redis_slave_priority 1 Value of replica-priority
+          slave_repl_offset redis_slave_repl_offset 1 Replication offset of this replica
           """);
 
   private MetricNames() {}

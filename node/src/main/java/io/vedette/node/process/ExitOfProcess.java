@@ -13,7 +13,7 @@ final class ExitOfProcess implements ProcessEnd.Exit {
 
   /** Ready to be written when there is no memory to say anything else. */
   private static final byte[] LAST_WORDS =
-      "vedette: a copy cannot go on, for want of memory or by a fault that the log tells\n"
+      "vedette: exiting after a fatal error (out of memory or internal error); check the log\n"
           .getBytes(StandardCharsets.US_ASCII);
 
   /** Unlike System.err it needs no buffer. */
@@ -36,7 +36,7 @@ final class ExitOfProcess implements ProcessEnd.Exit {
   public void fail(Throwable cause) {
     try {
       STANDARD_ERROR.write(LAST_WORDS, 0, LAST_WORDS.length);
-      LOG.error("A copy cannot go on", cause);
+      LOG.error("Exiting after a fatal error in a shard copy", cause);
     } finally {
       Runtime.getRuntime().halt(1);
     }

@@ -121,7 +121,7 @@ public final class LoneCopy {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().get(TERMINATION_SECONDS, TimeUnit.SECONDS);
     } catch (Exception e) {
-      LOG.warn("A server did not end in time", e);
+      LOG.warn("The server did not stop in time", e);
     }
   }
 }

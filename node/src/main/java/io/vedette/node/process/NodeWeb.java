@@ -98,7 +98,7 @@ public final class NodeWeb {
 
   private static List<String> troubles(List<CopyFigures> copies) {
     if (copies.isEmpty()) {
-      return List.of("there is no copy yet");
+      return List.of("this node has no shard copy yet");
     }
     return copies.stream()
         .filter(copy -> !copy.trouble().isEmpty())

@@ -25,7 +25,8 @@ public final class ServerAddresses {
         (config.get(ServerDirectives.PORT) != 0 || config.get(TlsDirectives.PORT) != 0)
             && !config.get(ServerDirectives.BIND).isEmpty();
     if (!tcp && socket.isEmpty()) {
-      throw new IOException("port is 0, or bind is empty, and there is no unixsocket to listen on");
+      throw new IOException(
+          "no address to listen on: port is 0 or bind is empty, and unixsocket is not set");
     }
     listen(config, port);
     if (!socket.isEmpty()) {

@@ -60,7 +60,7 @@ final class ServerSurroundings {
           config.get(ServerDirectives.OOM_SCORE_ADJ_VALUES),
           config.get(ServerDirectives.REPLICAOF).isPresent());
     } catch (IOException e) {
-      log().warn("The score for the kernel's choice of whom to kill stays: {}", e.getMessage());
+      log().warn("Could not set oom_score_adj: {}", e.getMessage());
       throw new InvalidValueException("Failed to set current oom_score_adj. Check server logs.");
     }
   }

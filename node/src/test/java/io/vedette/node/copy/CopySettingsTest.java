@@ -130,8 +130,8 @@ class CopySettingsTest {
 
   @Test
   void refusesWhatItWouldHurtToPassOver() throws ConfigException {
-    refused("cluster-enabled yes", "no member of a cluster");
-    refused("loadmodule search.so", "modules cannot be loaded");
+    refused("cluster-enabled yes", "cannot join a cluster");
+    refused("loadmodule search.so", "modules are not supported");
     refused("user anna +nothing", "Unknown command or category name in ACL");
     load("tls-port 0\ntls-cert-file redis.crt\ncluster-enabled no\naclfile \"\"");
   }
@@ -147,7 +147,7 @@ class CopySettingsTest {
         .contains("user default on nopass ~* &* +@all\nuser anna on >secret ~a* +get\n");
     refused("user anna on", "Duplicate user");
     load("aclfile users.acl");
-    assertThatThrownBy(() -> CopyDirectives.check(config)).hasMessageContaining("one place");
+    assertThatThrownBy(() -> CopyDirectives.check(config)).hasMessageContaining("only one of the two");
   }
 
   @Test

@@ -33,6 +33,6 @@ class DatabaseSettingsTest {
   void whatIsNotPossibleHereIsToldAndKeepsNothingElseAway() {
     settings.heard(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
     assertThat(value("hll-sparse-max-bytes")).isEqualTo("100");
-    assertThat(log).singleElement().asString().startsWith("of-a-later-release 1 holds for");
+    assertThat(log).singleElement().asString().startsWith("of-a-later-release 1 is set for");
   }
 }

@@ -29,7 +29,7 @@ class FailingCommandsTest {
   @Test
   void aReadThatMeetsAFaultOfTheServerIsAnswered() {
     rig.commands.after("get", FailingCommandsTest::fail);
-    assertThat(client.send("GET k")).startsWith("-ERR 'get' failed by a fault of the server");
+    assertThat(client.send("GET k")).startsWith("-ERR 'get' failed with an internal error");
     assertThat(client.send("PING")).isEqualTo("+PONG");
   }
 

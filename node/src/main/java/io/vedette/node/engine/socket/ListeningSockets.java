@@ -104,7 +104,7 @@ final class ListeningSockets {
     String reason =
         cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException
             ? "Name or service not known"
-            : String.valueOf(cause == null ? "no answer" : cause.getMessage());
+            : String.valueOf(cause == null ? "timed out" : cause.getMessage());
     throw new IOException("could not listen on " + name + ": " + reason, cause);
   }
 

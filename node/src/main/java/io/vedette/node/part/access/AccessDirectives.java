@@ -43,8 +43,8 @@ public final class AccessDirectives {
   public static void check(ConfigSet config) throws ConfigException {
     if (!config.get(USERS).isEmpty() && !config.get(ACL_FILE).isEmpty()) {
       throw new ConfigException(
-          "'aclfile' names a file for users, and there are 'user' lines in the configuration: keep"
-              + " them in one place");
+          "'aclfile' cannot be combined with 'user' lines in the configuration; define"
+              + " users in only one of the two");
     }
   }
 

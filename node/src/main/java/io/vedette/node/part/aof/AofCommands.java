@@ -20,7 +20,7 @@ public final class AofCommands {
   private void rewrite(Execution x) {
     if (!aof.isEnabled()) {
       throw new CommandError(
-          "ERR There is no append only file to rewrite: CONFIG SET appendonly yes makes one");
+          "ERR There is no append only file to rewrite; enable it with CONFIG SET appendonly yes");
     }
     // The first base of a fresh AOF is nobody's rewrite: a request waits for it.
     if (aof.rewrite().isShown()) {

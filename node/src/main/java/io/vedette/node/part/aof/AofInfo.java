@@ -7,16 +7,18 @@ public final class AofInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      aof_enabled redis_aof_enabled 1 Whether there is an append-only file
-      aof_rewrite_in_progress redis_aof_rewrite_in_progress 1 Whether it is being rewritten
-      aof_rewrite_scheduled redis_aof_rewrite_scheduled 1 Whether that is to come
-      aof_last_rewrite_time_sec redis_aof_last_rewrite_duration_sec 1 What the last one took
-      aof_current_rewrite_time_sec redis_aof_current_rewrite_duration_sec 1 For how long; -1: not
-      aof_current_size redis_aof_current_size_bytes 1 Its size
-      aof_base_size redis_aof_base_size_bytes 1 Its size after the last rewrite
-      aof_delayed_fsync redis_aof_delayed_fsync 1 Times that writers waited for an fsync
-      aof_fsyncs vedette_fsyncs_total 1 Times that the append-only file was forced to the disk
-      aof_fsync_usec vedette_fsync_seconds_total 1e-6 Time that this took
+      aof_enabled redis_aof_enabled 1 Whether the append-only file (AOF) is enabled
+      aof_rewrite_in_progress redis_aof_rewrite_in_progress 1 Whether an AOF rewrite is running
+      aof_rewrite_scheduled redis_aof_rewrite_scheduled 1 Whether an AOF rewrite is scheduled
+      aof_last_rewrite_time_sec redis_aof_last_rewrite_duration_sec 1 \
+      Duration of the last AOF rewrite
+      aof_current_rewrite_time_sec redis_aof_current_rewrite_duration_sec 1 \
+      Duration of the running AOF rewrite; -1 if none
+      aof_current_size redis_aof_current_size_bytes 1 Current AOF size
+      aof_base_size redis_aof_base_size_bytes 1 AOF size after the last rewrite
+      aof_delayed_fsync redis_aof_delayed_fsync 1 Times that writes waited for a slow fsync
+      aof_fsyncs vedette_fsyncs_total 1 AOF fsync calls
+      aof_fsync_usec vedette_fsync_seconds_total 1e-6 Time spent in AOF fsync calls
       """;
 
   private AofInfo() {}

@@ -203,7 +203,7 @@ final class AofLife {
 
   /** Nothing is known of what the file holds: it is replaced by a fresh one. */
   void fileLost(String reason) {
-    listener.warn("The append only file is given up for a fresh one: " + reason);
+    listener.warn("Discarding the append only file and creating a new one: " + reason);
     state = State.LOST;
     faults.fileLost(reason, context.nowNs());
     abandon();
@@ -306,14 +306,14 @@ final class AofLife {
       bases.cancel();
       rewriteFailed(reason);
     } else {
-      listener.warn("No new increment of the append only file: " + reason);
+      listener.warn("Could not create a new incremental AOF file: " + reason);
     }
   }
 
   /** The file that was switched off is closed, in good order or not. */
   void ended(String failure) {
     if (failure != null) {
-      listener.warn("The append only file did not end in good order: " + failure);
+      listener.warn("The append only file was not closed cleanly: " + failure);
     }
     state = State.OFF;
     abandon();

@@ -125,7 +125,8 @@ public final class AppendOnly implements Durability {
     pump();
     life.checkFirstWrites(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
-      listener.note("Asynchronous AOF fsync is taking too long (disk is busy?). Writers wait.");
+      listener.note(
+          "Asynchronous AOF fsync is taking too long (disk is busy?). Writes are delayed.");
     }
   }
 

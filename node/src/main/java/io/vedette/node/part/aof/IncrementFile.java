@@ -94,7 +94,7 @@ final class IncrementFile {
     FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
     try {
       if (channel.size() < bytes) {
-        throw new IOException(path + " has become shorter than " + bytes + " bytes");
+        throw new IOException(path + " has shrunk to less than " + bytes + " bytes");
       }
       channel.truncate(bytes);
       channel.position(bytes);

@@ -14,12 +14,12 @@ final class ClientInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      connected_clients redis_connected_clients 1 Clients
-      blocked_clients redis_blocked_clients 1 Clients that wait
-      maxclients redis_config_maxclients 1 maxclients
-      maxclients redis_max_clients 1 maxclients
-      tracking_clients redis_tracking_clients 1 Clients that are told of changes
-      pubsub_clients redis_pubsub_clients 1 Clients that listen to channels
+      connected_clients redis_connected_clients 1 Connected clients
+      blocked_clients redis_blocked_clients 1 Clients waiting in a blocking command
+      maxclients redis_config_maxclients 1 Value of maxclients
+      maxclients redis_max_clients 1 Value of maxclients
+      tracking_clients redis_tracking_clients 1 Clients with CLIENT TRACKING enabled
+      pubsub_clients redis_pubsub_clients 1 Clients with Pub/Sub subscriptions
       """;
 
   private ClientInfo() {}

@@ -33,7 +33,9 @@ final class Broadcasts {
   private Runnable send(byte[] channel, byte[] payload) {
     if ((long) channel.length + payload.length > Published.MAX_BYTES) {
       throw new CommandError(
-          "ERR messages for all nodes have at most " + Published.MAX_BYTES + " bytes: SPUBLISH");
+          "ERR messages broadcast to all nodes are limited to "
+              + Published.MAX_BYTES
+              + " bytes; use SPUBLISH for larger ones");
     }
     // A master's replicas have it by the stream.
     String only = replication.isMaster() ? "" : membership.node().name();

@@ -72,13 +72,13 @@ final class ClusterCommands {
 
   private static void refuse(String name, String who) {
     throw new CommandError(
-        "ERR CLUSTER " + name.toUpperCase(Locale.ROOT) + " has no effect here: " + who);
+        "ERR CLUSTER " + name.toUpperCase(Locale.ROOT) + " is not supported: " + who);
   }
 
   private ClusterMap known() {
     if (slots.topology().isNone()) {
       // Clients ask another node then.
-      throw new CommandError("CLUSTERDOWN This node has not heard of the others yet");
+      throw new CommandError("CLUSTERDOWN This node has not received the cluster topology yet");
     }
     if (map == null || map.topology() != slots.topology()) {
       map = new ClusterMap(membership.node().database(), slots.topology());
@@ -179,11 +179,12 @@ final class ClusterCommands {
   }
 
   private static final String MASTERS =
-      "the sentinels decide who is master; SENTINEL FAILOVER at one of them hands over";
+      "the sentinels choose masters; send SENTINEL FAILOVER to a sentinel to switch the master";
   private static final String MEMBERS =
-      "nodes join and leave as their configuration, or 'vedette leave', says";
-  private static final String OWNERS = "'vedette reshard' moves slots, and the sentinels see to it";
-  private static final String EPOCHS = "the sentinels keep epochs and topology";
+      "nodes join through their configuration and are removed with 'vedette leave'";
+  private static final String OWNERS =
+      "the sentinels assign slots; use 'vedette reshard' to move them";
+  private static final String EPOCHS = "the sentinels manage epochs and the topology";
 
   /** What nodes of Redis Cluster can be told to do, and who sees to it here. */
   private static final Map<String, String> DECIDED_ELSEWHERE =
@@ -205,31 +206,31 @@ final class ClusterCommands {
 
   private static final String[] HELP = {
     "COUNT-FAILURE-REPORTS <node-id>",
-    "    How many sentinels find the node down.",
+    "    Return the number of sentinels that consider the node down.",
     "COUNTKEYSINSLOT <slot>",
-    "    How many keys the slot has at this node.",
+    "    Return the number of keys in the slot on this node.",
     "GETKEYSINSLOT <slot> <count>",
-    "    Some keys of the slot at this node.",
+    "    Return up to <count> key names from the slot on this node.",
     "INFO",
-    "    The state of the cluster.",
+    "    Return the state of the cluster.",
     "KEYSLOT <key>",
-    "    The slot of a key.",
+    "    Return the hash slot of <key>.",
     "LINKS",
-    "    The connections between this node and others.",
+    "    Return the connections between this node and other nodes.",
     "MYID",
-    "    The id of this node.",
+    "    Return the ID of this node.",
     "MYSHARDID",
-    "    The id of its shard.",
+    "    Return the ID of this node's shard.",
     "NODES",
-    "    A line for each node:",
+    "    Return the cluster configuration, one line per node:",
     "    <id> <ip:port@bus-port[,hostname]> <flags> <master> <pings> <pongs> <epoch> <link> <slot> ...",
     "REPLICAS <node-id>",
-    "    The replicas of a master.",
+    "    Return the replicas of a master.",
     "SHARDS",
-    "    The shards with their slots and nodes.",
+    "    Return the shards with their slots and nodes.",
     "SLOTS",
-    "    Ranges of slots with the nodes that serve them, the master first.",
+    "    Return the slot ranges and the nodes that serve them, master first.",
     "SLOT-STATS (SLOTSRANGE <first> <last>|ORDERBY KEY-COUNT [LIMIT <count>] [ASC|DESC])",
-    "    How many keys slots of this node have.",
+    "    Return the number of keys in each of this node's slots.",
   };
 }

@@ -30,10 +30,11 @@ public final class ConfirmPart implements Part, Confirmation {
   /** Its numbers in Prometheus. */
   private static final String METRICS =
       """
-      unconfirmed_replies vedette_unconfirmed_replies 1 Replies that wait for confirm-writes
-      unconfirmed_timeouts vedette_unconfirmed_timeouts_total 1 Of them answered by an error
-      confirm_fallback_active vedette_confirm_fallback_active 1 Whether less is confirmed than wanted
-      confirm_fallbacks vedette_confirm_fallbacks_total 1 Times that this began
+      unconfirmed_replies vedette_unconfirmed_replies 1 Replies waiting for write confirmation
+      unconfirmed_timeouts vedette_unconfirmed_timeouts_total 1 Write confirmations that timed out
+      confirm_fallback_active vedette_confirm_fallback_active 1 \
+      Whether confirm-fallback is in effect
+      confirm_fallbacks vedette_confirm_fallbacks_total 1 Times that confirm-fallback took effect
       """;
 
   public static final Subsystem SUBSYSTEM =
@@ -46,8 +47,8 @@ public final class ConfirmPart implements Part, Confirmation {
   private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
 
   private static final String DEMOTED =
-      "UNKNOWN The command was executed, but not confirmed before this copy stopped being the"
-          + " master: what it wrote may be lost.";
+      "UNKNOWN The command was executed, but not confirmed before this copy stopped"
+          + " being the master. Its writes may be lost.";
 
   private final Copy copy;
   private final HeldReplies held;
@@ -226,8 +227,8 @@ public final class ConfirmPart implements Part, Confirmation {
       concessions.make(policy);
       ConfirmPolicy weaker = concessions.inForce(policy);
       LOG.warn(
-          "Writes that '{}' is to confirm are confirmed by '{}' from now on, for it was not met"
-              + " within {} ms: they may be lost. So says confirm-fallback.",
+          "Write confirmation falls back from '{}' to '{}' (confirm-fallback) because"
+              + " the policy was not met within {} ms. Acknowledged writes may be lost.",
           policy.word(),
           weaker.word(),
           timeoutMs);
@@ -238,10 +239,10 @@ public final class ConfirmPart implements Part, Confirmation {
 
   private String late(ConfirmPolicy policy) {
     return "UNKNOWN The command was executed, but confirm-writes ("
-        + policy.word()
-        + ") was not met within "
-        + timeoutMs
-        + " ms: what it wrote may be lost.";
+            + policy.word()
+            + ") was not met within "
+            + timeoutMs
+            + " ms. Its writes may be lost.";
   }
 
   @Override
@@ -349,9 +350,9 @@ public final class ConfirmPart implements Part, Confirmation {
     }
     if (policy.countsCopies() && copies == 0) {
       return "MISCONF confirm-writes is '"
-          + policy.word()
-          + "', but nobody has said how many copies there are: it is for clusters. 'replica' and"
-          + " 'disk' work without one.";
+              + policy.word()
+              + "', but the number of shard copies is unknown. This policy requires a cluster;"
+              + " on a standalone server use 'replica' or 'disk'.";
     }
     return thresholds[policy.ordinal()].isLacking(timeoutMs) ? NO_REPLICAS : null;
   }

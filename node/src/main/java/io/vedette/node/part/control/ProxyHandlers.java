@@ -49,7 +49,7 @@ public final class ProxyHandlers {
 
   private void shakeHands(Execution x) {
     if (x.session().proxy() != null && x.session().proxy().isFormer()) {
-      throw new CommandError("ERR this copy was demoted since the last handshake: connect anew");
+      throw new CommandError("ERR this copy was demoted since the last handshake; reconnect");
     }
     String shard = x.text(3);
     long epoch = x.integer(4);

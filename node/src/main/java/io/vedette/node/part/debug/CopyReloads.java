@@ -35,10 +35,10 @@ final class CopyReloads implements DebugCommands.Reloads {
   @Override
   public String refusal(boolean appendOnly) {
     if (!stream.isMaster()) {
-      return "ERR a replica's data are its master's: reload the master";
+      return "ERR cannot reload a replica; run the command on its master";
     }
     if (appendOnly && !copy.disk().isEnabled()) {
-      return "ERR there is no append only file to load: appendonly is no";
+      return "ERR there is no append only file to load because appendonly is no";
     }
     return null;
   }

@@ -180,7 +180,7 @@ public final class DebugCommands {
   }
 
   private Server waiting(Execution x, boolean appendOnly) {
-    String refusal = x.mayBlock() ? reloads.refusal(appendOnly) : "ERR not within a transaction";
+    String refusal = x.mayBlock() ? reloads.refusal(appendOnly) : "ERR this DEBUG subcommand is not allowed inside a transaction";
     if (refusal != null) {
       throw new CommandError(refusal);
     }
@@ -199,37 +199,37 @@ public final class DebugCommands {
 
   private static final String[] HELP = {
     "CLIENT-ENFORCE-REPLY-LIST, DICT-RESIZING, QUICKLIST-PACKED-THRESHOLD, REPLYBUFFER",
-    "    Accepted with any argument: there is nothing here that they could change.",
+    "    Accepted with any argument for compatibility; these have no effect.",
     "DIGEST",
-    "    A hash of all data, equal for equal data.",
+    "    Return a hash of the whole dataset.",
     "DIGEST-VALUE <key> [<key> ...]",
-    "    A hash of each key's value; zeros where there is no key.",
+    "    Return a hash of each key's value, or zeros if the key does not exist.",
     "ERROR <text>",
-    "    Answer this error.",
+    "    Return <text> as an error reply.",
     "HTSTATS <db>",
-    "    How many keys a database has, and room for.",
+    "    Return the key count and hash table size of a database.",
     "LOADAOF",
-    "    Replace all data by those of the append only file; all clients wait.",
+    "    Reload the dataset from the append only file. Blocks all clients.",
     "LOG <text>",
-    "    Write a line into the log.",
+    "    Write <text> to the server log.",
     "OBJECT <key> [FAST]",
-    "    How a value is kept; its length as DUMP writes it, unless it has to be fast.",
+    "    Show the encoding and serialized length of a value. FAST omits the length.",
     "POPULATE <count> [<prefix>] [<size>]",
-    "    Set <count> keys <prefix>:0, <prefix>:1 ... that do not exist yet, here only.",
+    "    Create <count> keys <prefix>:0, <prefix>:1 ... Skips existing keys. Not replicated.",
     "PROTOCOL <type>",
-    "    Answer an example of a type of replies.",
+    "    Return a sample reply of the given type.",
     "RELOAD [NOSAVE] [NOFLUSH [MERGE]]",
-    "    Save, then replace all data by those of the snapshot; all clients wait. NOFLUSH adds",
-    "    them, which fails if a key is there already, unless MERGE has it replaced.",
+    "    Save a snapshot and reload the dataset from it. Blocks all clients. NOFLUSH keeps the",
+    "    current data and fails on a duplicate key, unless MERGE is given to replace it.",
     "SDSLEN <key>",
-    "    Lengths of a key and its string.",
+    "    Show the lengths of a key and its string value.",
     "SET-ACTIVE-EXPIRE <0|1>",
-    "    Whether keys whose time has come are deleted though nobody asks for them.",
+    "    Enable or disable background deletion of expired keys.",
     "SET-DISABLE-DENY-SCRIPTS <0|1>",
-    "    Let scripts call commands that are not for scripts.",
+    "    Allow scripts to call commands that are normally denied in scripts.",
     "SLEEP <seconds>",
-    "    Stop serving for so long.",
+    "    Block the server for <seconds>.",
     "STRINGMATCH-LEN <pattern> <text>",
-    "    Whether a text matches a pattern, as KEYS has it.",
+    "    Test whether <text> matches a glob-style pattern, as used by KEYS.",
   };
 }

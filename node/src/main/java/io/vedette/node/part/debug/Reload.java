@@ -104,7 +104,7 @@ public final class Reload implements Loading.Listener {
   @Override
   public void loaded(Recovered recovered) {
     if (!copy.adopt.test(recovered.keyspace())) {
-      failed("a key or library is there already");
+      failed("a key or function library already exists");
       return;
     }
     saves.loaded();
@@ -114,7 +114,7 @@ public final class Reload implements Loading.Listener {
 
   @Override
   public void failed(String reason) {
-    copy.log.accept("The DB is not reloaded: " + reason);
+    copy.log.accept("DB reload failed: " + reason);
     end(Optional.of(reason));
   }
 

@@ -58,15 +58,14 @@ public final class DrillCommand {
 
   void run(Execution x) {
     if (!isEnabled) {
-      throw new CommandError("ERR this process takes no part in drills: enable-drills is no");
+      throw new CommandError("ERR drills are disabled on this process (enable-drills is no)");
     }
     boolean isProven =
         x.session().account() != users.defaultUser()
             || !users.defaultUser().user().needsNoPassword();
     if (!isProven || !x.session().account().user().isUnlimited()) {
       throw new CommandError(
-          "NOPERM drills are for members of the cluster, and for users with all rights and a"
-              + " password");
+          "NOPERM drills require a cluster member, or a user with all permissions and a password");
     }
     if (x.is(2, "END") && x.argumentCount() == 3) {
       faults.end();
@@ -80,12 +79,13 @@ public final class DrillCommand {
       faults.cutOff(ms(x, 3));
     } else if (x.is(2, "SLOW-DISK") && x.argumentCount() == 5) {
       if (!usesDisk.getAsBoolean()) {
-        throw new CommandError("ERR a slow disk would change nothing: appendonly is no");
+        throw new CommandError("ERR the slow-disk drill has no effect because appendonly is no");
       }
       faults.slowDisk(ms(x, 3), ms(x, 4));
     } else {
       throw new CommandError(
-          "ERR a drill is END, PAUSE ms, SUSPEND ms, FREEZE ms, CUT ms or SLOW-DISK ms delay-ms");
+          "ERR invalid drill; expected END, PAUSE ms, SUSPEND ms, FREEZE ms, CUT ms or"
+              + " SLOW-DISK ms delay-ms");
     }
     x.reply().ok();
   }
@@ -93,7 +93,7 @@ public final class DrillCommand {
   private static long ms(Execution x, int argument) {
     long ms = x.integer(argument);
     if (ms < 1 || ms > MAX_MS) {
-      throw new CommandError("ERR milliseconds must be 1 to " + MAX_MS);
+      throw new CommandError("ERR milliseconds must be between 1 and " + MAX_MS);
     }
     return ms;
   }

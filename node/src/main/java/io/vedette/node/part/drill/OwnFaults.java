@@ -23,21 +23,19 @@ final class OwnFaults implements DrillCommand.Faults {
 
   @Override
   public void end() {
-    soon("ends", () -> Runtime.getRuntime().halt(KILLED));
+    soon("will exit", () -> Runtime.getRuntime().halt(KILLED));
   }
 
   @Override
   public void pause(long ms) {
-    soon("pauses for " + ms + " ms", () -> run(stopAndGoOn(ms)));
+    soon("will pause for " + ms + " ms", () -> run(stopAndGoOn(ms)));
   }
 
   @Override
   public void suspend(long ms, boolean wallClockToo) {
     soon(
-        "is suspended for "
-            + ms
-            + " ms, "
-            + (wallClockToo ? "and all its clocks" : "and its clock"),
+        "will be suspended for " + ms + " ms, "
+            + (wallClockToo ? "with its monotonic and wall clocks stopped" : "with its monotonic clock stopped"),
         () -> suspendNow(ms, wallClockToo));
   }
 
@@ -67,24 +65,24 @@ final class OwnFaults implements DrillCommand.Faults {
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();
     } catch (IOException e) {
-      LOG.error("cannot pause: {}", e.getMessage());
+      LOG.error("Could not pause the process: {}", e.getMessage());
     }
   }
 
   @Override
   public void cutOff(long ms) {
-    soon("is cut off for " + ms + " ms", () -> Blackout.begin(ms));
+    soon("will be cut off from the network for " + ms + " ms", () -> Blackout.begin(ms));
   }
 
   @Override
   public void slowDisk(long ms, long delayMs) {
     soon(
-        "has a disk that takes " + delayMs + " ms longer, for " + ms + " ms",
+        "will add " + delayMs + " ms of disk latency for " + ms + " ms",
         () -> SlowDisk.begin(ms, delayMs));
   }
 
   private static void soon(String what, Runnable fault) {
-    LOG.warn("A drill was asked for: this process {}", what);
+    LOG.warn("Drill requested: this process {}", what);
     Thread.ofPlatform()
         .daemon()
         .name("drill")

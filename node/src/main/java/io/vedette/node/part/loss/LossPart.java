@@ -33,8 +33,9 @@ public final class LossPart implements Part {
   /** Its numbers in Prometheus. */
   private static final String METRICS =
       """
-      lost_writes vedette_lost_writes_total 1 Writes that a new master did not have, kept in files
-      lost_writes_missing_bytes vedette_lost_writes_missing_bytes_total 1 Of the stream, not kept
+      lost_writes vedette_lost_writes_total 1 Writes missing on a new master and saved to files
+      lost_writes_missing_bytes vedette_lost_writes_missing_bytes_total 1 \
+      Bytes of lost writes that could not be saved
       """;
 
   public static final Subsystem SUBSYSTEM =
@@ -125,21 +126,23 @@ public final class LossPart implements Part {
     missingBytes += kept.missingBytes();
     lastFile = kept.file();
     LOG.warn(
-        "{} writes that the new master does not have are in {}{}: 'vedette lost-writes' shows them"
-            + " and plays them back",
+        "Saved {} lost writes, which the new master does not have, to {}{}. Use 'vedette"
+            + " lost-writes' to inspect and replay them.",
         kept.writes(),
         kept.file(),
         kept.missingBytes() == 0
             ? ""
-            : ", and " + kept.missingBytes() + " bytes of the stream could not be kept");
+            : "; another "
+                + kept.missingBytes()
+                + " bytes of the replication stream could not be saved");
   }
 
   private void failed(LostWritesHead head, String reason) {
     long bytes = head.reachedBytes() - head.sharedBytes();
     missingBytes += bytes;
     LOG.warn(
-        "{} bytes of the stream that the new master does not have are lost, since no file could be"
-            + " written: {}",
+        "{} bytes of the replication stream that the new master does not have are lost"
+            + " because they could not be saved to a file: {}",
         bytes,
         reason);
   }

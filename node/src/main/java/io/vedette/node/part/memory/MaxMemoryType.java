@@ -18,9 +18,9 @@ record MaxMemoryType(HeapRoom room) implements DirectiveType<Long> {
     long bytes = parseLine(arguments, current);
     if (bytes > room.dataBytes()) {
       throw new InvalidValueException(
-          "the heap of this process, which was sized at its start, has room for "
+          "the heap was sized at startup and can hold at most "
               + room.dataBytes()
-              + " bytes: set it in the configuration and start again");
+              + " bytes of data; set maxmemory in the configuration file and restart");
     }
     return bytes;
   }

@@ -17,16 +17,16 @@ public final class MemoryCommands {
   public static final List<String> HELP =
       List.of(
           "DOCTOR",
-          "    What is unusual about the memory that is in use, and what to do.",
+          "    Report memory problems and suggest fixes.",
           "MALLOC-STATS",
-          "    The Java machine's pools of memory and what its collectors did.",
+          "    Return JVM memory pool and garbage collector statistics.",
           "PURGE",
-          "    Have the heap collected, beside the commands that follow.",
+          "    Start a garbage collection in the background.",
           "STATS",
-          "    Figures of memory in use, in bytes.",
+          "    Return memory usage statistics, in bytes.",
           "USAGE <key> [SAMPLES <count>]",
-          "    Bytes of heap that a key and its value occupy. They are counted as the value",
-          "    changes, so that nothing needs to be sampled.");
+          "    Return the heap bytes used by a key and its value. The size is updated as the value",
+          "    changes, so SAMPLES is ignored.");
 
   private static final int KEY = 2;
   private static final int FIRST_OPTION = 3;

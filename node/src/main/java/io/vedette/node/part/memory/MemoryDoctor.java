@@ -27,12 +27,14 @@ final class MemoryDoctor {
       return String.join("\n", found) + "\n";
     }
     return now.dataset() < SMALL_BYTES
-        ? "This copy holds " + InfoText.human(now.dataset()) + " of data: too little to judge.\n"
-        : "Nothing unusual: "
+        ? "This instance holds only "
             + InfoText.human(now.dataset())
-            + " of data in a heap of which "
+            + " of data, too little to diagnose memory problems.\n"
+        : "No memory problems found: "
+            + InfoText.human(now.dataset())
+            + " of data, "
             + InfoText.human(now.used())
-            + " are in use.\n";
+            + " of heap in use.\n";
   }
 
   private static List<String> findings(MemoryFigures now) {
@@ -40,38 +42,39 @@ final class MemoryDoctor {
     if (now.used() > FULL * now.limit()) {
       found.add(
           percent(now.used(), now.limit())
-              + " of the largest heap allowed are in use, garbage included. See with MEMORY PURGE"
-              + " and MEMORY STATS what is left; if that is much, give the process a larger -Xmx"
-              + " or this copy less data before writes fail.");
+              + " of the maximum heap is in use, including garbage. Run MEMORY PURGE, then"
+              + " MEMORY STATS. If usage stays high, increase -Xmx or store less data before"
+              + " writes start to fail.");
     }
     if (now.dataset() >= SMALL_BYTES && now.peak() > HIGH_PEAK * now.used()) {
       found.add(
-          "The heap once had "
+          "Heap usage peaked at "
               + InfoText.human(now.peak())
-              + " in use, and has "
+              + " and is now "
               + InfoText.human(now.used())
-              + " now. That is usual after data were deleted or garbage was collected.");
+              + ". This is normal after data is deleted or garbage is collected.");
     }
     if (now.clientCount() > 0 && now.clients() / now.clientCount() > MANY_BYTES_PER_CLIENT) {
       found.add(
-          "Clients' buffers hold "
+          "Client buffers hold "
               + InfoText.human(now.clients() / now.clientCount())
-              + " on average. CLIENT LIST tells by omem who does not read its replies, by qbuf who"
-              + " sends without an end; client-output-buffer-limit bounds the former.");
+              + " on average. In CLIENT LIST, a large omem shows a client that does not read"
+              + " its replies, and a large qbuf one with much unprocessed input. Use"
+              + " client-output-buffer-limit to limit omem.");
     }
     if (now.replicas() > MANY_BYTES_OF_REPLICAS) {
       found.add(
-          "Replicas' connections hold "
+          "Replica connections hold "
               + InfoText.human(now.replicas())
-              + " that is still to be sent. INFO replication tells by lag which one is slow; the"
-              + " network to it may be too.");
+              + " of unsent data. Check lag in INFO replication to find the slow replica, and"
+              + " check the network to it.");
     }
     long outside = now.resident() - now.committed();
     if (outside > Math.max(OUTSIDE_IN_ANY_CASE, MUCH_OUTSIDE * now.committed())) {
       found.add(
           InfoText.human(outside)
-              + " of the process lie outside of its heap: network buffers, threads, compiled code"
-              + " and the collector's own tables.");
+              + " of process memory is outside the heap: network buffers, threads, compiled"
+              + " code and garbage collector structures.");
     }
     return found;
   }

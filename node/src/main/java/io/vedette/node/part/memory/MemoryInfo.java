@@ -13,25 +13,28 @@ public final class MemoryInfo {
   static final String METRICS =
       """
       used_memory redis_memory_used_bytes 1 Memory that counts against maxmemory
-      used_memory_peak redis_memory_used_peak_bytes 1 Most of it so far
-      used_memory_dataset redis_memory_used_dataset_bytes 1 Keys, values and their tables
-      used_memory_overhead redis_memory_used_overhead_bytes 1 Memory for other things than keys
-      used_memory_startup redis_memory_used_startup_bytes 1 What counted before there were keys
-      used_memory_lua redis_memory_used_lua_bytes 1 Memory of Lua's own
-      mem_fragmentation_ratio redis_mem_fragmentation_ratio 1 Occupied by the process, to allocated
-      mem_fragmentation_bytes redis_mem_fragmentation_bytes 1 Occupied by the process, not allocated
-      used_memory_scripts redis_memory_used_scripts_bytes 1 Scripts and functions
-      mem_replication_backlog redis_mem_replication_backlog_bytes 1 Kept for replicas that return
-      mem_clients_normal redis_mem_clients_normal 1 Buffers of clients
-      mem_clients_slaves redis_mem_clients_slaves 1 Buffers of replicas
-      mem_aof_buffer redis_mem_aof_buffer_bytes 1 What the append-only file has not taken
-      expired_keys redis_expired_keys_total 1 Keys whose time had come
-      expired_stale_perc redis_expired_stale_percentage 1 Keys found expired, of those looked at
-      expired_time_cap_reached_count redis_expired_time_cap_reached_total 1 Rounds out of time
-      evicted_keys redis_evicted_keys_total 1 Keys that made room
-      evicted_clients redis_evicted_clients_total 1 Clients closed to save memory
-      keyspace_hits redis_keyspace_hits_total 1 Keys asked for and found
-      keyspace_misses redis_keyspace_misses_total 1 Keys asked for and not found
+      used_memory_peak redis_memory_used_peak_bytes 1 Peak memory counted against maxmemory
+      used_memory_dataset redis_memory_used_dataset_bytes 1 \
+      Memory used by keys, values and their tables
+      used_memory_overhead redis_memory_used_overhead_bytes 1 Memory used outside the dataset
+      used_memory_startup redis_memory_used_startup_bytes 1 Memory counted at startup; always 0
+      used_memory_lua redis_memory_used_lua_bytes 1 Always 0; Lua uses the JVM heap
+      mem_fragmentation_ratio redis_mem_fragmentation_ratio 1 Ratio of resident to allocated memory
+      mem_fragmentation_bytes redis_mem_fragmentation_bytes 1 Resident minus allocated memory
+      used_memory_scripts redis_memory_used_scripts_bytes 1 Memory used by scripts and functions
+      mem_replication_backlog redis_mem_replication_backlog_bytes 1 Memory used by the backlog
+      mem_clients_normal redis_mem_clients_normal 1 Memory used by client buffers
+      mem_clients_slaves redis_mem_clients_slaves 1 Memory used by replica buffers
+      mem_aof_buffer redis_mem_aof_buffer_bytes 1 Bytes not yet written to the append-only file
+      expired_keys redis_expired_keys_total 1 Keys deleted because they expired
+      expired_stale_perc redis_expired_stale_percentage 1 \
+      Percentage of checked keys that had expired
+      expired_time_cap_reached_count redis_expired_time_cap_reached_total 1 \
+      Expiration cycles that reached their time limit
+      evicted_keys redis_evicted_keys_total 1 Keys evicted because of maxmemory
+      evicted_clients redis_evicted_clients_total 1 Clients evicted because of maxmemory-clients
+      keyspace_hits redis_keyspace_hits_total 1 Key lookups that found the key
+      keyspace_misses redis_keyspace_misses_total 1 Key lookups that did not find the key
       """;
 
   private MemoryInfo() {}

@@ -135,16 +135,16 @@ final class LatencyCommands {
 
   private static final String[] HELP = {
     "DOCTOR",
-    "    What the samples say, in words.",
+    "    Return a human-readable latency report.",
     "GRAPH <event>",
-    "    The samples of an event as a graph of characters.",
+    "    Return an ASCII graph of the samples of an event.",
     "HISTORY <event>",
-    "    Time and milliseconds of an event's samples.",
+    "    Return the timestamp and latency in milliseconds of each sample of an event.",
     "LATEST",
-    "    The latest and the worst sample of each event.",
+    "    Return the latest and the highest latency of each event.",
     "RESET [<event> ...]",
-    "    Forget the samples of some events, or of all.",
+    "    Delete the samples of the given events (default: all).",
     "HISTOGRAM [<command> ...]",
-    "    How long commands took, in buckets that double.",
+    "    Return command latency histograms with power-of-two buckets.",
   };
 }

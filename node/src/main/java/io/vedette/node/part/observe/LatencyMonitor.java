@@ -110,16 +110,16 @@ public final class LatencyMonitor {
   /** What the samples say, in words. */
   String report() {
     if (!isOn()) {
-      return "Latency monitoring is off: no event is looked at. CONFIG SET"
-          + " latency-monitor-threshold <milliseconds> switches it on.\n";
+      return "Latency monitoring is disabled. Enable it with CONFIG SET"
+              + " latency-monitor-threshold <milliseconds>.\n";
     }
     if (byEvent.isEmpty()) {
       return "No event took "
-          + settings.latencyThresholdMs
-          + " ms or longer since the monitor was switched on or reset.\n";
+              + settings.latencyThresholdMs
+              + " ms or longer since the latency monitor was enabled or reset.\n";
     }
     StringBuilder text = new StringBuilder("Events of at least ");
-    text.append(settings.latencyThresholdMs).append(" ms, the worst first:\n\n");
+    text.append(settings.latencyThresholdMs).append(" ms, worst first:\n\n");
     byEvent.entrySet().stream()
         .sorted(
             Comparator.comparingLong(
@@ -139,13 +139,14 @@ public final class LatencyMonitor {
   private static String advice(String event) {
     return switch (event) {
       case "command" ->
-          "Commands whose time grows with the data ran: SLOWLOG GET shows which. Collections could"
-              + " be read in parts, with SCAN and its like.";
+          "Slow commands ran; SLOWLOG GET lists them. Read large collections"
+              + " incrementally with SCAN, HSCAN, SSCAN or ZSCAN.";
       case "fast-command" ->
-          "Commands that are fast by nature took long: the machine lacks processors or memory, or"
-              + " the Java runtime collected garbage.";
-      case "expire-cycle" -> "Many keys expired at one time: spread their times to live.";
-      default -> "LATENCY HISTORY shows when.";
+          "Commands that are normally fast were slow. The machine is short of CPU or"
+              + " memory, or the JVM paused for garbage collection.";
+      case "expire-cycle" ->
+          "Many keys expired at the same time. Spread out their expiration times.";
+      default -> "Use LATENCY HISTORY to see when these events occurred.";
     };
   }
 }

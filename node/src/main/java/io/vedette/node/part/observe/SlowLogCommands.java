@@ -69,11 +69,11 @@ final class SlowLogCommands {
 
   private static final String[] HELP = {
     "GET [<count>]",
-    "    The latest entries, at most <count> (default: 10, -1: all): id, time, microseconds,",
-    "    arguments, client address and name.",
+    "    Return the latest <count> entries (default: 10, -1: all). Each has an ID, timestamp,",
+    "    duration in microseconds, arguments, client address and client name.",
     "LEN",
-    "    How many entries there are.",
+    "    Return the number of entries.",
     "RESET",
-    "    Forget all entries.",
+    "    Delete all entries.",
   };
 }

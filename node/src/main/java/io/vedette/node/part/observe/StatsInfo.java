@@ -16,11 +16,12 @@ final class StatsInfo {
       total_commands_processed redis_commands_processed_total 1 Commands executed
       total_net_input_bytes redis_net_input_bytes_total 1 Bytes received
       total_net_output_bytes redis_net_output_bytes_total 1 Bytes sent
-      total_net_repl_input_bytes redis_net_repl_input_bytes_total 1 Of them from the master
-      total_net_repl_output_bytes redis_net_repl_output_bytes_total 1 Of them to replicas
-      slowlog_length redis_slowlog_length 1 Commands that SLOWLOG keeps
-      slowlog_last_id redis_slowlog_last_id 1 Number of the latest of them
-      slowlog_last_usec redis_last_slow_execution_duration_seconds 1e-6 What that one took
+      total_net_repl_input_bytes redis_net_repl_input_bytes_total 1 Bytes received from the master
+      total_net_repl_output_bytes redis_net_repl_output_bytes_total 1 Bytes sent to replicas
+      slowlog_length redis_slowlog_length 1 Entries in the slow log
+      slowlog_last_id redis_slowlog_last_id 1 ID of the latest slow log entry
+      slowlog_last_usec redis_last_slow_execution_duration_seconds 1e-6 \
+      Duration of the latest slow log entry
       """;
 
   private StatsInfo() {}

@@ -18,15 +18,15 @@ public final class PubSubCommands {
   public static final List<String> HELP =
       List.of(
           "CHANNELS [<pattern>]",
-          "    The channels that have subscribers, those that match the pattern.",
+          "    Return the channels that have subscribers and match <pattern> (default: all).",
           "NUMPAT",
-          "    How many patterns have subscribers.",
+          "    Return the number of patterns that have subscribers.",
           "NUMSUB [<channel> ...]",
-          "    How many subscribers each channel has, patterns not counted.",
+          "    Return the number of subscribers of each channel, excluding pattern subscriptions.",
           "SHARDCHANNELS [<pattern>]",
-          "    The shard channels that have subscribers, those that match the pattern.",
+          "    Return the shard channels that have subscribers and match <pattern> (default: all).",
           "SHARDNUMSUB [<shardchannel> ...]",
-          "    How many subscribers each shard channel has.");
+          "    Return the number of subscribers of each shard channel.");
 
   private final PubSub pubSub;
 

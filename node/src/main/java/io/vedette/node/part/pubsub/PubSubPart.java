@@ -14,9 +14,9 @@ public final class PubSubPart implements Part {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      pubsub_channels redis_pubsub_channels 1 Channels with listeners
-      pubsub_patterns redis_pubsub_patterns 1 Patterns with listeners
-      pubsubshard_channels redis_pubsubshard_channels 1 Shard channels with listeners
+      pubsub_channels redis_pubsub_channels 1 Channels with subscribers
+      pubsub_patterns redis_pubsub_patterns 1 Patterns with subscribers
+      pubsubshard_channels redis_pubsubshard_channels 1 Shard channels with subscribers
       """;
 
   public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS, PubSubPart::new);

@@ -68,7 +68,7 @@ final class AofLoader {
       try {
         sum += Files.size(path);
       } catch (IOException e) {
-        throw new LoadException(path, "the manifest names it, but it can't be read: " + e);
+        throw new LoadException(path, "the file is listed in the manifest but can't be read: " + e);
       }
     }
     return sum;
@@ -161,16 +161,16 @@ final class AofLoader {
               path,
               damage.position(),
               damage.reason()
-                  + ". Make a backup of the file, then cut it there with 'vedette check-aof --fix "
+                  + ". Back up the file and truncate it with 'vedette check-aof --fix "
                   + path
-                  + "', or take the data from a replica; the damage is");
+                  + "', or restore the data from a replica. The damage is");
     };
   }
 
   private long cut(Path path, AofEnd.Torn torn, boolean last) throws IOException, LoadException {
     if (!last) {
       throw new LoadException(
-          path, torn.keepBytes(), torn.reason() + ", though other files follow this one");
+          path, torn.keepBytes(), torn.reason() + ", but this is not the last AOF file; the valid part ends");
     }
     if (!place.loadTruncated()) {
       throw new LoadException(
@@ -183,7 +183,7 @@ final class AofLoader {
     observer.warning(
         String.format(
             Locale.ROOT,
-            "AOF %s was torn: %s; cut from %d to %d bytes",
+            "AOF %s has an incomplete end: %s; truncated from %d to %d bytes",
             path,
             torn.reason(),
             size,

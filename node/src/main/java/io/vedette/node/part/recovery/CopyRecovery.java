@@ -47,8 +47,9 @@ public final class CopyRecovery {
             : new DataFiles(rdb, aof(dir, config), false);
     if (files.leaveSnapshot()) {
       LOG.warn(
-          "{} is not loaded: appendonly is yes, and there is no append only file. Start with"
-              + " 'appendonly no' and say CONFIG SET appendonly yes to keep its data",
+          "{} is not loaded because appendonly is yes and there is no append only file."
+              + " To keep its data, start with 'appendonly no', then run CONFIG SET appendonly"
+              + " yes",
           rdb);
     }
     return files.exist() ? Optional.of(request(files, config)) : Optional.empty();
@@ -93,12 +94,12 @@ public final class CopyRecovery {
   private record NoClients() implements Server {
     @Override
     public void block(Session session) {
-      throw new IllegalStateException("a file has nobody who could wait");
+      throw new IllegalStateException("cannot block a client while replaying a file");
     }
 
     @Override
     public void unblock(Session session, byte[] reply) {
-      throw new IllegalStateException("a file has nobody who waits");
+      throw new IllegalStateException("cannot unblock a client while replaying a file");
     }
 
     @Override
@@ -113,7 +114,7 @@ public final class CopyRecovery {
 
     @Override
     public void push(Session session, byte[] bytes, int offset, int length) {
-      throw new IllegalStateException("a file has nobody who subscribed");
+      throw new IllegalStateException("there are no subscribers while replaying a file");
     }
 
     @Override

@@ -68,8 +68,8 @@ public final class DataLoader {
     if (executor.failures() > 0) {
       observer.warning(
           executor.failures()
-              + " commands of the append only file failed, though they succeeded when they were"
-              + " written");
+              + " commands in the append only file failed on replay, although they originally"
+              + " succeeded");
     }
   }
 

@@ -64,14 +64,14 @@ final class IncrementVisitor implements AofVisitor {
       try {
         parser.parse(batch, RespLimits.AUTHENTICATED);
       } catch (ProtocolException e) {
-        throw new AofException(e.getMessage() + ", in the commands from byte " + start);
+        throw new AofException(e.getMessage() + ", in the commands starting at byte " + start);
       }
       executeBatch(start);
       start += batch.size() == 0 ? 0 : batch.rawEnd(batch.size() - 1);
       keepPartial();
     }
     if (batch.hasPartial()) {
-      throw new AofException("a command that does not end, from byte " + start);
+      throw new AofException("incomplete command starting at byte " + start);
     }
   }
 
@@ -132,7 +132,7 @@ final class IncrementVisitor implements AofVisitor {
       }
     }
     if (number < 0 || number >= databases) {
-      throw new AofException("SELECT of a database that is not among the " + databases);
+      throw new AofException("SELECT index is out of range; 'databases' is " + databases);
     }
     return number;
   }
@@ -149,13 +149,14 @@ final class IncrementVisitor implements AofVisitor {
   public void history(AofAnnotation.History line) throws AofException {
     if (atHead && expectedOffset != NOT_KNOWN && !line.follows(expectedOffset)) {
       throw new AofException(
-          "it begins at replication offset "
+          "the file starts at replication offset "
               + line.streamOffset()
-              + ", but what comes before it ends at "
+              + ", but the preceding data ends at "
               + expectedOffset);
     }
     if (line.database() >= databases) {
-      throw new AofException("database " + line.database() + " of " + databases);
+      throw new AofException(
+          "database " + line.database() + " is out of range; 'databases' is " + databases);
     }
     atHead = false;
     history = line;

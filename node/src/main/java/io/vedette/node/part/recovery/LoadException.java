@@ -10,7 +10,7 @@ public final class LoadException extends Exception {
    * @param position byte in the file at which the trouble begins, from 0
    */
   public LoadException(Path file, long position, String reason) {
-    super("can't load " + file + ": " + reason + ", at byte " + position);
+    super("can't load " + file + ": " + reason + " at byte " + position);
   }
 
   /** Where no place in the file is to blame. */

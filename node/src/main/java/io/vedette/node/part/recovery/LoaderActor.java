@@ -48,10 +48,10 @@ public final class LoaderActor {
     } catch (LoadException e) {
       return new LoadEvent.Failed(e.getMessage());
     } catch (OutOfMemoryError e) {
-      return new LoadEvent.Failed("the data do not fit into the heap: " + e.getMessage());
+      return new LoadEvent.Failed("the dataset does not fit in the heap: " + e.getMessage());
     } catch (RuntimeException | Error e) {
       // Without an answer the shard would be loading for ever.
-      return new LoadEvent.Failed("the data cannot be loaded: " + e);
+      return new LoadEvent.Failed("the dataset cannot be loaded: " + e);
     }
   }
 

@@ -55,7 +55,7 @@ public final class Loading {
    */
   public void begin(LoadRequest request, Listener whoAsks, long nowMs) {
     if (listener != null) {
-      throw new IllegalStateException("a load is under way");
+      throw new IllegalStateException("a load is already in progress");
     }
     listener = whoAsks;
     startedMs = nowMs;

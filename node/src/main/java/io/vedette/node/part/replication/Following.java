@@ -274,11 +274,11 @@ final class Following {
       replication
           .port()
           .note(
-              "Stopped following "
+              "Stopped replicating from "
                   + master.endpoint()
-                  + ": it sent '"
+                  + ": it sent the unsupported command '"
                   + unsupported
-                  + "', which is not supported here");
+                  + "'");
     }
   }
 

@@ -87,7 +87,7 @@ final class FullResyncs {
       }
     } catch (RuntimeException | Error e) {
       // Usually there is no memory: that costs the replicas a try, not the process.
-      port.note("A snapshot for replicas fails: " + e);
+      port.note("Could not create a snapshot for replicas: " + e);
       abort();
       dueMs = dueMs == 0 ? 0 : nowMs + RETRY_MS;
     }

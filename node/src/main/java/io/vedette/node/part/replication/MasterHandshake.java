@@ -125,7 +125,7 @@ public final class MasterHandshake {
       case EPOCH -> onEpoch(line);
       case PSYNC -> onPsync(line);
       case PAYLOAD -> onPayload(line);
-      case DONE -> failed("A line after the end of the handshake: " + line);
+      case DONE -> failed("Unexpected reply after the end of the handshake: " + line);
     };
   }
 
@@ -214,7 +214,8 @@ public final class MasterHandshake {
       upstream = List.of(line.substring(Replconf.UPSTREAM_REPLY.length()).split(" "));
       // One that is to take over is still our replica at this moment.
       if (!takeOver && upstream.contains(settings.runId())) {
-        return failed("Replication loop: the master replicates, over others, from this copy");
+        return failed(
+            "Replication loop: the master replicates, directly or indirectly, from this copy");
       }
     }
     return settings.knownEpoch() > 0 ? next(Step.EPOCH) : sendPsync();
@@ -222,17 +223,19 @@ public final class MasterHandshake {
 
   private List<Effect> onEpoch(String line) {
     if (!line.startsWith(MasterEpoch.PREFIX)) {
-      return failed("The master does not know epochs: " + line);
+      return failed("The master does not support epochs: " + line);
     }
     Optional<MasterEpoch> told = MasterEpoch.parse(line);
     if (told.isEmpty()) {
-      return failed("Not an epoch: " + line);
+      return failed("Invalid epoch from the master: " + line);
     }
     masterEpoch = told.get();
     long epoch = masterEpoch.epoch();
     if (epoch < settings.knownEpoch()) {
       return failed(
-          "The master is at epoch " + epoch + ", older than ours, " + settings.knownEpoch());
+          "The master's epoch "
+              + epoch
+              + " is older than this copy's epoch " + settings.knownEpoch());
     }
     return sendPsync();
   }

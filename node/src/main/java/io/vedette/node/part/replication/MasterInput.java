@@ -109,7 +109,7 @@ public final class MasterInput {
     } else if (line.length() < LONGEST_LINE_BYTES) {
       line.append((char) (b & 0xFF));
     } else {
-      fail("The master sends a line that does not end");
+      fail("The master sent a line that is too long");
     }
     return at + 1;
   }
@@ -143,7 +143,7 @@ public final class MasterInput {
     try {
       taken = snapshot.feed(bytes, at, end - at);
     } catch (RdbException e) {
-      fail("Failed loading the snapshot of the master: " + e.getMessage());
+      fail("Failed to load the snapshot from the master: " + e.getMessage());
       return end;
     }
     listener.receiving(snapshot.receivedBytes());
@@ -167,7 +167,7 @@ public final class MasterInput {
     try {
       parser.parse(receiving, RespLimits.AUTHENTICATED);
     } catch (ProtocolException e) {
-      fail("Protocol error in the stream of the master: " + e.getMessage());
+      fail("Protocol error in the replication stream: " + e.getMessage());
       return;
     }
     if (receiving.size() > 0) {

@@ -155,7 +155,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void failed(Throwable e) {
-    getContext().getLog().error("The link to master {} fails", target.master(), e);
+    getContext().getLog().error("The link to master {} failed", target.master(), e);
     lost("unexpected failure: " + e);
   }
 
@@ -183,7 +183,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
         // Who does not listen hears nothing.
         silentSeconds = socket.isRead() ? silentSeconds + 1 : 0;
         if (!over && silentSeconds * 1000L > target.timeoutMs()) {
-          lost("nothing heard for " + target.timeoutMs() + " ms");
+          lost("timeout: no data received for " + target.timeoutMs() + " ms");
         }
       }
       case Open _ -> {

@@ -29,20 +29,20 @@ public sealed interface PsyncDecision {
   static PsyncDecision decide(
       String askedId, long askedOffset, ReplicationHistory history, ReplicationLog log) {
     if (askedId.equals(NO_HISTORY)) {
-      return new Full("the replica has no history");
+      return new Full("the replica has no replication history");
     }
     if (!history.contains(askedId, askedOffset)) {
       return new Full(
           askedId.equals(history.secondId())
-              ? "the replica is ahead of the history that both share"
-              : "the replica has another history");
+              ? "the replica is ahead of the shared replication history"
+              : "the replica has a different replication history");
     }
     long have = askedOffset - 1;
     if (have < log.firstOffset()) {
-      return new FromFiles(have, "the backlog begins at " + log.firstOffset());
+      return new FromFiles(have, "the backlog starts at offset " + log.firstOffset());
     }
     if (have > log.offset()) {
-      return new Full("the replica is ahead of this master, which is at " + log.offset());
+      return new Full("the replica is ahead of this master, which is at offset " + log.offset());
     }
     return new Continue(have);
   }

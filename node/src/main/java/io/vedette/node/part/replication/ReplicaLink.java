@@ -74,7 +74,8 @@ public final class ReplicaLink {
             pump(reader, output);
           } catch (RuntimeException | Error e) {
             // A replica whose connection stays open would wait for what never comes.
-            context.getLog().error("Feeding a replica fails: it is disconnected", e);
+            context.getLog().error(
+                "Failed to send the replication stream to a replica; disconnecting it", e);
             output.close();
             return Behaviors.stopped();
           }

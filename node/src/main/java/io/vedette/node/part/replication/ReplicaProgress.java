@@ -95,7 +95,7 @@ public final class ReplicaProgress {
         // A question, which tells nothing of the replica.
       }
       case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
-          throw new IllegalArgumentException(option + " announces nothing");
+          throw new IllegalArgumentException(option + " is not a replica announcement");
     }
   }
 

@@ -91,13 +91,14 @@ public final class ReplicaRequests {
     }
     ReplicaProgress progress = replication.replicas().member(sessionId, host, output, nowMs);
     if (!replication.mayGive(progress.slots())) {
-      return Optional.of("NOMASTERLINK Can't SYNC: this copy does not know yet that slots move");
+      return Optional.of(
+          "NOMASTERLINK Can't SYNC: this copy has not been told about the slot migration yet");
     }
     if (replication.replicas().hasAsked(sessionId)) {
-      return Optional.of("ERR this connection is a replica's already");
+      return Optional.of("ERR this connection is already a replication link");
     }
     if (master.isPresent() && isSame(master.get(), progress)) {
-      return Optional.of("ERR Replication loop: this copy replicates from you");
+      return Optional.of("ERR Replication loop: this copy is a replica of the requesting server");
     }
     replication.replicas().psync(sessionId, id, offset, nowMs);
     return Optional.empty();

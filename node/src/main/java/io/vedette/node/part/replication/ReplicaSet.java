@@ -112,7 +112,7 @@ public final class ReplicaSet {
     String runId = member.progress.runId();
     for (Member other : List.copyOf(members.values())) {
       if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
-        port.note("Replica " + other.describe() + " connected anew");
+        port.note("Replica " + other.describe() + " reconnected; closing its previous connection");
         other.output.close();
       }
     }
@@ -138,7 +138,8 @@ public final class ReplicaSet {
         member.progress.continuesFromFiles(catchUp.behind(), catchUp.from(), nowMs);
         member.send(PsyncReply.continueLine(continuedId(member)));
         port.requestTick(0);
-        port.note("Partial resynchronization of " + member.describe() + " from files");
+        port.note(
+            "Partial resynchronization of " + member.describe() + " from the append only file");
         catchUp.covered();
       }
       case BacklogEvent.Piece piece -> {
@@ -154,7 +155,10 @@ public final class ReplicaSet {
           fullResyncs.add(member, failed.reason(), nowMs);
         } else {
           catchUps.failed(nowMs);
-          port.note("Replica " + member.describe() + " can't go on: " + failed.reason());
+          port.note(
+              "Partial resynchronization of replica "
+                  + member.describe()
+                  + " failed: " + failed.reason());
           member.output.close();
         }
       }
@@ -212,7 +216,7 @@ public final class ReplicaSet {
       members.remove(member.progress.sessionId());
       member.end();
       member.output.close();
-      port.note("Replica " + member.describe() + " is disconnected, to ask anew");
+      port.note("Disconnected replica " + member.describe() + " to make it resynchronize");
     }
   }
 
@@ -234,7 +238,8 @@ public final class ReplicaSet {
     for (Member member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
-        port.note("Replica " + member.describe() + " is beyond its output limit, disconnecting");
+        port.note(
+            "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
         member.output.close();
       } else if (progress.silent(settings.timeoutMs, nowMs)) {
         port.note("Disconnecting timed out replica " + member.describe());

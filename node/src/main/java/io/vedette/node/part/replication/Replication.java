@@ -245,7 +245,8 @@ public final class Replication implements WriteStream {
       keyspace.expiryPolicy(ExpiryPolicy.DELETE);
       history.branch(ReplicationHistory.newId(random), log.offset());
       log.forgetDatabase();
-      port.note("Master mode enabled, second history up to offset " + log.offset());
+      port.note(
+          "Master mode enabled; the previous replication ID is valid up to offset " + log.offset());
     }
   }
 
@@ -268,7 +269,7 @@ public final class Replication implements WriteStream {
       durableWaits.waits().demoted();
     }
     replicas.closeAll();
-    port.note("Following master " + endpoint);
+    port.note("Replicating from master " + endpoint);
     masterListener.accept(Optional.of(endpoint));
     following.begin(endpoint, nowMs);
   }
@@ -358,7 +359,7 @@ public final class Replication implements WriteStream {
     log.restart(0);
     epoch = 0;
     restored = false;
-    port.note("All data are deleted: this copy is none of its shard's any more");
+    port.note("This copy was removed from its shard; deleted all local data");
   }
 
   /** Ends the link to the master, if any, and does not try again until told to follow. */

@@ -70,7 +70,7 @@ public final class ReplicationCommands {
       throw new CommandError(
           "ERR "
               + x.spec().name().toUpperCase(java.util.Locale.ROOT)
-              + " is not allowed: sentinels decide the role of this copy");
+              + " is not allowed: the sentinels manage the role of this copy");
     }
   }
 

@@ -11,15 +11,16 @@ public final class ReplicationInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      sync_full redis_replica_resyncs_full 1 Replicas that took all data
-      sync_partial_ok redis_replica_partial_resync_accepted 1 Replicas that went on
-      sync_partial_err redis_replica_partial_resync_denied 1 Replicas that could not
-      connected_slaves redis_connected_slaves 1 Replicas
-      master_repl_offset redis_master_repl_offset 1 Where the stream is
-      second_repl_offset redis_second_repl_offset 1 Where the history before it ended
-      repl_backlog_size redis_replication_backlog_bytes 1 What may be kept for replicas
-      repl_backlog_histlen redis_repl_backlog_history_bytes 1 What is kept for them
-      replication_epoch vedette_epoch 1 In which the master was appointed
+      sync_full redis_replica_resyncs_full 1 Full resyncs of replicas
+      sync_partial_ok redis_replica_partial_resync_accepted 1 Partial resync requests accepted
+      sync_partial_err redis_replica_partial_resync_denied 1 Partial resync requests denied
+      connected_slaves redis_connected_slaves 1 Connected replicas
+      master_repl_offset redis_master_repl_offset 1 Current replication offset
+      second_repl_offset redis_second_repl_offset 1 \
+      Offset at which the previous replication ID ended
+      repl_backlog_size redis_replication_backlog_bytes 1 Maximum size of the replication backlog
+      repl_backlog_histlen redis_repl_backlog_history_bytes 1 Bytes in the replication backlog
+      replication_epoch vedette_epoch 1 Epoch in which the current master was elected
       """;
 
   private ReplicationInfo() {}

@@ -159,7 +159,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
 
   @Override
   public void newerEpochSeen(long epoch) {
-    LOG.info("A replica knows epoch {}, newer than ours", epoch);
+    LOG.info("A replica reported epoch {}, which is newer than this copy's epoch", epoch);
   }
 
   @Override

@@ -42,7 +42,7 @@ public final class SnapshotReceiver {
       case PayloadHeader.Length announced -> {
         if (announced.bytes() != payloadBytes) {
           throw new RdbException(
-              "The snapshot has " + payloadBytes + " bytes, not " + announced.bytes());
+              "The snapshot has " + payloadBytes + " bytes, expected " + announced.bytes());
         }
       }
       case PayloadHeader.Mark announced -> {
@@ -51,7 +51,7 @@ public final class SnapshotReceiver {
         markBytes += more;
         taken += more;
         if (isComplete() && !announced.mark().equals(new String(mark, StandardCharsets.US_ASCII))) {
-          throw new RdbException("The snapshot does not end with its mark");
+          throw new RdbException("The snapshot does not end with the EOF marker");
         }
       }
       case PayloadHeader.Malformed malformed -> throw new RdbException(malformed.reason());

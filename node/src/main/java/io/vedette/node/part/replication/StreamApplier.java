@@ -110,7 +110,8 @@ public final class StreamApplier {
     try {
       parser.parse(fresh, RespLimits.AUTHENTICATED);
     } catch (ProtocolException e) {
-      throw new IllegalStateException("commands that were parsed once before", e);
+      throw new IllegalStateException(
+          "cannot parse commands that were parsed successfully before", e);
     }
     return fresh;
   }

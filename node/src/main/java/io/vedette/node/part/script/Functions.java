@@ -76,7 +76,7 @@ final class Functions {
       try {
         add(compile(data.source(name)));
       } catch (CommandError e) {
-        LOG.error("Function library {} cannot be used: {}", name, e.getMessage());
+        LOG.error("Function library {} cannot be loaded: {}", name, e.getMessage());
       }
     }
     counted();

@@ -65,7 +65,7 @@ final class ReplyValues {
         array();
         yield null;
       }
-      default -> throw new IllegalStateException("a reply of type " + (char) type);
+      default -> throw new IllegalStateException("unexpected reply type " + (char) type);
     };
   }
 

@@ -27,7 +27,7 @@ public final class ScriptPart implements Part {
             copy.server(),
             ReplyBuffer.limited(),
             transaction -> {
-              throw new IllegalStateException("a script has no transactions of its own");
+              throw new IllegalStateException("a script cannot start a transaction");
             });
     execution.events(copy.events());
     Scripts scripts =

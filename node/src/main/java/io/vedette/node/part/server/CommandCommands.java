@@ -207,18 +207,18 @@ public final class CommandCommands {
 
   private static final String[] HELP = {
     "(no subcommand)",
-    "    Describe all commands.",
+    "    Return details about all commands.",
     "COUNT",
-    "    How many commands there are.",
+    "    Return the number of commands.",
     "LIST [FILTERBY (MODULE <name>|ACLCAT <category>|PATTERN <pattern>)]",
-    "    The names of the commands.",
+    "    Return the command names, optionally filtered.",
     "INFO [<command-name> ...]",
-    "    Describe these commands, or all.",
+    "    Return details about the given commands (default: all).",
     "DOCS [<command-name> ...]",
-    "    Documentation of these commands, or of all.",
+    "    Return documentation for the given commands (default: all).",
     "GETKEYS <full-command>",
-    "    The keys of a command.",
+    "    Return the keys of a full command.",
     "GETKEYSANDFLAGS <full-command>",
-    "    The keys of a command, and what it does to each.",
+    "    Return the keys of a full command and their access flags.",
   };
 }

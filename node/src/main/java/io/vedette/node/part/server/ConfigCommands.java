@@ -101,12 +101,12 @@ public final class ConfigCommands {
 
   private static final String[] HELP = {
     "GET <pattern> [<pattern> ...]",
-    "    The directives that match, with their values.",
+    "    Return the directives that match the glob-style patterns, with their values.",
     "SET <directive> <value> [<directive> <value> ...]",
-    "    Change directives, all or none.",
+    "    Set one or more directives atomically.",
     "RESETSTAT",
-    "    Start the counts of INFO again.",
+    "    Reset the statistics reported by INFO.",
     "REWRITE",
-    "    Write the present values into the configuration file.",
+    "    Write the current configuration to the configuration file.",
   };
 }

@@ -14,10 +14,10 @@ final class ServerInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      latest_fork_usec redis_latest_fork_usec 1 Always 0: nothing forks
-      accepts_reads vedette_accepts_reads 1 Whether clients may read here
-      accepts_writes vedette_accepts_writes 1 Whether clients may write here
-      has_lease vedette_has_lease 1 Whether writes may be acknowledged here
+      latest_fork_usec redis_latest_fork_usec 1 Always 0; Vedette does not fork
+      accepts_reads vedette_accepts_reads 1 Whether this copy accepts reads
+      accepts_writes vedette_accepts_writes 1 Whether this copy accepts writes
+      has_lease vedette_has_lease 1 Whether this copy may acknowledge writes
       """;
 
   private static final int LRU_CLOCK_MASK = 0xffffff;

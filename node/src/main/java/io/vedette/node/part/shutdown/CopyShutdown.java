@@ -114,7 +114,7 @@ public final class CopyShutdown {
         return;
       }
       if (!all) {
-        log.accept("Lagging replicas when shutting down: they lack a part of what was written.");
+        log.accept("Lagging replicas when shutting down: they have not received all writes.");
       }
       sync();
     }
@@ -127,11 +127,11 @@ public final class CopyShutdown {
     state = State.SYNCING;
     offset = replication.offset();
     deadlineMs = clock.monotonicMs() + MAX_SYNC_MS;
-    saves.abort("the process ends");
+    saves.abort("the server is shutting down");
     boolean aof = disk.isEnabled();
     if (!aof || disk.durableOffset() != Durability.NOTHING) {
       // Otherwise it is the first base of an append-only file, without which nothing is durable.
-      snapshots.abort("the process ends");
+      snapshots.abort("the server is shutting down");
     }
     if (aof) {
       log.accept("Calling fsync() on the AOF file.");
@@ -144,7 +144,7 @@ public final class CopyShutdown {
     if (synced || request.force() && disk.writeRefusal() != null) {
       save();
     } else if (disk.writeRefusal() != null || clock.monotonicMs() >= deadlineMs) {
-      fail("the append-only file cannot be made durable");
+      fail("the append-only file cannot be synced to disk");
     }
   }
 
@@ -191,7 +191,7 @@ public final class CopyShutdown {
   /** Serves again, if the process is still there to serve. */
   public void cancel() {
     if (state == State.SAVING) {
-      saves.abort("the shutdown was cancelled");
+      saves.abort("the shutdown was canceled");
     }
     attempt++;
     state = State.SERVING;

@@ -175,7 +175,8 @@ final class SlotImport {
     if (stage != Stage.CLEANING) {
       isFlushed = true;
       if (promisedEpoch == 0) {
-        surroundings.note("Slots " + move.slots() + " are copied anew: databases were flushed");
+        surroundings.note(
+            "Restarting the copy of slots " + move.slots() + ": databases were flushed");
         beginAnew();
       }
     }
@@ -269,7 +270,7 @@ final class SlotImport {
   /** The other side does not know any more where we were. */
   private void mustBeginAnew(long nowMs) {
     if (promisedEpoch == 0) {
-      surroundings.note("Slots " + move.slots() + " are copied anew from " + master);
+      surroundings.note("Restarting the copy of slots " + move.slots() + " from " + master);
       beginAnew();
     } else {
       link++;
@@ -350,7 +351,8 @@ final class SlotImport {
     if (translated) {
       reachedOffset += bytes;
     } else {
-      surroundings.note("Slots " + move.slots() + " are copied anew: a whole database changed");
+      surroundings.note(
+          "Restarting the copy of slots " + move.slots() + ": a command changed a whole database");
       beginAnew();
     }
   }
@@ -470,6 +472,6 @@ final class SlotImport {
         taken,
         expected,
         reachedOffset,
-        paused ? "there is no memory for more keys: see maxmemory" : diskTrouble);
+        paused ? "not enough memory for more keys; check maxmemory" : diskTrouble);
   }
 }

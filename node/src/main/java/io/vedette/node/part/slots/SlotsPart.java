@@ -37,9 +37,11 @@ public final class SlotsPart implements Part, SlotDuties {
   /** Its numbers in Prometheus. */
   private static final String METRICS =
       """
-      moving_keys vedette_moving_keys 1 Keys here of slots that move between shards
-      moving_keys_copied vedette_moving_keys_copied 1 Of them those that came from another shard
-      moving_keys_deleted vedette_moving_keys_deleted 1 Deleted since their slots are another shard's
+      moving_keys vedette_moving_keys 1 Keys on this copy in slots that are being migrated
+      moving_keys_copied vedette_moving_keys_copied 1 \
+      Keys copied from another shard by slot migration
+      moving_keys_deleted vedette_moving_keys_deleted 1 \
+      Keys deleted because their slots belong to another shard
       """;
 
   /** Whether clients are those of Redis Cluster. */

@@ -222,9 +222,7 @@ public final class Saves implements SnapshotSaver {
               if (begin(true)) {
                 copy.log.accept(
                     point.changes()
-                        + " changes in "
-                        + point.seconds()
-                        + " seconds. SaveSchedule...");
+                        + " changes in " + point.seconds() + " seconds. Saving...");
               }
             });
   }
@@ -265,7 +263,7 @@ public final class Saves implements SnapshotSaver {
         saving.failed(copy.monotonicMs.getAsLong());
         copy.log.accept("Error trying to save the DB to " + settings.path() + ": " + reason);
       } else {
-        copy.log.accept("SaveSchedule the DB was given up: " + reason);
+        copy.log.accept("Saving the DB was aborted: " + reason);
       }
       ended(Optional.of(reason));
     }

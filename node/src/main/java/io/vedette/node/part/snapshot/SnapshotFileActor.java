@@ -88,7 +88,7 @@ final class SnapshotFileActor extends AbstractOnMessageBehavior<SnapshotFileActo
     try {
       writer.discard();
     } catch (IOException | RuntimeException | Error e) {
-      getContext().getLog().warn("A temporary snapshot file stays: {}", reason(e));
+      getContext().getLog().warn("Could not delete a temporary snapshot file: {}", reason(e));
     }
   }
 

@@ -7,12 +7,14 @@ final class SnapshotInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
       """
-      loading redis_loading_dump_file 1 Whether data are being loaded
-      rdb_changes_since_last_save redis_rdb_changes_since_last_save 1 Changes not saved
-      rdb_bgsave_in_progress redis_rdb_bgsave_in_progress 1 Whether a save is under way
-      rdb_last_save_time redis_rdb_last_save_timestamp_seconds 1 When the last save succeeded
-      rdb_current_bgsave_time_sec redis_rdb_current_bgsave_duration_sec 1 For how long it is; -1: not
-      rdb_last_bgsave_time_sec redis_rdb_last_bgsave_duration_sec 1 What the last save took
+      loading redis_loading_dump_file 1 Whether the dataset is being loaded
+      rdb_changes_since_last_save redis_rdb_changes_since_last_save 1 Changes since the last save
+      rdb_bgsave_in_progress redis_rdb_bgsave_in_progress 1 Whether a background save is running
+      rdb_last_save_time redis_rdb_last_save_timestamp_seconds 1 \
+      Unix time of the last successful save
+      rdb_current_bgsave_time_sec redis_rdb_current_bgsave_duration_sec 1 \
+      Duration of the running save; -1 if none
+      rdb_last_bgsave_time_sec redis_rdb_last_bgsave_duration_sec 1 Duration of the last save
       """;
 
   private SnapshotInfo() {}

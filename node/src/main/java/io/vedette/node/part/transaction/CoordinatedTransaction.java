@@ -203,7 +203,7 @@ final class CoordinatedTransaction {
           beginAttempt();
       case Event.Received(String _, Refused refused) -> fail(refused.error());
       case Event.Unreachable(String shard) when locks.awaits(shard) ->
-          fail(Refusals.retry(shard + " is unreachable or of an earlier release"));
+          fail(Refusals.retry(shard + " is unreachable or runs an earlier release"));
       case Event.Drain _, Event.Demoted _ ->
           fail(Refusals.retry(context.shard() + " is handing over"));
       case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->

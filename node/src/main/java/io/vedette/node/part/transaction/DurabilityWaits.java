@@ -187,7 +187,7 @@ final class DurabilityWaits {
     List<ReplicaProgress> members = members();
     for (ReplicaProgress member : members) {
       if (!member.keepsTransactions()) {
-        return "has a replica of an earlier release";
+        return "has a replica that runs an earlier release";
       }
     }
     return whyNoMajority(members);

@@ -43,7 +43,7 @@ final class LegacyCommands {
   }
 
   private static void refuse(Execution x) {
-    throw new CommandError(Refusals.retry("the proxy is of an earlier release"));
+    throw new CommandError(Refusals.retry("the proxy runs an earlier release"));
   }
 
   /**

@@ -56,7 +56,7 @@ final class PeerInput {
     if (x.is(TYPE, PeerLinks.HELLO)) {
       if (!x.text(DATA).equals(context.shard())
           || context.topology().shard(x.text(FROM)).isEmpty()) {
-        throw new CommandError("ERR the topologies of the two shards differ");
+        throw new CommandError("ERR the two shards have different topologies");
       }
       peers.put(x.session(), new Peer(x.text(FROM)));
       x.reply().ok();

@@ -35,7 +35,7 @@ public final class TransactionPart implements Part {
       transaction_locks vedette_transaction_locks 1 Cross-shard transactions that hold a lock here
       transaction_commit_records vedette_transaction_commit_records 1 Commit records that participants have not acknowledged
       transaction_memory vedette_transaction_memory_bytes 1 Memory of locks and commit records
-      lent_keys_loans vedette_loans 1 The same as vedette_transaction_locks
+      lent_keys_loans vedette_loans 1 Alias of vedette_transaction_locks
       lent_keys_orphans vedette_loan_orphans_total 1 Inquiries about in-doubt transactions
       """;
 

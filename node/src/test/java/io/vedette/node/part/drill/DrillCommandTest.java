@@ -51,7 +51,7 @@ class DrillCommandTest {
   void onlyWhoHasProvenToBeTheOperatorMayAsk() {
     register(true);
     ShardRig.Connection anybody = rig.connect();
-    assertThat(anybody.send("VEDETTE DRILL END")).startsWith("-NOPERM drills are for members");
+    assertThat(anybody.send("VEDETTE DRILL END")).startsWith("-NOPERM drills require a cluster member");
     anybody.send("ACL SETUSER ann on >pw ~* &* +@all -debug");
     anybody.send("ACL SETUSER root on >pw ~* &* +@all");
     ShardRig.Connection ann = rig.connect();
@@ -76,7 +76,7 @@ class DrillCommandTest {
     usesDisk = false;
     assertThat(admin.send("VEDETTE DRILL slow-disk 50 6")).endsWith("appendonly is no");
     assertThat(admin.send("VEDETTE DRILL pause 600001")).startsWith("-ERR milliseconds must be");
-    assertThat(admin.send("VEDETTE DRILL pause")).startsWith("-ERR a drill is");
+    assertThat(admin.send("VEDETTE DRILL pause")).startsWith("-ERR invalid drill");
     assertThat(struck)
         .containsExactly("pause 30", "suspend 31", "freeze 32", "cut 40", "disk 50 6");
   }

@@ -168,14 +168,14 @@ class MemoryCommandsTest {
 
   @Test
   void theDoctorNamesWhatIsUnusual() {
-    assertThat(client.send("MEMORY DOCTOR")).contains("too little to judge");
+    assertThat(client.send("MEMORY DOCTOR")).contains("too little to diagnose");
     client.send("SET k " + "x".repeat(8 * (int) MIB));
-    assertThat(client.send("MEMORY DOCTOR")).contains("Nothing unusual");
+    assertThat(client.send("MEMORY DOCTOR")).contains("No memory problems found");
     machine.peak = 100 * MIB;
-    assertThat(client.send("MEMORY DOCTOR")).contains("The heap once had 100.00M");
+    assertThat(client.send("MEMORY DOCTOR")).contains("Heap usage peaked at 100.00M");
     machine.limit = 45 * MIB;
-    assertThat(client.send("MEMORY DOCTOR")).contains("89 % of the largest heap");
+    assertThat(client.send("MEMORY DOCTOR")).contains("89 % of the maximum heap");
     machine.resident = 500 * MIB;
-    assertThat(client.send("MEMORY DOCTOR")).contains("420.00M of the process lie outside");
+    assertThat(client.send("MEMORY DOCTOR")).contains("420.00M of process memory is outside");
   }
 }

@@ -283,7 +283,7 @@ class AofLoaderTest {
     manifest(increments(2));
     assertThatThrownBy(() -> load(true))
         .isInstanceOf(LoadException.class)
-        .hasMessageContaining("other files follow");
+        .hasMessageContaining("not the last AOF file");
   }
 
   @Test
@@ -306,7 +306,7 @@ class AofLoaderTest {
     manifest(baseAnd(1));
     assertThatThrownBy(() -> load(true))
         .isInstanceOf(LoadException.class)
-        .hasMessageContaining("begins at replication offset 1001")
+        .hasMessageContaining("starts at replication offset 1001")
         .hasMessageContaining("ends at 1000");
   }
 
@@ -327,7 +327,7 @@ class AofLoaderTest {
     assertThatThrownBy(() -> load(true))
         .isInstanceOf(LoadException.class)
         .hasMessageContaining(NAME + ".1.incr.aof")
-        .hasMessageContaining("the manifest names it");
+        .hasMessageContaining("listed in the manifest");
   }
 
   @Test

@@ -113,11 +113,11 @@ class FileCatchUpTest {
   @Test
   void asksOnceThoughItsRequestIsRepeatedWhileTheFilesAreLookedAt() {
     assertThat(psync()).isEmpty();
-    assertThat(psync()).contains("ERR this connection is a replica's already");
+    assertThat(psync()).contains("ERR this connection is already a replication link");
     assertThat(calls).containsOnlyOnce("readFiles");
     replication.replicas().onBacklog(new BacklogEvent.Covered(SESSION), 1_001);
     assertThat(output.text.toString()).startsWith("+CONTINUE");
-    assertThat(psync()).contains("ERR this connection is a replica's already");
+    assertThat(psync()).contains("ERR this connection is already a replication link");
     byte[] missing = new byte[(int) replication.log().firstOffset()];
     replication.replicas().onBacklog(new BacklogEvent.Piece(SESSION, missing), 1_002);
     assertThat(calls).containsSubsequence("readFiles", "pull", "stop reading", "feed", "wake");

@@ -98,7 +98,7 @@ class MasterLinkTest {
           () -> new MasterInput.SnapshotTarget(keyspace, new SnapshotLoader(keyspace)));
       try (Socket connection = master.accept()) {
         say(connection, HANDSHAKE + SNAPSHOT + "no snapshot at all");
-        assertThat(lost()).startsWith("Failed loading the snapshot of the master");
+        assertThat(lost()).startsWith("Failed to load the snapshot from the master");
         assertThat(isClosed(connection)).isTrue();
       }
     }

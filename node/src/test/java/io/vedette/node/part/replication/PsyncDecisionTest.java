@@ -26,7 +26,7 @@ class PsyncDecisionTest {
     assertThat(decide(A, 1001)).isEqualTo(new PsyncDecision.Continue(1000));
     assertThat(decide(A, 1501)).isEqualTo(new PsyncDecision.Continue(1500));
     assertThat(decide(A, 1000))
-        .isEqualTo(new PsyncDecision.FromFiles(999, "the backlog begins at 1000"));
+        .isEqualTo(new PsyncDecision.FromFiles(999, "the backlog starts at offset 1000"));
     assertThat(decide(A, 1502)).isInstanceOf(PsyncDecision.Full.class);
   }
 

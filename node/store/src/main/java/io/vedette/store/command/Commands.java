@@ -55,7 +55,7 @@ public final class Commands {
   public Commands whileThere(String name, CommandHandler handler) {
     CommandSpec spec = table.find(name);
     if (spec == null || !spec.has(CommandFlag.ABSENT)) {
-      throw new IllegalArgumentException("not absent: " + name);
+      throw new IllegalArgumentException("command is not marked absent: " + name);
     }
     handlers[spec.id()] = handler == null ? ABSENT : handler;
     return this;

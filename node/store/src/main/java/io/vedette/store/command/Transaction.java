@@ -137,7 +137,7 @@ public final class Transaction {
       throw new IllegalStateException("a queued command does not parse", e);
     }
     if (batch.size() != specs.size()) {
-      throw new IllegalStateException(batch.size() + " commands parsed of " + specs.size());
+      throw new IllegalStateException(batch.size() + " commands parsed, expected " + specs.size());
     }
     return batch;
   }

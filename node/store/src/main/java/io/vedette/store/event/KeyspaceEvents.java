@@ -27,7 +27,7 @@ public final class KeyspaceEvents implements KeyListener {
 
         @Override
         public void publish(byte[] channel, byte[] payload) {
-          throw new IllegalStateException("nobody listens");
+          throw new IllegalStateException("there are no subscribers");
         }
       };
 

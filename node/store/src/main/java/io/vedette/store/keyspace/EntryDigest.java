@@ -19,7 +19,7 @@ public final class EntryDigest {
     try {
       return MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-1", e);
+      throw new IllegalStateException("SHA-1 is not available in this JVM", e);
     }
   }
 

@@ -64,7 +64,7 @@ public final class Keyspace {
    */
   public Keyspace(int databases, RandomGenerator random, ExpiryListener expiryListener) {
     if (databases < 1) {
-      throw new IllegalArgumentException("at least one database, not " + databases);
+      throw new IllegalArgumentException("at least one database is required, got " + databases);
     }
     this.databases = new Database[databases];
     this.random = random;

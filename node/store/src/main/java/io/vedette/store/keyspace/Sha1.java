@@ -15,7 +15,7 @@ public final class Sha1 {
       digest.update(bytes, offset, length);
       return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-1", e);
+      throw new IllegalStateException("SHA-1 is not available in this JVM", e);
     }
   }
 }

@@ -77,7 +77,9 @@ public final class SnapshotLoader implements RdbVisitor {
   public void selectDatabase(int index) throws RdbException {
     if (index >= keyspace.databases()) {
       throw new RdbException(
-          "The RDB holds database " + index + ", but there are only " + keyspace.databases());
+          "The RDB contains database "
+              + index
+              + ", but 'databases' is only " + keyspace.databases());
     }
     entries.flush();
     entries = new BulkLoad(keyspace, index);

@@ -62,7 +62,7 @@ public final class Types {
       case LIST -> ListValue.KIND.of(packed);
       case SORTED_SET -> ZSetValue.KIND.of(packed);
       case STRING ->
-          throw new IllegalArgumentException("no collection: " + PackedEntry.form(packed));
+          throw new IllegalArgumentException("not a collection: " + PackedEntry.form(packed));
     };
   }
 

@@ -92,7 +92,7 @@ public final class StreamFiles implements AutoCloseable {
       parts.removeFirst().channel().close();
     }
     if (parts.isEmpty() || !isPassed(parts.getFirst())) {
-      throw new IOException("the append only file begins later");
+      throw new IOException("the append only file starts after the requested offset");
     }
   }
 

@@ -107,7 +107,7 @@ public final class Blackout implements FaultPoints.Network {
       context
           .executor()
           .schedule(
-              () -> promise.tryFailure(new ConnectTimeoutException("no network: a drill")),
+              () -> promise.tryFailure(new ConnectTimeoutException("network disabled by a drill")),
               CONNECT_MS,
               TimeUnit.MILLISECONDS);
     }

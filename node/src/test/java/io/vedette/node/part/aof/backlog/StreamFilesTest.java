@@ -89,7 +89,7 @@ class StreamFilesTest {
   void refusesWhatIsOlderThanTheFiles() {
     assertThatThrownBy(() -> read(START - 1, START + 100))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("begins later");
+        .hasMessageContaining("starts after the requested offset");
   }
 
   @Test

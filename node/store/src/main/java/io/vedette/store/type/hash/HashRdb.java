@@ -171,7 +171,7 @@ public final class HashRdb {
 
   private static void requireEven(int entries) throws RdbException {
     if (entries % 2 != 0) {
-      throw new RdbException("A hash field without its value");
+      throw new RdbException("Hash field without a value");
     }
   }
 

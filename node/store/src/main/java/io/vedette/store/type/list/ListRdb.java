@@ -155,7 +155,7 @@ public final class ListRdb {
           chunks.addLast(listpack, HEAD_BYTES, listpack.length - 1, count);
         }
       } else {
-        throw new RdbException("A list node of unknown kind " + kind);
+        throw new RdbException("Unknown list node type " + kind);
       }
     }
 

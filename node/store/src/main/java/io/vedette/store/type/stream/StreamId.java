@@ -44,7 +44,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
   /** The id after this one; that of {@link #MAX} does not exist. */
   public StreamId next() {
     if (isMax()) {
-      throw new IllegalStateException("nothing follows the last id");
+      throw new IllegalStateException("the maximum stream ID has no successor");
     }
     return seq == -1 ? new StreamId(ms + 1, 0) : new StreamId(ms, seq + 1);
   }
@@ -52,7 +52,7 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
   /** The id before this one; that of {@link #MIN} does not exist. */
   public StreamId previous() {
     if (isZero()) {
-      throw new IllegalStateException("nothing precedes the first id");
+      throw new IllegalStateException("the minimum stream ID has no predecessor");
     }
     return seq == 0 ? new StreamId(ms - 1, -1) : new StreamId(ms, seq - 1);
   }

@@ -173,7 +173,7 @@ public final class ZSetRdb {
     Collector collector = new Collector(limits);
     form.read(bytes, offset, length, collector);
     if (collector.member != null) {
-      throw new RdbException("A zset member without its score");
+      throw new RdbException("Zset member without a score");
     }
     return collector.set;
   }

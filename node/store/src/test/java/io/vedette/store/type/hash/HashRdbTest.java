@@ -103,7 +103,7 @@ class HashRdbTest {
     assertThatThrownBy(
             () -> load(OneValueRdb.of(16, out -> out.stringValue(odd, 0, odd.length)), 100))
         .isInstanceOf(RdbException.class)
-        .hasMessageContaining("without its value");
+        .hasMessageContaining("without a value");
     byte[] cut = HexFormat.ofDelimiter(" ").parseHex("0a 00 00 00 01 00 85 61 02 ff");
     assertThatThrownBy(
             () -> load(OneValueRdb.of(16, out -> out.stringValue(cut, 0, cut.length)), 100))

@@ -167,7 +167,7 @@ class ZSetRdbTest {
     assertThatThrownBy(() -> load(OneValueRdb.of(3, notANumber), 100)).hasMessageContaining("NAN");
     Consumer<RdbWriter> odd = form("0a 00 00 00 01 00 81 61 02 ff");
     assertThatThrownBy(() -> load(OneValueRdb.of(17, odd), 100))
-        .hasMessageContaining("without its score");
+        .hasMessageContaining("without a score");
     Consumer<RdbWriter> noScore = form("0d 00 00 00 02 00 81 61 02 81 62 02 ff");
     assertThatThrownBy(() -> load(OneValueRdb.of(17, noScore), 100)).hasMessageContaining("NAN");
   }
