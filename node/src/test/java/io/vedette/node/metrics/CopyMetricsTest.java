@@ -89,6 +89,6 @@ class CopyMetricsTest {
     CopyFigures replica = copy("", "slave").text("master_link_status", "down");
     assertThat(replica.trouble()).contains("link");
     assertThat(replica.text("master_link_status", "up").trouble()).isEmpty();
-    assertThat(replica.count("loading", 1).trouble()).contains("loads");
+    assertThat(replica.count("loading", 1).trouble()).contains("loading");
   }
 }

@@ -58,7 +58,7 @@ public final class DrillCommand {
 
   void run(Execution x) {
     if (!isEnabled) {
-      throw new CommandError("ERR drills are disabled on this process (enable-drills is no)");
+      throw new CommandError("ERR drills are disabled on this process: enable-drills is no");
     }
     boolean isProven =
         x.session().account() != users.defaultUser()

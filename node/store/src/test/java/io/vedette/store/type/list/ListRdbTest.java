@@ -117,7 +117,7 @@ class ListRdbTest {
             });
     assertThatThrownBy(() -> load(rdb, 1000))
         .isInstanceOf(RdbException.class)
-        .hasMessageContaining("unknown kind 3");
+        .hasMessageContaining("Unknown list node type 3");
   }
 
   private ListValue load(byte[] rdb, int step) throws RdbException {
