@@ -19,9 +19,9 @@ import java.util.Locale;
  */
 enum GrowingTable {
   /** The table of all keys. */
-  KEYS("adding %,d keys", "SET", "key:__rand_int__", "value"),
+  KEYS("%,d keys are added", "SET", "key:__rand_int__", "value"),
   /** That of one hash. */
-  FIELDS("adding %,d fields to a hash", "HSET", "hash", "field:__rand_int__", "value");
+  FIELDS("%,d fields are added to a hash", "HSET", "hash", "field:__rand_int__", "value");
 
   private static final int CONNECTIONS = 4;
   private static final int PIPELINE = 16;

@@ -150,7 +150,7 @@ public final class KeyBench {
     for (double share : PERCENTILES) {
       rows.add(
           Row.ofRounds(
-              String.format(Locale.ROOT, "latency at half load, p%.4g, %,d keys", share * 100, keys),
+              String.format(Locale.ROOT, "wait at half load, p%.4g, %,d keys", share * 100, keys),
               "ms",
               ours.stream().map(waits -> waits.percentileMs(share)).toList(),
               theirs.stream().map(waits -> waits.percentileMs(share)).toList(),

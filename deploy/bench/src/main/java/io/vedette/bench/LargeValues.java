@@ -54,7 +54,7 @@ final class LargeValues {
     compare("ZRANK", 1, List.of("ZRANK", "z", "member:__rand_int__"), rows);
     compare("ZRANGE of 20", 1, List.of("ZRANGE", "z", "-20", "-1"), rows);
     compare("HSET", 1, List.of("HSET", "h", "member:__rand_int__", "value"), rows);
-    compare("SUNIONSTORE of two sets of 10,000", 2_000, List.of("SUNIONSTORE", "c", "a", "b"), rows);
+    compare("SUNIONSTORE of two of 10,000", 2_000, List.of("SUNIONSTORE", "c", "a", "b"), rows);
   }
 
   private static String member(int i) {

@@ -84,7 +84,7 @@ public final class MemoryBench {
     }
     rows.add(
         Row.ofTurns(
-            "SET with eviction, server CPU",
+            "SET that evicts, server CPU",
             "us/op",
             rounds,
             () -> set(vedette, requests),
@@ -104,7 +104,7 @@ public final class MemoryBench {
     CacheLoad load = new CacheLoad(pages);
     rows.add(
         new Row(
-            "hit ratio, Zipf distribution",
+            "found by Zipf's law",
             "%",
             100 * load.hitRatio(vedette, 2 * pages),
             100 * load.hitRatio(redis, 2 * pages),
@@ -125,7 +125,7 @@ public final class MemoryBench {
     long bound = (long) (RESIDENT_FACTOR * limitMib * MIB) + RESIDENT_BYTES;
     rows.add(
         new Row(
-            "peak RSS, maxmemory " + limitMib + " MiB",
+            "resident at most, maxmemory " + limitMib + " MiB",
             "MiB",
             (double) MemoryPlot.max(ours) / MIB,
             (double) MemoryPlot.max(theirs) / MIB,

@@ -102,13 +102,13 @@ public final class ScriptBench {
       List<String> limiterCall =
           List.of("EVALSHA", limiter, "1", "limit:__rand_int__", "__rand_int__", "__rand_int__");
       calls("EVALSHA of a GET", vedette, redis, 1, 1.1, getCall);
-      calls("EVALSHA of a GET, pipeline of 16", vedette, redis, PIPELINE, 1, getCall);
+      calls("the same, pipeline of 16", vedette, redis, PIPELINE, 1, getCall);
       calls("rate limiter", vedette, redis, 1, 1, limiterCall);
-      calls("rate limiter, pipeline of 16", vedette, redis, PIPELINE, 1, limiterCall);
+      calls("the same, pipeline of 16", vedette, redis, PIPELINE, 1, limiterCall);
       times("ten million additions", toVedette, toRedis, client -> timeMs(client, ADDITIONS, ""));
       String json = json();
       times(
-          String.format(Locale.ROOT, "cjson, %d kB decode and encode", json.length() / 1000),
+          String.format(Locale.ROOT, "cjson, %d kB there and back", json.length() / 1000),
           toVedette,
           toRedis,
           client -> timeMs(client, JSON, json) / JSON_PASSES);
@@ -231,7 +231,7 @@ public final class ScriptBench {
 
   private void held(Contender vedette, Contender redis, RespClient toVedette, RespClient toRedis)
       throws IOException {
-    String name = String.format(Locale.ROOT, "scripts cached after %,d EVALs", MANY_SCRIPTS);
+    String name = String.format(Locale.ROOT, "scripts kept of %,d by EVAL", MANY_SCRIPTS);
     progress.accept(name);
     rows.add(
         new Row(name, "", kept(vedette, toVedette), kept(redis, toRedis), Bound.atMost(MOST_KEPT)));
