@@ -185,7 +185,7 @@ class PortAccessIT {
 
   private static String who(String unknown, String guest) {
     if (unknown.equals("NOAUTH") && guest.equals("NOPERM")) {
-      return "users with leave";
+      return "users with permission";
     }
     boolean isAbsent = guest.equals("unknown");
     return isAbsent || guest.equals("DEBUG") ? "nobody" : "anybody";
