@@ -70,8 +70,9 @@ public final class NodeMain {
           """
           usage: vedette proxy --config FILE [--DIRECTIVE VALUE]...
 
-          Lets clients use a database as if it were one server. FILE must say name, control-port and
-          sentinels; docs/CONFIGURATION.md has all directives.""";
+          Runs a proxy, which lets clients use a sharded database as a single Redis server. FILE
+          must set name, control-port and sentinels. See docs/CONFIGURATION.md for all
+          directives.""";
     };
   }
 }

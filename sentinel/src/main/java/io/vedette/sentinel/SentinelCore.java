@@ -319,7 +319,7 @@ public final class SentinelCore {
       diskStalled = !diskStalled;
       out.emit(
           diskStalled ? "+disk-stalled" : "-disk-stalled",
-          diskStalled ? "#no votes: " + writeAhead.stall(nowMs) : "#votes again");
+          diskStalled ? "#voting suspended: " + writeAhead.stall(nowMs) : "#voting resumed");
     }
   }
 
@@ -349,7 +349,7 @@ public final class SentinelCore {
             });
     if (balancing.isDue(isBusy, nowMs)) {
       Optional<String> refusal = requestReshard(Resharding.SAME, nowMs);
-      out.emit(refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("slots move"));
+      out.emit(refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("rebalancing started"));
     }
   }
 

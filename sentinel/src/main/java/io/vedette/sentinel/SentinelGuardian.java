@@ -210,9 +210,9 @@ final class SentinelGuardian {
 
   private Behavior<Void> sentinelEnded(ActorSystem<?> system) {
     IllegalStateException ended =
-        new IllegalStateException("the sentinel can no longer keep its promises on disk");
+        new IllegalStateException("the sentinel can no longer persist its votes to disk");
     if (!ready.completeExceptionally(ended)) {
-      LoggerFactory.getLogger("Sentinel").error("{}; the process ends", ended.getMessage());
+      LoggerFactory.getLogger("Sentinel").error("Exiting: {}", ended.getMessage());
     }
     return Behaviors.stopped();
   }

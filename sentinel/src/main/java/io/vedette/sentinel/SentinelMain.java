@@ -86,9 +86,10 @@ public final class SentinelMain {
         """
         usage: vedette sentinel --config FILE [--DIRECTIVE VALUE]...
 
-        Watches over the copies of a database and appoints their masters. FILE must say name,
-        control-port, sentinels and dir; docs/CONFIGURATION.md has all directives. With a
-        sentinel.conf of Redis's sentinels it watches over the Redis masters that are named there.""");
+        Runs a sentinel, which monitors the shards of a database and fails over their masters.
+        FILE must set name, control-port, sentinels and dir. See docs/CONFIGURATION.md for all
+        directives. If FILE is a Redis sentinel.conf, the sentinel monitors the Redis masters
+        listed in it.""");
   }
 
   /** Whether SHUTDOWN or a signal ended the process, and not a failure. */
@@ -192,7 +193,7 @@ public final class SentinelMain {
     if (Files.exists(file)) {
       String id = Files.readString(file).strip();
       if (!id.matches("[0-9a-f]{" + 2 * ID_BYTES + "}")) {
-        throw new IOException(file + " does not hold a sentinel's id");
+        throw new IOException(file + " does not contain a valid sentinel ID");
       }
       return id;
     }

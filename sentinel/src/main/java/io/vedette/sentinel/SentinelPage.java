@@ -153,10 +153,10 @@ final class SentinelPage implements PageSource {
         found ->
             answer.complete(
                 switch (found) {
-                  case STARTED -> WebAnswer.text(200, "it begins");
-                  case IN_PROGRESS -> WebAnswer.text(409, "a failover is under way already");
-                  case NO_GOOD_REPLICA -> WebAnswer.text(409, "no replica can take over now");
-                  case UNKNOWN_SHARD -> WebAnswer.text(404, "there is no such shard");
+                  case STARTED -> WebAnswer.text(200, "handover started");
+                  case IN_PROGRESS -> WebAnswer.text(409, "a failover is already in progress");
+                  case NO_GOOD_REPLICA -> WebAnswer.text(409, "no suitable replica to promote");
+                  case UNKNOWN_SHARD -> WebAnswer.text(404, "no such shard");
                 }));
     return answer;
   }

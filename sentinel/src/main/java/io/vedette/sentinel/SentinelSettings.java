@@ -103,7 +103,7 @@ public final class SentinelSettings {
     settings.values.load(CommandLine.parse(arguments).read(System.in));
     for (Directive<?> needed : List.of(NAME, CONTROL_PORT, SENTINELS, DIR)) {
       if (settings.values.isDefault(needed)) {
-        throw new ConfigException("the directive '" + needed.name() + "' is missing");
+        throw new ConfigException("the required directive '" + needed.name() + "' is missing");
       }
     }
     return settings;

@@ -91,7 +91,7 @@ final class SentinelWorldAdapter implements SentinelActor.World {
       case Effect.Explain(String text) -> LOG.info("{}", text);
       case Effect.DownMember(Endpoint control) -> membership.down(control);
       case Effect.Persist persist ->
-          throw new IllegalArgumentException("not for the world: " + persist);
+          throw new IllegalArgumentException("unexpected persistence effect: " + persist);
     }
   }
 

@@ -34,9 +34,9 @@ final class Arrivals {
           }
         }
       }
-      LOG.info("{} clients have come over with their connections", count);
+      LOG.info("Received {} client connections from the previous proxy process", count);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("after {} clients no more come over with their connections", count, e);
+      LOG.warn("Connection handoff from the previous proxy process failed after {} clients", count, e);
     }
   }
 
@@ -46,7 +46,7 @@ final class Arrivals {
       port.adopt(client);
       return true;
     } catch (IOException | RuntimeException e) {
-      LOG.warn("a client does not come over with its connection", e);
+      LOG.warn("Cannot take over a client connection from the previous proxy process", e);
       hangUp(client);
       return false;
     }

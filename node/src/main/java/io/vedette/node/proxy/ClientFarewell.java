@@ -50,7 +50,8 @@ final class ClientFarewell {
     try {
       client.move(way);
     } catch (IOException e) {
-      LOG.warn("the other process takes no connections any more: {}", e.getMessage());
+      LOG.warn("Connection handoff to the new proxy process failed; the remaining clients must"
+              + " reconnect: {}", e.getMessage());
       way = null;
     }
   }

@@ -99,7 +99,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
     port.onTopology(published);
     getContext()
         .getLog()
-        .info("topology {} of {} shards", published.version(), published.shards().size());
+        .info("Received topology {} with {} shards", published.version(), published.shards().size());
     announce();
   }
 

@@ -57,7 +57,7 @@ public record ProxyConfig(
     bind = List.copyOf(bind);
     sentinels = List.copyOf(sentinels);
     if (eventLoops < 1 || databases < 1 || parkTimeoutMs < 1 || parkMaxBytes < 0) {
-      throw new IllegalArgumentException("proxy configuration out of range");
+      throw new IllegalArgumentException("a proxy configuration value is out of range");
     }
   }
 }

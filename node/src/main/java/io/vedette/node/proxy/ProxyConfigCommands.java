@@ -99,11 +99,13 @@ final class ProxyConfigCommands {
     } else if (names.size() == 1 && DatabaseSize.NAMES.contains(names.getFirst())) {
       size.set(call, names.getFirst(), pairs.getLast());
     } else if (names.stream().anyMatch(DatabaseSize.NAMES::contains)) {
-      call.error("ERR CONFIG SET of the size of the database: set one at a time");
+      call.error("ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
+              + " parameters: set one at a time");
     } else if (ours == names.size()) {
       change(call, pairs);
     } else if (ours > 0) {
-      call.error("ERR CONFIG SET of directives of the proxy and of the nodes: set them apart");
+      call.error("ERR CONFIG SET cannot combine proxy directives with node directives: set them"
+              + " in separate commands");
     } else if (names.stream().anyMatch(GUARDED::contains)) {
       call.error("ERR CONFIG SET failed - can't set protected config through the proxy");
     } else {
@@ -159,12 +161,12 @@ final class ProxyConfigCommands {
         call.out(),
         "config",
         "GET <pattern> [<pattern> ...]",
-        "    The directives that match, with their values.",
+        "    Return parameters matching the glob-like <pattern> and their values.",
         "SET <directive> <value> [<directive> <value> ...]",
-        "    Change directives of the proxy, or of all nodes.",
+        "    Set directives on this proxy or on all nodes.",
         "RESETSTAT",
-        "    Start the counts of INFO again.",
+        "    Reset statistics reported by the INFO command.",
         "REWRITE",
-        "    Have every node write the present values into its configuration file.");
+        "    Rewrite the configuration file of every node with the current values.");
   }
 }

@@ -106,7 +106,7 @@ public final class ProxyDirectives {
     values.load(line(arguments).read(System.in));
     for (Directive<?> needed : List.of(NAME, CONTROL_PORT)) {
       if (values.isDefault(needed)) {
-        throw new ConfigException("the directive '" + needed.name() + "' is missing");
+        throw new ConfigException("the required directive '" + needed.name() + "' is missing");
       }
     }
     SentinelSearch.check(values, SENTINELS);

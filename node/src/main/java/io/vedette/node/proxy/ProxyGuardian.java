@@ -103,7 +103,7 @@ public final class ProxyGuardian {
         String.join(" ", config.bind()),
         port.port(),
         config.control(),
-        former.map(process -> ", in the place of " + process).orElse(""));
+        former.map(process -> ", replacing " + process).orElse(""));
     List<Executor> threads = new ArrayList<>(port.threads());
     threads.add(wire.thread());
     Watchdog.ofProcess().watch(threads, values.get(Watchdog.EXIT));
@@ -127,7 +127,7 @@ public final class ProxyGuardian {
     if (wire.hasYielded()) {
       web.close();
       port.closeAfterSuccession();
-      LOG.info("all clients have gone to the process that took over");
+      LOG.info("Handoff to the new proxy process is complete");
       // The cluster's members know that one under this process's address by now.
       Runtime.getRuntime().halt(0);
     }

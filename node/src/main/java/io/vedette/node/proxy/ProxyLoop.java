@@ -65,8 +65,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   private CommandBatch batch = new CommandBatch().sharesLongValues();
 
   private final Runnable flushTask = this::flush;
-  private final Runnable tickTask = new Recurring("the proxy's tick", this::tick);
-  private final Runnable probe = new Recurring("a look at the ways to the shards", this::probe);
+  private final Runnable tickTask = new Recurring("proxy timer", this::tick);
+  private final Runnable probe = new Recurring("upstream connection probe", this::probe);
   private long probeAgainMs;
   private volatile boolean hasClients;
 
@@ -274,7 +274,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public Runnable after(long delayMs, Runnable task) {
-    Runnable guarded = new Recurring("what was put off", task);
+    Runnable guarded = new Recurring("delayed proxy task", task);
     Future<?> later =
         loop.schedule(
             () -> {
@@ -340,7 +340,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private void letClientsGo(ClientFarewell farewell, Promise<Void> gone) {
     clock();
-    new Recurring("letting clients go", () -> farewell.tick(clients, core.nowMs())).run();
+    new Recurring("client connection handoff", () -> farewell.tick(clients, core.nowMs())).run();
     if (clients.isEmpty()) {
       gone.trySuccess(null);
     } else {

@@ -16,23 +16,22 @@ final class ProxyMetrics {
    */
   static void tell(
       MetricSet out, ProxyFacts facts, Topology topology, long parkedBytes, FamilyTimes times) {
-    out.gauge("vedette_proxy_connected_clients", "Clients", facts.clients().count());
-    out.gauge("vedette_proxy_max_clients", "maxclients", facts.clients().maxClients());
+    out.gauge("vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
+    out.gauge("vedette_proxy_max_clients", "Maximum number of clients (maxclients)", facts.clients().maxClients());
     out.counter(
         "vedette_proxy_connections_received_total",
-        "Connections accepted",
+        "Total number of client connections accepted",
         facts.clients().accepted());
     out.counter(
-        "vedette_proxy_rejected_connections_total", "Connections refused", facts.rejected().sum());
-    out.counter("vedette_proxy_commands_total", "Commands of clients", facts.commands().sum());
-    out.gauge("vedette_proxy_parked_bytes", "Commands that wait for a master", parkedBytes);
-    out.gauge("vedette_proxy_shards", "Shards that it knows", topology.shards().size());
+        "vedette_proxy_rejected_connections_total", "Total number of client connections rejected", facts.rejected().sum());
+    out.counter("vedette_proxy_commands_total", "Total number of commands received from clients", facts.commands().sum());
+    out.gauge("vedette_proxy_parked_bytes", "Size in bytes of the commands queued until a master is available", parkedBytes);
+    out.gauge("vedette_proxy_shards", "Number of shards in the proxy's topology", topology.shards().size());
     out.gauge(
-        "vedette_proxy_topology_epoch", "Of the topology it goes by", topology.version().epoch());
+        "vedette_proxy_topology_epoch", "Epoch of the proxy's current topology", topology.version().epoch());
     times.tell(
         out,
         "vedette_proxy_command_duration_seconds",
-        "How long clients waited for what shards answered, by what it works on; estimated from"
-            + " samples");
+        "Latency of commands forwarded to shards, by command family (estimated from samples)");
   }
 }

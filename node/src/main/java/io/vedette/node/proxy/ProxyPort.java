@@ -260,7 +260,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** Why clients would have to wait; empty if they would not. From any thread. */
   public List<String> troubles() {
-    return topology.isNone() ? List.of("the proxy has heard of no masters yet") : List.of();
+    return topology.isNone() ? List.of("the proxy has not received the topology yet") : List.of();
   }
 
   /** Adds the proxy's figures, and completes when that is done. From any thread. */
@@ -311,7 +311,7 @@ public final class ProxyPort implements AutoCloseable {
         close(FAREWELL_MS, IDLE_OVER_MS, way);
         return;
       } catch (IOException e) {
-        LOG.warn("clients have to connect again: {}", e.getMessage());
+        LOG.warn("Cannot hand connections over to the new proxy process; clients must reconnect: {}", e.getMessage());
       }
     }
     close(FAREWELL_MS, IDLE_OVER_MS, null);

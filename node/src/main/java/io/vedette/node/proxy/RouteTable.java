@@ -64,7 +64,7 @@ final class RouteTable {
       CommandSpec spec = table.byId(id);
       routes[id] = routeOf(spec);
       if (routes[id].goesByKeys() && spec.keySpecs().isEmpty()) {
-        throw new IllegalStateException(spec + " has no keys to be routed by");
+        throw new IllegalStateException(spec + " has no keys to route by");
       }
       queueModes[id] = QueueMode.of(spec, routes[id]);
     }

@@ -124,7 +124,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       limit += n;
       takeReplies();
     } catch (ProtocolException e) {
-      LOG.warn("{} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
+      LOG.warn("Protocol error from {} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
       channel.close();
     } finally {
       bytes.release();
@@ -148,7 +148,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       reply.copyTo(reply.length(), in, limit, more);
       limit += more;
       if (!lane.onReply(reply)) {
-        throw new ProtocolException("a reply to nothing");
+        throw new ProtocolException("received a reply with no pending request");
       }
       reply.release();
     }
@@ -181,7 +181,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       if (!ready && in[from] != '>') {
         onHandshakeReply(from, end);
       } else if (!lane.onReply(in, from, end)) {
-        throw new ProtocolException("a reply to nothing");
+        throw new ProtocolException("received a reply with no pending request");
       }
     }
     start = 0;
@@ -198,7 +198,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       refused = true;
     } else if (!isOfUse) {
       String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);
-      LOG.info("{} at {} refused this proxy: {}", target.shard(), target.endpoint(), error);
+      LOG.info("{} at {} rejected this proxy's connection: {}", target.shard(), target.endpoint(), error);
       channel.close();
       return;
     }
@@ -248,7 +248,7 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof IOException)) {
-      LOG.warn("closing the connection to {} at {}", target.shard(), target.endpoint(), cause);
+      LOG.warn("Closing the upstream connection to {} at {} after an error", target.shard(), target.endpoint(), cause);
     }
     context.close();
   }

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  */
 final class SizeCommands {
   private static final String SILENT =
-      "ERR no sentinel answers: the size of the database is theirs";
+      "ERR no sentinel is reachable, and the sentinels manage the number of shards and replicas";
 
   private final ProxyCore core;
   private final ProxySettings settings;

@@ -63,11 +63,11 @@ final class TakeOver {
   void complete(ProxyPort port, ProxyWeb web) throws IOException {
     if (!port.awaitMasters(MASTERS_MS)) {
       throw new IOException(
-          "no connection to all masters in "
+          "takeover canceled: could not connect to all masters within "
               + MASTERS_MS / 1000
               + " s: process "
               + former.pid()
-              + " goes on");
+              + " keeps running");
     }
     port.listenInPlaceOfAnother();
     web.listen(true);

@@ -24,7 +24,7 @@ public final class PasswordHash {
       sha256.update(data, offset, length);
       return new PasswordHash(sha256.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
   }
 

@@ -123,7 +123,7 @@ public final class Users {
 
   private String take(String[] words, TreeMap<String, User> loaded) {
     if (!words[0].equals("user") || words.length < 2) {
-      return "should start with the word user and a name";
+      return "should start with user keyword followed by the username";
     }
     if (loaded.containsKey(words[1])) {
       return "Duplicate user '" + words[1] + "' found";

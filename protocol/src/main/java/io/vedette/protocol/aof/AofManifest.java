@@ -91,7 +91,7 @@ public record AofManifest(
    */
   public AofManifest withBase(AofFile newBase, int incrementsThatStay) {
     if (newBase.kind() != AofFile.Kind.BASE || newBase.sequence() <= lastBaseSequence) {
-      throw new IllegalArgumentException("no next base: " + newBase);
+      throw new IllegalArgumentException("invalid new base file: " + newBase);
     }
     int replaced = increments.size() - incrementsThatStay;
     List<AofFile> old = new ArrayList<>(history);

@@ -156,7 +156,7 @@ final class AofManifestText {
 
   private AofManifest manifest() throws AofException {
     if (base == null && increments.isEmpty() && history.isEmpty()) {
-      throw new AofException("Found an AOF manifest that names no file");
+      throw new AofException("The AOF manifest does not list any file");
     }
     return new AofManifest(
         Optional.ofNullable(base),

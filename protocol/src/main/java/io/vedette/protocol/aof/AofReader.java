@@ -50,14 +50,14 @@ public final class AofReader {
               whole.fileBytes(),
               new byte[0],
               whole.streamOffset(),
-              "no content from position " + whole.fileBytes() + " to the end");
+              "the file contains only zeros from position " + whole.fileBytes() + " to the end");
       case AofEnd.Damaged damage
           when tail.isHalfWritten(source, damage.intactBytes(), damage.streamOffset()) ->
           new AofEnd.Torn(
               damage.intactBytes(),
               damage.closingLine(),
               damage.streamOffset(),
-              "only parts of the last block were written");
+              "the last block was only partially written");
       default -> end;
     };
   }

@@ -190,11 +190,11 @@ public final class AofScanner {
   private void completeCommand(long start, long end) {
     boolean opens = skipper.kind() == CommandSkipper.Kind.MULTI;
     if (opens && inTransaction) {
-      damaged(start, "a MULTI inside of a transaction");
+      damaged(start, "nested MULTI");
       return;
     }
     if (skipper.kind() == CommandSkipper.Kind.EXEC && !inTransaction) {
-      damaged(start, "an EXEC without its MULTI");
+      damaged(start, "EXEC without MULTI");
       return;
     }
     if (opens && !pastWanted) {
@@ -218,11 +218,11 @@ public final class AofScanner {
     if (limit - at >= AnnotationLine.WORD_BYTES
         && form == Form.PLAIN
         && AnnotationLine.isOurs(buffer, at)) {
-      damaged(base + at, "a checksum or history line, but the file does not begin with one");
+      damaged(base + at, "checksum or history annotation in a file that does not start with one");
       return false;
     }
     if (length == AnnotationLine.ENDLESS) {
-      damaged(base + at, "an annotation without end");
+      damaged(base + at, "unterminated annotation");
       return false;
     }
     return length != AnnotationLine.INCOMPLETE
@@ -234,7 +234,7 @@ public final class AofScanner {
     switch (line) {
       case null -> {
         if (form == Form.CHECKSUMMED) {
-          damaged(start, "an unknown or malformed annotation");
+          damaged(start, "unknown or malformed annotation");
           return false;
         }
       }
@@ -247,7 +247,7 @@ public final class AofScanner {
           closedOffset = streamOffset;
         }
         if (history.streamOffset() != streamOffset) {
-          damaged(start, "a history at offset " + history.streamOffset() + ", not " + streamOffset);
+          damaged(start, "history annotation has replication offset " + history.streamOffset() + ", expected " + streamOffset);
           return false;
         }
         parts.annotation(start, start + length, streamOffset);
@@ -272,7 +272,7 @@ public final class AofScanner {
           start,
           String.format(
               Locale.ROOT,
-              "a wrong checksum for bytes %d to %d: expected %016x, got %016x",
+              "wrong checksum for bytes %d to %d: expected %016x, got %016x",
               closedAt,
               start,
               line.crc(),
@@ -280,7 +280,7 @@ public final class AofScanner {
       return false;
     }
     if (line.streamOffset() != streamOffset) {
-      damaged(start, "a checksum at offset " + line.streamOffset() + ", not " + streamOffset);
+      damaged(start, "checksum annotation has replication offset " + line.streamOffset() + ", expected " + streamOffset);
       return false;
     }
     if (hold != null && hold.position() >= closedAt) {
@@ -323,7 +323,7 @@ public final class AofScanner {
       int from = (int) (closedAt - base);
       long found = BlockSearch.find(buffer, from, limit, closedAt, closedOffset);
       if (found >= 0) {
-        damaged(base + at, "damage before the block that ends at position " + found);
+        damaged(base + at, "corrupt data before the block that ends at position " + found);
       }
     }
   }
@@ -362,10 +362,10 @@ public final class AofScanner {
 
   private String tornBecause(boolean holds, boolean ended) {
     if (holds && pastWanted) {
-      return "what follows is later than wanted";
+      return "the remaining commands are past the requested stop point";
     }
     if (holds && ended) {
-      return "reached the end before the EXEC of a MULTI";
+      return "reached the end of the file before reading EXEC for MULTI";
     }
     return ended ? "the last block has no checksum" : "the last block or command is incomplete";
   }

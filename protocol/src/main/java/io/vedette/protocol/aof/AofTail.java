@@ -61,7 +61,7 @@ record AofTail(long contentBytes, Kind kind) {
     for (long at = position; target.hasRemaining(); ) {
       int count = source.read(target, at);
       if (count < 0) {
-        throw new IOException("the file has become shorter while it was read");
+        throw new IOException("the file was truncated while it was being read");
       }
       at += count;
     }

@@ -60,7 +60,7 @@ final class CommandSkipper {
         return step;
       }
       if (announced < 1) {
-        return malformed(0, "a command without arguments");
+        return malformed(0, "empty command");
       }
       argumentsLeft = announced;
       nameNext = true;
@@ -78,7 +78,7 @@ final class CommandSkipper {
       }
       if (bytes[end] != '\r' || bytes[end + 1] != '\n') {
         int wrong = bytes[end] == '\r' ? end + 1 : end;
-        return malformed(wrong - start, "an argument that does not end where it should");
+        return malformed(wrong - start, "argument is not terminated by CRLF");
       }
       if (nameNext) {
         nameNext = false;
@@ -111,20 +111,20 @@ final class CommandSkipper {
       digits++;
       i++;
       if (number > most) {
-        return malformed(at - start, "a length beyond the limit of " + most);
+        return malformed(at - start, "length exceeds the limit of " + most);
       }
     }
     if (i == limit) {
       return Step.MORE;
     }
     if (bytes[i] != '\r' || digits == 0) {
-      return malformed(i - start, "a length that is no number");
+      return malformed(i - start, "length is not a valid number");
     }
     if (i + 1 == limit) {
       return Step.MORE;
     }
     if (bytes[i + 1] != '\n') {
-      return malformed(i + 1 - start, "a length that is no number");
+      return malformed(i + 1 - start, "length is not a valid number");
     }
     announced = (int) number;
     headerEnd = i + 2;

@@ -80,11 +80,11 @@ public record LostWritesHead(
     Map<String, String> values = new HashMap<>();
     String[] lines = new String(file, StandardCharsets.ISO_8859_1).split("\r\n", -1);
     if (!lines[0].startsWith(FORMAT)) {
-      throw new AofException("it does not begin with " + FORMAT.strip());
+      throw new AofException("the file does not start with " + FORMAT.strip());
     }
     String version = lines[0].substring(FORMAT.length());
     if (!version.equals(VERSION)) {
-      throw new AofException("it has version " + version + "; this release reads " + VERSION);
+      throw new AofException("the file has format version " + version + "; this release reads version " + VERSION);
     }
     for (int i = 1; i < lines.length && lines[i].startsWith("#"); i++) {
       int blank = lines[i].indexOf(' ');
@@ -102,7 +102,7 @@ public record LostWritesHead(
           Long.parseLong(values.getOrDefault("writes", "")),
           Long.parseLong(values.getOrDefault("missing-bytes", "")));
     } catch (DateTimeException | NumberFormatException e) {
-      throw new AofException("its head is damaged: " + e.getMessage());
+      throw new AofException("the file header is corrupt: " + e.getMessage());
     }
   }
 }

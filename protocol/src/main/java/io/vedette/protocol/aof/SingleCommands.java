@@ -64,7 +64,7 @@ public final class SingleCommands implements AofVisitor {
   private int selected(int command) throws AofException {
     String number = text(command, 1);
     if (!number.matches("\\d{1,5}")) {
-      throw new AofException("SELECT of a database that is no number");
+      throw new AofException("SELECT with a database index that is not a number");
     }
     return Integer.parseInt(number);
   }

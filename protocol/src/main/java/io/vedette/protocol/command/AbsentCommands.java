@@ -14,15 +14,15 @@ public final class AbsentCommands {
   private static final String NO_CLUSTER = "ERR This instance has cluster support disabled";
 
   /** Why streams do not recognize an entry that is added a second time. */
-  public static final String NO_PRODUCERS = "streams keep no ids of their producers here";
+  public static final String NO_PRODUCERS = "idempotent stream producers are not implemented";
 
   private static final Set<String> OF_PRODUCERS = Set.of("xcfgset", "xidmprecord");
   private static final Map<String, String> REASONS = new HashMap<>();
 
   static {
     OF_PRODUCERS.forEach(name -> REASONS.put(name, NO_PRODUCERS));
-    REASONS.put("module", "this server loads no modules");
-    REASONS.put("migrate", "this server sends no keys to others; DUMP and RESTORE do");
+    REASONS.put("module", "this server cannot load modules");
+    REASONS.put("migrate", "use DUMP and RESTORE to copy keys to another server");
   }
 
   private AbsentCommands() {}

@@ -44,7 +44,7 @@ final class CommandIndex {
   private void add(CommandSpec spec) {
     byte[] name = spec.ownName().getBytes(StandardCharsets.US_ASCII);
     if (find(name, 0, name.length) != null) {
-      throw new IllegalArgumentException("command twice in the table: " + spec);
+      throw new IllegalArgumentException("duplicate command in the command table: " + spec);
     }
     long head = head(name, 0, name.length);
     long tail = tail(name, 0, name.length, head);

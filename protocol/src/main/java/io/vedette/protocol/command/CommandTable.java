@@ -87,7 +87,7 @@ public final class CommandTable {
     private static CommandTable load() {
       try (InputStream in = CommandTable.class.getResourceAsStream(RESOURCE)) {
         if (in == null) {
-          throw new IllegalStateException("the program lacks its resource " + RESOURCE);
+          throw new IllegalStateException("missing classpath resource " + RESOURCE);
         }
         return parse(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
       } catch (IOException e) {

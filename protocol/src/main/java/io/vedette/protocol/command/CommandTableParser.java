@@ -51,13 +51,13 @@ final class CommandTableParser {
 
   private void add(List<String> columns) {
     if (columns.size() != COLUMNS) {
-      throw new IllegalArgumentException(columns.size() + " columns for " + COLUMNS);
+      throw new IllegalArgumentException(columns.size() + " columns, expected " + COLUMNS);
     }
     String name = columns.get(0);
     int bar = name.indexOf('|');
     CommandSpec container = bar < 0 ? null : containers.get(name.substring(0, bar));
     if (bar >= 0 && container == null) {
-      throw new IllegalArgumentException(name + " before its container");
+      throw new IllegalArgumentException(name + " is listed before its container command");
     }
     CommandSpec spec =
         new CommandSpec(
@@ -99,7 +99,7 @@ final class CommandTableParser {
     for (String word : words(column)) {
       Integer bit = known.get(word);
       if (bit == null) {
-        throw new IllegalArgumentException("unknown word " + word);
+        throw new IllegalArgumentException("unknown keyword " + word);
       }
       bits |= bit;
     }
@@ -115,7 +115,7 @@ final class CommandTableParser {
           && keys.getLast().place() instanceof KeyPlace.Range before
           && spec.place() instanceof KeyPlace.Range range
           && before.last() + 1 != range.first()) {
-        throw new IllegalArgumentException("gap between keys: " + column);
+        throw new IllegalArgumentException("gap between key positions: " + column);
       }
       keys.add(spec);
     }

@@ -49,7 +49,7 @@ public final class Directives {
 
   private static void add(Map<String, Directive<?>> names, String name, Directive<?> directive) {
     if (names.put(name, directive) != null) {
-      throw new IllegalArgumentException("directive twice: " + name);
+      throw new IllegalArgumentException("duplicate directive: " + name);
     }
   }
 

@@ -28,14 +28,14 @@ public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>
               .orElseThrow(
                   () ->
                       new InvalidValueException(
-                          "the policy of user '"
+                          "invalid policy for user '"
                               + user
-                              + "' is '"
+                              + "': '"
                               + word
-                              + "', and must be one of the following: "
+                              + "' must be one of the following: "
                               + ConfirmPolicy.words()));
       if (policies.put(user, policy) != null) {
-        throw new InvalidValueException("user '" + user + "' is named twice");
+        throw new InvalidValueException("user '" + user + "' is listed more than once");
       }
     }
     return Collections.unmodifiableMap(policies);

@@ -29,7 +29,7 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
             .setup()
             .get(LoopDispatchers.class)
             .orElseThrow(
-                () -> new IllegalStateException("actor system was made without LoopDispatchers"));
+                () -> new IllegalStateException("the actor system was created without LoopDispatchers"));
     loop = loops.loop(config.getInt(LOOP));
   }
 

@@ -19,7 +19,7 @@ final class MemberTlsAdapter implements SSLEngineProvider {
     try {
       return tls.engine(isCaller);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no TLS 1.3 with P-256", e);
+      throw new IllegalStateException("this Java runtime does not support TLS 1.3 with P-256", e);
     }
   }
 

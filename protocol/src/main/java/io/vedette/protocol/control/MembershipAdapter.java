@@ -172,7 +172,7 @@ public final class MembershipAdapter {
 
   private Void failed(Throwable cause) {
     if (!thread.isShutdown()) {
-      LOG.warn("cannot become a member yet: {}", cause.toString());
+      LOG.warn("Cannot join the cluster membership yet, will retry: {}", cause.toString());
       again(MEMBER_MS);
     }
     return null;
@@ -232,7 +232,7 @@ public final class MembershipAdapter {
   private void follow(MemberSystemAdapter member, List<Word> words) {
     boolean isMember = member.isMember();
     if (isMember && !isToldMember) {
-      LOG.info("this process is a member of its cluster");
+      LOG.info("Joined the cluster membership");
     }
     isToldMember = isMember;
     if (isMember && plan.isLeading(words) && member.isAnybodyWaiting()) {
@@ -245,7 +245,7 @@ public final class MembershipAdapter {
       case Step.Join(Endpoint through) -> member.join(through);
       case Step.JoinAny() -> member.joinAny(sentinels);
       case Step.BeginAnew() -> {
-        LOG.info("the others do not count this process as a member any more: it joins anew");
+        LOG.info("This process was removed from the cluster membership; rejoining");
         end();
       }
     }
@@ -267,7 +267,7 @@ public final class MembershipAdapter {
     system = Optional.empty();
     try {
       if (ending.isPresent() && !ending.get().end()) {
-        LOG.warn("the former membership does not end");
+        LOG.warn("Timed out shutting down the previous cluster membership");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -63,8 +63,8 @@ public final class SentinelSearch {
       throws ConfigException {
     if (config.get(sentinels).isEmpty() && config.get(ControlDirectives.JOIN).isEmpty()) {
       throw new ConfigException(
-          "'sentinels' is required: the control addresses of all sentinels; or 'join', with the name"
-              + " of a host that has a member");
+          "either 'sentinels' (the control addresses of all sentinels) or 'join' (a host"
+              + " that runs a cluster member) is required");
     }
     parse(config.get(sentinels), sentinels.name());
     members(config.get(ControlDirectives.JOIN));
@@ -128,7 +128,7 @@ public final class SentinelSearch {
         return found;
       } catch (IOException e) {
         if (!remembered.isEmpty()) {
-          LOG.info("no member answers yet; the sentinels are those of last time: {}", remembered);
+          LOG.info("No cluster member is reachable yet; using the last known sentinels: {}", remembered);
           return remembered;
         }
         if (System.nanoTime() > endNs || e instanceof Inquiry.RefusedException) {
@@ -172,7 +172,7 @@ public final class SentinelSearch {
     }
     throw refusal != null
         ? refusal
-        : new IOException("no member answers: " + String.join("; ", failures));
+        : new IOException("no cluster member is reachable: " + String.join("; ", failures));
   }
 
   private List<Endpoint> remembered() throws IOException {
@@ -182,7 +182,7 @@ public final class SentinelSearch {
     try {
       return Files.readAllLines(file.get()).stream().map(Endpoint::parse).toList();
     } catch (IllegalArgumentException e) {
-      throw new IOException(file.get() + " does not hold addresses: " + e.getMessage(), e);
+      throw new IOException(file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
     }
   }
 

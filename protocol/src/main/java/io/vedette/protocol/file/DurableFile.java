@@ -77,8 +77,9 @@ public final class DurableFile {
       if (IS_TOLD.compareAndSet(false, true)) {
         LoggerFactory.getLogger("Server")
             .warn(
-                "The file system of {} cannot sync folders ({}): after a power cut a file there may"
-                    + " have its former name or content",
+                "The file system of {} does not support fsync on directories ({}): after"
+                    + " a power failure, a file there may revert to its previous name or"
+                    + " content",
                 folder,
                 e.getMessage());
       }

@@ -37,7 +37,7 @@ public final class Lease {
    */
   public Lease(int sentinels) {
     if (sentinels < 1) {
-      throw new IllegalArgumentException(sentinels + " sentinels");
+      throw new IllegalArgumentException(sentinels + " sentinels given; at least 1 is required");
     }
     majority = sentinels / 2 + 1;
   }

@@ -96,7 +96,7 @@ public final class ClientAnswers {
                 .orElseThrow(
                     () ->
                         new ErrorReply(
-                            "ERR CLIENT CONFIRM takes one of the following: "
+                            "ERR CLIENT CONFIRM argument must be one of the following: "
                                 + OTHERS_CHOICE
                                 + ", "
                                 + ConfirmPolicy.words())));

@@ -214,7 +214,7 @@ final class MemberMessages {
   static <T> T constant(T[] constants, int ordinal) {
     if (ordinal >= constants.length) {
       throw new MalformedMessageException(
-          "no " + constants[0].getClass().getSimpleName() + " " + ordinal);
+          "unknown " + constants[0].getClass().getSimpleName() + " " + ordinal);
     }
     return constants[ordinal];
   }

@@ -28,7 +28,7 @@ public final class MessageSerializer extends SerializerWithStringManifest {
     if (message instanceof ControlMessage control) {
       return MessageCodec.encode(control);
     }
-    throw new IllegalArgumentException("no control message: " + message.getClass().getName());
+    throw new IllegalArgumentException("not a control message: " + message.getClass().getName());
   }
 
   /**

@@ -21,7 +21,7 @@ public final class WireReader {
 
   public int readByte() {
     if (position == bytes.length) {
-      throw new MalformedMessageException("ends early, after " + position + " bytes");
+      throw new MalformedMessageException("message is truncated after " + position + " bytes");
     }
     return bytes[position++] & 0xFF;
   }
@@ -29,7 +29,7 @@ public final class WireReader {
   public boolean readBoolean() {
     int value = readByte();
     if (value > 1) {
-      throw new MalformedMessageException("boolean of " + value);
+      throw new MalformedMessageException("invalid boolean value " + value);
     }
     return value == 1;
   }
@@ -43,7 +43,7 @@ public final class WireReader {
         return (rest >>> 1) ^ -(rest & 1);
       }
     }
-    throw new MalformedMessageException("number of more than 10 bytes");
+    throw new MalformedMessageException("variable-length number is longer than 10 bytes");
   }
 
   public int readInt() {
@@ -83,7 +83,7 @@ public final class WireReader {
     long count = readLong();
     if (count < 0 || count > bytes.length - position) {
       throw new MalformedMessageException(
-          "count " + count + " with " + (bytes.length - position) + " bytes left");
+          "count " + count + " is invalid with only " + (bytes.length - position) + " bytes left");
     }
     return (int) count;
   }
@@ -95,7 +95,7 @@ public final class WireReader {
   /** So many bytes, as they are. */
   public byte[] readBytes(int count) {
     if (count > bytes.length - position) {
-      throw new MalformedMessageException("ends early, after " + bytes.length + " bytes");
+      throw new MalformedMessageException("message is truncated after " + bytes.length + " bytes");
     }
     byte[] read = Arrays.copyOfRange(bytes, position, position + count);
     position += count;
@@ -112,7 +112,7 @@ public final class WireReader {
   /** Checks that nothing is left. */
   public void expectEnd() {
     if (position != bytes.length) {
-      throw new MalformedMessageException((bytes.length - position) + " bytes too many");
+      throw new MalformedMessageException((bytes.length - position) + " unexpected bytes after the end of the message");
     }
   }
 }

@@ -20,20 +20,21 @@ public final class JvmMetrics {
       // ZGC tells its pauses, in which nothing runs, apart from its cycles, beside which all does.
       out.summary(
           "jvm_gc_collection_seconds",
-          "Time in garbage collections; all but cycles stop the process",
+          "Time spent in garbage collection; collectors other than the concurrent cycles"
+              + " pause the process",
           Math.max(0, collector.getCollectionCount()),
           Math.max(0, collector.getCollectionTime()) / MILLIS,
           "gc",
           collector.getName());
     }
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-    memory(out, "used", "Memory in use, garbage included", heap.getUsed());
-    memory(out, "committed", "Memory taken from the system", heap.getCommitted());
-    memory(out, "max", "Most memory that may be taken", heap.getMax());
+    memory(out, "used", "Used heap memory in bytes, including garbage", heap.getUsed());
+    memory(out, "committed", "Heap memory committed by the operating system, in bytes", heap.getCommitted());
+    memory(out, "max", "Maximum heap memory in bytes", heap.getMax());
     for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
       out.gauge(
           "jvm_buffer_pool_used_bytes",
-          "Memory of buffers outside of the heap",
+          "Memory used by off-heap buffers, in bytes",
           pool.getMemoryUsed(),
           "pool",
           pool.getName());
@@ -52,13 +53,13 @@ public final class JvmMetrics {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
     out.gauge(
         "process_start_time_seconds",
-        "When the process started, as Unix time",
+        "Start time of the process in seconds since the Unix epoch",
         runtime.getStartTime() / MILLIS);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
       out.counter(
-          "process_cpu_seconds_total", "Processor time", system.getProcessCpuTime() / NANOS);
-      out.gauge("process_open_fds", "Open files and sockets", system.getOpenFileDescriptorCount());
-      out.gauge("process_max_fds", "Most that may be open", system.getMaxFileDescriptorCount());
+          "process_cpu_seconds_total", "Total user and system CPU time in seconds", system.getProcessCpuTime() / NANOS);
+      out.gauge("process_open_fds", "Number of open file descriptors", system.getOpenFileDescriptorCount());
+      out.gauge("process_max_fds", "Maximum number of open file descriptors", system.getMaxFileDescriptorCount());
     }
   }
 }

@@ -64,7 +64,7 @@ public final class PageQuestions implements PageSource {
   /** What the page is told of an answer to {@link DatabaseSize#CHANGE}. */
   public static WebAnswer ofChange(String answer) {
     return answer.equals("OK")
-        ? WebAnswer.text(200, "it begins")
+        ? WebAnswer.text(200, "change started")
         : WebAnswer.text(409, answer.substring(answer.indexOf(' ') + 1));
   }
 

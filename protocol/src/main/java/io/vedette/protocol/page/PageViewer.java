@@ -23,7 +23,7 @@ public record PageViewer(String at, String user, boolean mayHandOver, boolean ma
   static PageViewer of(String text) {
     List<String> fields = List.of(text.split("\n", -1));
     if (fields.size() < FIELDS) {
-      throw new IllegalArgumentException("no viewer: " + text);
+      throw new IllegalArgumentException("invalid dashboard viewer: " + text);
     }
     return new PageViewer(
         fields.get(0), fields.get(1), fields.get(2).equals(YES), fields.get(3).equals(YES));

@@ -107,7 +107,7 @@ public final class WebPage {
   private static CompletionStage<WebAnswer> login(WebRequest request) {
     return CompletableFuture.completedFuture(
         request.user().isEmpty()
-            ? WebAnswer.unauthorized("log in as a user of the database")
+            ? WebAnswer.unauthorized("log in as a database user")
             : WebAnswer.text(303, "you are logged in").with("Location", "./"));
   }
 
@@ -133,6 +133,6 @@ public final class WebPage {
 
   private static CompletionStage<WebAnswer> refused(String command) {
     return CompletableFuture.completedFuture(
-        WebAnswer.text(403, "log in as a user who may say " + command));
+        WebAnswer.text(403, "log in as a user with permission to run " + command));
   }
 }

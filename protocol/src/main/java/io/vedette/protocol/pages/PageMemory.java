@@ -65,9 +65,9 @@ public final class PageMemory {
   }
 
   private void giveBackForEver() {
-    Runnable look = new Recurring("giving back memory", this::look);
+    Runnable look = new Recurring("off-heap memory release", this::look);
     Runnable tellHeap =
-        new Recurring("sizing the heap", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
+        new Recurring("heap sizing", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
     long lookAt = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, lookAt - System.nanoTime());
@@ -80,7 +80,7 @@ public final class PageMemory {
   }
 
   private void look() {
-    Runnable release = new Recurring("letting values go", () -> tasks.remove().run());
+    Runnable release = new Recurring("release of large values", () -> tasks.remove().run());
     while (!tasks.isEmpty()) {
       release.run();
     }

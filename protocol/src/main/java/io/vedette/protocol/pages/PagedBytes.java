@@ -221,7 +221,7 @@ public final class PagedBytes {
   public PagedBytes retain() {
     if ((int) REFERENCES.getAndAdd(this, 1) <= 0) {
       REFERENCES.getAndAdd(this, -1);
-      throw new IllegalStateException("bytes that were let go of");
+      throw new IllegalStateException("the bytes have been released");
     }
     return this;
   }
@@ -233,13 +233,13 @@ public final class PagedBytes {
       claim.end();
     } else if (before < 1) {
       REFERENCES.getAndAdd(this, 1);
-      throw new IllegalStateException("bytes that were let go of before");
+      throw new IllegalStateException("the bytes have already been released");
     }
   }
 
   private void requireAlive() {
     if (references <= 0) {
-      throw new IllegalStateException("bytes that were let go of");
+      throw new IllegalStateException("the bytes have been released");
     }
   }
 }

@@ -68,7 +68,7 @@ final class SystemMemory {
               MAP.invokeExact(
                   MemorySegment.NULL, (long) bytes, READ_AND_WRITE, PRIVATE_WITHOUT_FILE, -1, 0L);
       if (mapped.address() == FAILED) {
-        throw new OutOfMemoryError("the system has no more memory for long values");
+        throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
       }
       return mapped.reinterpret(bytes).asByteBuffer();
     } catch (RuntimeException | Error e) {

@@ -51,7 +51,7 @@ public final class ProcessSignals {
       handle(
           INTERRUPT, before == ignore ? handler(_ -> System.exit(INTERRUPTED), INTERRUPT) : before);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LoggerFactory.getLogger("Server").warn("Signals keep the JVM's meaning: {}", e.toString());
+      LoggerFactory.getLogger("Server").warn("Cannot install signal handlers; the JVM's default handling applies: {}", e.toString());
     }
   }
 
@@ -68,7 +68,8 @@ public final class ProcessSignals {
       }
     } catch (ReflectiveOperationException e) {
       // The JVM's own way then: the process leaves without saving.
-      LoggerFactory.getLogger("Server").warn("Signals end this process at once: {}", e.toString());
+      LoggerFactory.getLogger("Server").warn("Cannot install handlers for SIGTERM and SIGINT; these signals will stop the"
+              + " process without saving: {}", e.toString());
     }
   }
 

@@ -43,7 +43,7 @@ public final class Recurring implements Runnable {
       isTold = true;
       toldNs = nowNs;
       try {
-        LOG.error("{} failed, and goes on with its next turn", name, failure);
+        LOG.error("Background task '{}' failed; later runs are not affected", name, failure);
       } catch (RuntimeException | Error _) {
         // Without memory nothing can be said; the next turn comes all the same.
       }

@@ -54,7 +54,7 @@ public final class Systemd {
     private final String socket;
     private final List<? extends Executor> threads;
     private final Executor later;
-    private final Runnable turn = new Recurring("word to systemd", this::turn);
+    private final Runnable turn = new Recurring("systemd notification", this::turn);
     private CompletableFuture<Void> pulse;
 
     Soothing(String socket, List<? extends Executor> threads, long everyMs) {

@@ -101,7 +101,7 @@ public final class Watchdog {
   }
 
   private void lookForEver(List<Watched> threads, boolean ends) {
-    Recurring look = new Recurring("a look at the threads", () -> look(threads, ends));
+    Recurring look = new Recurring("watchdog check", () -> look(threads, ends));
     while (true) {
       LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(LoopWatch.LOOK_MS));
       look.run();
@@ -128,7 +128,7 @@ public final class Watchdog {
     Future<?> told =
         teller.submit(
             () ->
-                LOG.error("{}; this process ends, to be started again{}", text, hopeless.stack()));
+                LOG.error("Watchdog: {}; exiting so that the process can be restarted{}", text, hopeless.stack()));
     try {
       told.get(LAST_WORDS_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {
@@ -171,7 +171,7 @@ public final class Watchdog {
         String text = text();
         teller.execute(() -> LOG.warn("{}{}", text, stack()));
       } else if (before != State.WELL && state == State.WELL) {
-        teller.execute(() -> LOG.warn("{} gets on again", name()));
+        teller.execute(() -> LOG.warn("Watchdog: {} is responding again", name()));
       }
     }
 
@@ -210,7 +210,7 @@ public final class Watchdog {
 
     String text() {
       return name()
-          + (state == State.STILL ? " hangs" : " has been at one task")
+          + (state == State.STILL ? " has been stuck" : " has been busy with one task")
           + " for "
           + TimeUnit.MILLISECONDS.toSeconds(watch.lateMs())
           + " s";
@@ -227,9 +227,9 @@ public final class Watchdog {
       String lock =
           info.getLockName() == null
               ? ""
-              : ", waits for "
+              : ", waiting for "
                   + info.getLockName()
-                  + (info.getLockOwnerName() == null ? "" : " of " + info.getLockOwnerName());
+                  + (info.getLockOwnerName() == null ? "" : " held by " + info.getLockOwnerName());
       return Arrays.stream(info.getStackTrace())
           .map(frame -> "\n\tat " + frame)
           .collect(Collectors.joining("", ": " + info.getThreadState() + lock, ""));

@@ -94,7 +94,7 @@ public final class DumpPayload {
       }
       return decoder.decode(in);
     } catch (RdbInput.Underflow e) {
-      throw new RdbException("The value ends too soon");
+      throw new RdbException("The serialized value is truncated");
     }
   }
 }

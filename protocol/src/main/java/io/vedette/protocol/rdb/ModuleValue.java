@@ -62,7 +62,7 @@ public final class ModuleValue {
       } else if (opcode == STRING) {
         in.string(scratch);
       } else {
-        throw new RdbException("Unknown item " + opcode + " in a module's value");
+        throw new RdbException("Unknown opcode " + opcode + " in a module value");
       }
     }
   }

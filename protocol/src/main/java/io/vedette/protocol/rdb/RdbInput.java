@@ -146,7 +146,7 @@ public final class RdbInput {
   public long length() throws RdbException, Underflow {
     int first = byte1();
     if (first >>> 6 == RdbFormat.LENGTH_ENCODED) {
-      throw new RdbException("An encoded string where a length is expected");
+      throw new RdbException("Found an encoded string where a length was expected");
     }
     return length(first);
   }
@@ -177,7 +177,7 @@ public final class RdbInput {
           default -> throw new RdbException("Unknown length encoding " + first);
         };
     if (length < 0) {
-      throw new RdbException("A length beyond 2^63");
+      throw new RdbException("Length exceeds 2^63");
     }
     return length;
   }
@@ -233,7 +233,7 @@ public final class RdbInput {
 
   private static int checkedSize(long bytes) throws RdbException {
     if (bytes > RdbFormat.MAX_STRING_BYTES) {
-      throw new RdbException("A string of " + bytes + " bytes is longer than allowed");
+      throw new RdbException("A string of " + bytes + " bytes exceeds the maximum length");
     }
     return (int) bytes;
   }

@@ -7,6 +7,6 @@ public interface RdbPayloadVisitor extends RdbVisitor {
 
   @Override
   default void value(Slice key, Object value, long expireAtMs) {
-    throw new IllegalStateException("its payload comes instead");
+    throw new IllegalStateException("this visitor receives serialized payloads, not decoded values");
   }
 }

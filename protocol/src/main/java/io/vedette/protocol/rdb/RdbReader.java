@@ -173,7 +173,7 @@ public final class RdbReader {
     String module = ModuleValue.name(in.unsigned64());
     visitor.moduleAux(module);
     if (in.unsigned64() != ModuleValue.UNSIGNED) {
-      throw new RdbException("Auxiliary data of module '" + module + "' do not say when to load");
+      throw new RdbException("Auxiliary data of module '" + module + "' has an invalid 'when' opcode");
     }
     in.unsigned64();
     ModuleValue.skip(in, value);
@@ -182,7 +182,8 @@ public final class RdbReader {
   private void keyMetadata() throws RdbException, RdbInput.Underflow {
     if (dialect == RdbDialect.VALKEY) {
       throw new RdbException(
-          "The RDB was written while slots moved to its server, whose keys it has in part");
+          "The RDB file was saved during a Valkey slot import and contains only some keys"
+              + " of the imported slots");
     }
     String found = null;
     for (long classes = in.length(); classes > 0; classes--) {
@@ -198,14 +199,14 @@ public final class RdbReader {
   private void readHeader() throws RdbException, RdbInput.Underflow {
     byte[] header = in.bytes(RdbFormat.HEADER_BYTES);
     if (!RdbFormat.begins(header, header.length)) {
-      throw new RdbException("Wrong signature: this is no RDB");
+      throw new RdbException("Wrong signature: not an RDB file");
     }
     dialect = RdbDialect.of(header);
     int number = 0;
     for (int i = dialect.magicBytes(); i < header.length; i++) {
       int digit = header[i] - '0';
       if (digit < 0 || digit > 9) {
-        throw new RdbException("Wrong version number: this is no RDB");
+        throw new RdbException("Invalid version number: not an RDB file");
       }
       number = number * 10 + digit;
     }

@@ -45,7 +45,7 @@ public interface RdbVisitor {
    * @param code valid during the call only
    */
   default void function(Slice code) throws RdbException {
-    throw new RdbException("The RDB holds function libraries, which are not supported");
+    throw new RdbException("The RDB file contains function libraries, which are not supported");
   }
 
   /**
@@ -58,6 +58,6 @@ public interface RdbVisitor {
 
   /** Data of a module that belong to no key; they are skipped. Refused unless overridden. */
   default void moduleAux(String module) throws RdbException {
-    throw new RdbException("The RDB holds data of module '" + module + "', which is not supported");
+    throw new RdbException("The RDB file contains data of module '" + module + "', which is not supported");
   }
 }

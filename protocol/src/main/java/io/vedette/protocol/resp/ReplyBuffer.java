@@ -396,7 +396,7 @@ public final class ReplyBuffer {
         }
       }
     } else if (!isLimited) {
-      throw new IllegalStateException(needed + " bytes are more than an array holds");
+      throw new IllegalStateException(needed + " bytes exceed the maximum array size");
     }
     size = OVERFULL;
     return false;

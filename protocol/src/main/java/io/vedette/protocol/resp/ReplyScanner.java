@@ -94,7 +94,7 @@ public final class ReplyScanner {
   private void more(long elements) throws ProtocolException {
     elementsMissing += elements;
     if (elementsMissing > Integer.MAX_VALUE) {
-      throw new ProtocolException("reply of too many elements");
+      throw new ProtocolException("reply has too many elements");
     }
   }
 

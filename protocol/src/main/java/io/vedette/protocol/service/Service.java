@@ -97,7 +97,7 @@ public final class Service {
         Files.deleteIfExists(pidFile);
       }
     } catch (IOException e) {
-      log().warn("The pid file stays: {}", e.getMessage());
+      log().warn("Failed to remove the PID file: {}", e.getMessage());
     }
   }
 
@@ -106,7 +106,7 @@ public final class Service {
     try {
       pidFile = Files.writeString(file, ProcessHandle.current().pid() + "\n");
     } catch (IOException e) {
-      log().warn("There is no pid file: {}", e.toString());
+      log().warn("Failed to write the PID file: {}", e.toString());
     }
   }
 

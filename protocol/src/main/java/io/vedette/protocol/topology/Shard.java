@@ -36,7 +36,7 @@ public record Shard(
     }
     if (!found) {
       throw new IllegalArgumentException(
-          name + ": the master " + master + " is none of its copies");
+          name + ": the master " + master + " is not one of the shard's copies");
     }
   }
 

@@ -12,14 +12,14 @@ public record SlotRange(int first, int last) {
 
   public SlotRange {
     if (first < 0 || last < first || last >= SLOTS) {
-      throw new IllegalArgumentException("slots " + first + "-" + last);
+      throw new IllegalArgumentException("invalid slot range " + first + "-" + last);
     }
   }
 
   /** The {@code index}-th of {@code count} ranges that split all slots as evenly as possible. */
   public static SlotRange even(int index, int count) {
     if (count < 1 || count > SLOTS || index < 0 || index >= count) {
-      throw new IllegalArgumentException("range " + index + " of " + count);
+      throw new IllegalArgumentException("invalid range index " + index + " of " + count);
     }
     return new SlotRange(SLOTS * index / count, SLOTS * (index + 1) / count - 1);
   }

@@ -37,7 +37,7 @@ public final class SlotSet {
     for (String range : text.isEmpty() ? new String[0] : text.split(",", -1)) {
       int dash = range.indexOf('-');
       if (dash < 0) {
-        throw new IllegalArgumentException("'" + range + "' is no range of slots");
+        throw new IllegalArgumentException("'" + range + "' is not a valid slot range");
       }
       ranges.add(
           new SlotRange(

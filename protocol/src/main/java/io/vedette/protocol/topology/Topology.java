@@ -30,16 +30,16 @@ public record Topology(Version version, List<Shard> shards, List<SlotMove> moves
     for (Shard shard : shards) {
       if (!names.add(shard.name()) || !shard.slots().addTo(owned)) {
         throw new IllegalArgumentException(
-            "slots " + shard.slots() + " of " + shard.name() + " belong to others as well");
+            "slots " + shard.slots() + " of " + shard.name() + " are also assigned to another shard");
       }
     }
     if (!shards.isEmpty() && owned.cardinality() != SlotRange.SLOTS) {
       throw new IllegalArgumentException(
-          "only " + owned.cardinality() + " of " + SlotRange.SLOTS + " slots belong to shards");
+          "only " + owned.cardinality() + " of " + SlotRange.SLOTS + " slots are assigned to shards");
     }
     for (SlotMove move : moves) {
       if (!names.contains(move.from()) || !names.contains(move.to())) {
-        throw new IllegalArgumentException(move + " concerns a shard that is not there");
+        throw new IllegalArgumentException(move + " refers to an unknown shard");
       }
     }
   }

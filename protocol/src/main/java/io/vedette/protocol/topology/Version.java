@@ -13,7 +13,7 @@ public record Version(long epoch, long revision) implements Comparable<Version> 
 
   public Version {
     if (epoch < 0 || revision < 0) {
-      throw new IllegalArgumentException("version " + epoch + "." + revision);
+      throw new IllegalArgumentException("invalid topology version " + epoch + "." + revision);
     }
   }
 

@@ -38,14 +38,14 @@ public final class Affinity {
     }
     CpuCalls calls = CpuCalls.find();
     if (calls == null) {
-      return "threads cannot be kept to processors on this system";
+      return "CPU affinity is not supported on this system";
     }
     MemorySegment allowed = CpuCalls.newSet();
     calls.get(allowed);
     BitSet usable = BitSet.valueOf(allowed.asByteBuffer());
     return usable.intersects(processors.numbers())
         ? null
-        : "this process may use none of these processors, only " + usable;
+        : "this process is not allowed to use any of these CPUs; allowed CPUs: " + usable;
   }
 
   /** Keeps the calling thread to these processors; without effect where that is refused. */

@@ -66,7 +66,7 @@ public record BindAddress(String host, boolean optional) {
       }
     }
     if (!any) {
-      throw new IOException("none of the addresses of 'bind' is one of this machine");
+      throw new IOException("none of the addresses in 'bind' is available on this machine");
     }
   }
 
@@ -96,7 +96,7 @@ public record BindAddress(String host, boolean optional) {
     }
     if (bind.isEmpty() || parse(bind.getFirst()).isWildcard()) {
       throw new ConfigException(
-          "'bind' names no address that other machines could connect to: say it with '"
+          "cannot derive an address for other machines to connect to from 'bind': set '"
               + directive
               + "'");
     }

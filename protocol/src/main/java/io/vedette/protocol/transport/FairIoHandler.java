@@ -109,7 +109,7 @@ final class FairIoHandler implements IoHandler {
       try {
         socket.close();
       } catch (Exception e) {
-        throw new IllegalStateException("a socket cannot be closed", e);
+        throw new IllegalStateException("cannot close a socket", e);
       }
     }
   }

@@ -85,7 +85,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
       @Override
       protected void doResolveAll(InetSocketAddress to, Promise<List<InetSocketAddress>> found) {
-        throw new UnsupportedOperationException("connections go to one address");
+        throw new UnsupportedOperationException("resolving a host to multiple addresses is not supported");
       }
     };
   }
@@ -158,9 +158,9 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
           found -> known.onFound(found, nowMs()), () -> known.onMissing(nowMs()));
       if (address.isEmpty() && !isToldMissing) {
         LOG.warn(
-            "no name server tells the address of {}{}",
+            "Cannot resolve host name {}{}",
             host,
-            known.last().map(last -> "; the last was " + last.getHostAddress()).orElse(""));
+            known.last().map(last -> "; its last known address is " + last.getHostAddress()).orElse(""));
       }
       isToldMissing = address.isEmpty();
     }
@@ -172,7 +172,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
               address -> found.trySuccess(new InetSocketAddress(address, port)),
               () ->
                   found.tryFailure(
-                      new UnknownHostException(host + ": no name server tells its address")));
+                      new UnknownHostException(host + ": cannot resolve the host name")));
     }
 
     private synchronized Optional<InetAddress> lastAddress() {

@@ -38,7 +38,7 @@ final class PathGuard implements Runnable {
           channel
               .eventLoop()
               .scheduleWithFixedDelay(
-                  new Recurring("a look at a connection's path", new PathGuard(channel)),
+                  new Recurring("connection liveness check", new PathGuard(channel)),
                   LOOK_MS,
                   LOOK_MS,
                   TimeUnit.MILLISECONDS);

@@ -62,7 +62,7 @@ public record Processors(String text, BitSet numbers) {
 
   private static InvalidValueException invalid() {
     return new InvalidValueException(
-        "must be a list of processors like 0,4-7,8-15:2, below " + MAX);
+        "must be a CPU list such as 0,4-7,8-15:2, with numbers below " + MAX);
   }
 
   private static final class Type implements DirectiveType<Processors> {

@@ -77,7 +77,8 @@ public final class SharedPort {
       Reference.reachabilityFence(instruction);
     } catch (RuntimeException e) {
       LoggerFactory.getLogger("Server")
-          .warn("the process before this one still gets some connections: {}", e.getMessage());
+          .warn("Cannot steer all new connections to this process; the previous process"
+                  + " still receives some: {}", e.getMessage());
     }
   }
 

@@ -99,7 +99,7 @@ public final class SocketPassage implements AutoCloseable {
    */
   public static SocketPassage to(Path door) throws IOException {
     if (!Files.getAttribute(door, USER).equals(Files.getAttribute(OURSELVES, USER))) {
-      throw new IOException("another user's process waits for sockets at " + door);
+      throw new IOException("the connection handoff socket belongs to another user: " + door);
     }
     Socket socket = Socket.newSocketDomain();
     try {
@@ -130,11 +130,11 @@ public final class SocketPassage implements AutoCloseable {
       return Optional.empty();
     }
     if (length.getInt(0) < 0 || length.getInt(0) > MAX_BYTES) {
-      throw new IOException("a socket comes with " + length.getInt(0) + " bytes");
+      throw new IOException("invalid connection handoff message length: " + length.getInt(0) + " bytes");
     }
     ByteBuffer told = ByteBuffer.allocateDirect(length.getInt(0));
     if (!fill(told)) {
-      throw new EOFException("a socket is missing");
+      throw new EOFException("the connection handoff message is truncated");
     }
     byte[] about = new byte[told.capacity()];
     told.get(0, about);
@@ -144,7 +144,7 @@ public final class SocketPassage implements AutoCloseable {
       descriptor = socket.recvFd();
     }
     if (descriptor < 0) {
-      throw new EOFException("a socket is missing");
+      throw new EOFException("the connection handoff message contains no socket");
     }
     return Optional.of(new Arrival(descriptor, about));
   }

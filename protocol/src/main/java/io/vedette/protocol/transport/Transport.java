@@ -124,7 +124,7 @@ public enum Transport {
     for (Transport transport : values()) {
       if (transport.label().equals(name.toLowerCase(Locale.ROOT))) {
         if (!transport.isAvailable()) {
-          throw new IllegalStateException("transport " + name + " is not available here");
+          throw new IllegalStateException("transport " + name + " is not available on this system");
         }
         return transport;
       }
@@ -239,7 +239,7 @@ public enum Transport {
     return switch (this) {
       case IO_URING -> adoptByIoUring(descriptor);
       case EPOLL -> new EpollSocketChannel(descriptor);
-      case NIO -> throw new IOException("NIO takes no sockets of others");
+      case NIO -> throw new IOException("the NIO transport cannot adopt sockets from another process");
     };
   }
 
@@ -256,7 +256,7 @@ public enum Transport {
       ReceiveRing.use(adopted.config());
       return adopted;
     } catch (ReflectiveOperationException | RuntimeException e) {
-      throw new IOException("io_uring takes no sockets of others: " + e, e);
+      throw new IOException("the io_uring transport cannot adopt a socket from another process: " + e, e);
     }
   }
 

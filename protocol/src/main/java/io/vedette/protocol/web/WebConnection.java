@@ -84,13 +84,13 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     boolean isHead = request.method().equals(HttpMethod.HEAD);
     answer(context, request)
         .completeOnTimeout(
-            WebAnswer.text(503, "no answer within " + ANSWER_MS + " ms"),
+            WebAnswer.text(503, "request timed out after " + ANSWER_MS + " ms"),
             ANSWER_MS,
             TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
-              LOG.warn("{} failed", request.uri(), failure);
-              return WebAnswer.text(500, "failed; the log tells why");
+              LOG.warn("HTTP request for {} failed", request.uri(), failure);
+              return WebAnswer.text(500, "internal error; see the log for details");
             })
         .thenAcceptAsync(answer -> send(context, answer, isHead), context.executor());
   }
@@ -99,7 +99,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       ChannelHandlerContext context, FullHttpRequest request) {
     if (request.decoderResult().isFailure()) {
       last = true;
-      return done(400, "this is no HTTP request: " + request.decoderResult().cause().getMessage());
+      return done(400, "malformed HTTP request: " + request.decoderResult().cause().getMessage());
     }
     QueryStringDecoder uri = new QueryStringDecoder(request.uri());
     String path;
@@ -120,10 +120,11 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
         && !visitor.isReader()) {
       return CompletableFuture.completedFuture(
           WebAnswer.unauthorized(
-              "log in as a user with a password; or say 'http-open yes' if everybody may read"));
+              "authentication required: log in as a user that has a password, or set"
+                  + " 'http-open yes' to allow anonymous read access"));
     }
     if (subject == null) {
-      return done(404, "there is no " + path + "; there is: " + clients.routes().listing());
+      return done(404, "not found: " + path + "; available paths: " + clients.routes().listing());
     }
     WebAnswer refusal = refusal(subject, request);
     if (refusal != null) {
@@ -146,10 +147,10 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     if (subject.post() ? !method.equals(HttpMethod.POST) : !reads) {
       String allowed = subject.post() ? "POST" : "GET, HEAD";
-      return WebAnswer.text(405, "use " + allowed).with("Allow", allowed);
+      return WebAnswer.text(405, "method not allowed; use " + allowed).with("Allow", allowed);
     }
     return subject.post() && WebGuard.isForeign(request.headers())
-        ? WebAnswer.text(403, "pages of other sites may not do this")
+        ? WebAnswer.text(403, "cross-origin requests are not allowed")
         : null;
   }
 
@@ -191,7 +192,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    LOG.debug("A connection is closed: {}", cause.toString());
+    LOG.debug("Closing an HTTP connection: {}", cause.toString());
     context.close();
   }
 }

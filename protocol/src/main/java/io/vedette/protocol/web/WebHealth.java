@@ -32,7 +32,7 @@ public final class WebHealth {
           .execute(
               () -> {
                 if (Watchdog.ofProcess().isAtWork()) {
-                  answer.complete(WebAnswer.text(200, "alive, and busy"));
+                  answer.complete(WebAnswer.text(200, "alive, but busy"));
                 }
               });
       return answer;
@@ -49,7 +49,7 @@ public final class WebHealth {
       BooleanSupplier isEnding, Supplier<? extends CompletionStage<List<String>>> troubles) {
     return request ->
         isEnding.getAsBoolean()
-            ? CompletableFuture.completedFuture(answer(List.of("it ends"), request.isReader()))
+            ? CompletableFuture.completedFuture(answer(List.of("the process is shutting down"), request.isReader()))
             : troubles.get().thenApply(found -> answer(found, request.isReader()));
   }
 

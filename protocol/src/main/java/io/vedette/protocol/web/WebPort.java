@@ -60,7 +60,7 @@ public final class WebPort implements AutoCloseable {
     }
     WebGuard guard = new WebGuard(config.get(WebDirectives.OPEN), users);
     WebPort port = open(bind, number, entry, guard, routes, beside);
-    LOG.info("HTTP is answered on port {}", number);
+    LOG.info("Listening for HTTP on port {}", number);
     return Optional.of(port);
   }
 

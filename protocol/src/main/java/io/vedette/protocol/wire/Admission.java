@@ -24,8 +24,8 @@ public final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 
   private static final String HOW_TO_CLOSE =
-      "Give all processes of the database the same secret, in a file that 'control-secret-file'"
-          + " names: (umask 077; openssl rand -hex 32 > FILE)";
+      "Create a secret with (umask 077; openssl rand -hex 32 > FILE) and set"
+          + " 'control-secret-file' to a copy of that file in every process of the database";
 
   /** Everybody who reaches the port. */
   static final Admission ALL = new Admission(Optional.empty(), true);
@@ -62,13 +62,14 @@ public final class Admission {
       }
     }
     if (openness == Openness.NO) {
-      throw new ConfigException("'control-open no' needs a secret. " + HOW_TO_CLOSE);
+      throw new ConfigException("'control-open no' requires a secret. " + HOW_TO_CLOSE);
     }
     if (openness != Openness.YES && !isLoopback(bind)) {
       LOG.warn(
-          "other machines can reach the control port on {}, and whoever does can change the"
-              + " topology. {}. Or say 'control-open yes' where only the cluster's machines reach"
-              + " that address",
+          "The control port on {} is reachable from other machines without"
+              + " authentication, so anyone who can connect to it can change the topology. {}."
+              + " If only the cluster's machines can reach that address, set 'control-open yes'"
+              + " instead",
           bind.getFirst(),
           HOW_TO_CLOSE);
     }
@@ -148,8 +149,8 @@ public final class Admission {
             line ->
                 file.isPresent()
                         && file.get().secrets().all().stream().anyMatch(one -> one.lineId() == line)
-                    ? "it has the same secret, and belongs to another database"
-                    : "it has another control-secret-file");
+                    ? "the peer has the same secret but belongs to another database"
+                    : "the peer has a different secret (check control-secret-file)");
   }
 
   /**

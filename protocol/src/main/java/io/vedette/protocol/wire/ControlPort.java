@@ -163,7 +163,7 @@ final class ControlPort {
 
     private void refuse(ChannelHandlerContext context, ByteBuf in) {
       in.skipBytes(in.readableBytes());
-      strangers.refuse(context.channel(), "it does not speak as a member does");
+      strangers.refuse(context.channel(), "the peer does not use the control protocol");
     }
 
     private void onRemoting(ChannelHandlerContext context, ByteBuf in) {
@@ -275,12 +275,12 @@ final class ControlPort {
       try {
         answer = admission.answer(frame, identity);
       } catch (MalformedMessageException e) {
-        strangers.refuse(channel, "its greeting cannot be read: " + e.getMessage());
+        strangers.refuse(channel, "malformed handshake: " + e.getMessage());
         return;
       }
       if (answer.isEmpty()) {
         admission.refusal(frame).ifPresent(reason -> write(channel, Frames.refused(reason)));
-        strangers.refuse(channel, "it does not know this database's secret (control-secret-file)");
+        strangers.refuse(channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }
       peer = Frames.Greeting.of(frame);

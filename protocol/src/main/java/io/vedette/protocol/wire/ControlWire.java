@@ -51,7 +51,7 @@ public final class ControlWire implements AutoCloseable {
   private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
 
   private final Succession succession;
-  private final Runnable tick = new Recurring("the control plane's tick", this::tick);
+  private final Runnable tick = new Recurring("control plane timer", this::tick);
   private long comparedMs;
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
@@ -337,6 +337,6 @@ public final class ControlWire implements AutoCloseable {
 
   @Override
   public String toString() {
-    return "control wire of " + self.control();
+    return "control transport of " + self.control();
   }
 }

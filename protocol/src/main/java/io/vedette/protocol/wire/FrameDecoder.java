@@ -24,7 +24,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   protected long getUnadjustedFrameLength(ByteBuf in, int offset, int length, ByteOrder order) {
     long bytes = super.getUnadjustedFrameLength(in, offset, length, order);
     if (!isKnown && bytes > Frames.MAX_GREETING_BYTES) {
-      throw new TooLongFrameException("a greeting of " + bytes + " bytes");
+      throw new TooLongFrameException("handshake frame is too long: " + bytes + " bytes");
     }
     return bytes;
   }

@@ -85,7 +85,7 @@ final class Frames {
     static Greeting of(byte[] frame) {
       WireReader in = new WireReader(frame);
       if (in.readByte() != GREETING) {
-        throw new MalformedMessageException("no greeting");
+        throw new MalformedMessageException("expected a handshake frame");
       }
       int version = in.readByte();
       Endpoint control = endpoint(in.readString(), in.readInt());

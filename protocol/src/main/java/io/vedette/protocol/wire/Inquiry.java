@@ -46,12 +46,13 @@ public final class Inquiry {
   public String ask(Endpoint member, String subject, boolean isSecret) throws IOException {
     InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
     if (address.isUnresolved()) {
-      throw new UnknownHostException(member + ": there is no host of that name");
+      throw new UnknownHostException(member + ": unknown host");
     }
     try (MemberCall call = MemberCall.open(address, self, admission, TIMEOUT_MS)) {
       if (isSecret && !call.isSealed()) {
         throw new IOException(
-            member + ": without a control-secret-file others could read what it has to tell");
+            member + ": cannot request confidential data over an unencrypted connection (set"
+                    + " control-secret-file)");
       }
       call.write(Frames.inquiry(subject));
       WireReader reply = new WireReader(call.read());
@@ -64,13 +65,14 @@ public final class Inquiry {
       }
       return text;
     } catch (MemberCall.RefusedException e) {
-      throw new RefusedException(member + " refuses this process: " + e.getMessage(), e);
+      throw new RefusedException(member + " rejected this process: " + e.getMessage(), e);
     } catch (SocketTimeoutException e) {
       throw new IOException(
-          member + " does not answer; perhaps a firewall is between, or it is an earlier release",
+          member + " did not reply in time; a firewall may be blocking the control port, or"
+                  + " the process may run an earlier release",
           e);
     } catch (EOFException | GeneralSecurityException e) {
-      throw new IOException(member + " hung up", e);
+      throw new IOException(member + " closed the connection", e);
     } catch (IOException e) {
       throw e.getMessage() != null && e.getMessage().startsWith(member.toString())
           ? e

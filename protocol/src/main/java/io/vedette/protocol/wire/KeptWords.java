@@ -53,7 +53,7 @@ public interface KeptWords {
       try {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
       } catch (IOException e) {
-        LOG.warn("cannot read {}: {}", file, e.getMessage());
+        LOG.warn("Cannot read {}: {}", file, e.getMessage());
         return List.of();
       }
     }
@@ -68,7 +68,7 @@ public interface KeptWords {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         SharedFile.write(file, text, SharedFile.OWNER_ONLY);
       } catch (IOException e) {
-        LOG.error("cannot write {}: {}", file, e.getMessage());
+        LOG.error("Cannot write {}: {}", file, e.getMessage());
       }
     }
   }

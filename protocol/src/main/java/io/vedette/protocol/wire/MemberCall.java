@@ -63,7 +63,7 @@ final class MemberCall implements AutoCloseable {
     try {
       answer = read();
     } catch (EOFException _) {
-      throw new RefusedException("it has another control-secret-file, or another database");
+      throw new RefusedException("the peer has a different secret (control-secret-file) or belongs to another database");
     }
     WireReader told = new WireReader(answer);
     if (told.readByte() == Frames.REFUSED) {
@@ -71,7 +71,7 @@ final class MemberCall implements AutoCloseable {
     }
     Optional<SealedSession> proven = Admission.session(offer, answer);
     if (proven.isEmpty() && !admission.isEnough(Frames.Greeting.of(answer))) {
-      throw new RefusedException("it does not prove the control-secret-file of this process");
+      throw new RefusedException("the peer did not prove that it has this process's secret (check control-secret-file)");
     }
     session = proven;
     if (proven.isPresent()) {

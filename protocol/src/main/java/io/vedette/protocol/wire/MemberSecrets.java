@@ -42,7 +42,7 @@ record MemberSecrets(List<Secret> all) {
       }
       if (line.length() < MIN_CHARS) {
         throw new IllegalArgumentException(
-            "a secret needs " + MIN_CHARS + " random characters or more");
+            "a secret must have at least " + MIN_CHARS + " random characters");
       }
       byte[] key = mac(utf8(line), utf8("vedette control of " + database));
       String password = HexFormat.of().formatHex(mac(key, utf8("password")));
@@ -50,7 +50,7 @@ record MemberSecrets(List<Secret> all) {
       all.add(new Secret(firstLong(mac(key, utf8("id"))), key, password, lineId));
     }
     if (all.isEmpty()) {
-      throw new IllegalArgumentException("there is no secret in it");
+      throw new IllegalArgumentException("the file contains no secret");
     }
     return new MemberSecrets(List.copyOf(all));
   }
@@ -74,7 +74,7 @@ record MemberSecrets(List<Secret> all) {
       }
       return mac.doFinal();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("this Java runtime does not support " + ALGORITHM, e);
     }
   }
 

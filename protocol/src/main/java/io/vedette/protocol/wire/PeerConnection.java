@@ -165,10 +165,10 @@ final class PeerConnection {
   private void tellSilence(long silentMs) {
     if (!isToldSilent && silentMs >= PeerState.SILENT_MS) {
       isToldSilent = true;
-      LOG.warn("{} has not answered for {} ms; connecting anew until it does", peer, silentMs);
+      LOG.warn("{} has not responded for {} ms; reconnecting until it does", peer, silentMs);
     } else if (isToldSilent && silentMs == 0) {
       isToldSilent = false;
-      LOG.info("{} answers again, or is no longer asked", peer);
+      LOG.info("{} is responding again, or is no longer being contacted", peer);
     }
   }
 
@@ -207,7 +207,7 @@ final class PeerConnection {
   private void lost(Channel gone) {
     if (gone == channel) {
       if (state.step() == PeerState.Step.GREETING && !admission.isOpen()) {
-        tellStrange("it hung up");
+        tellStrange("the peer closed the connection");
       }
       channel = null;
       state.onLost(true, nowMs());
@@ -222,7 +222,7 @@ final class PeerConnection {
     if (!isToldStrange) {
       isToldStrange = true;
       LOG.warn(
-          "{} is not taken for a member, nor this process by it: {}. All processes need the same"
+          "Control handshake with {} failed: {}. All processes must have the same"
               + " control-secret-file and database",
           peer,
           why);
@@ -320,7 +320,7 @@ final class PeerConnection {
       } else if (admission.isEnough(answer)) {
         greeted(from);
       } else {
-        tellStrange("it answers as " + answer.control() + (session.isEmpty() ? ", unproven" : ""));
+        tellStrange("the peer identifies itself as " + answer.control() + (session.isEmpty() ? " and is not authenticated" : ""));
         from.close();
       }
     }

@@ -40,7 +40,7 @@ public final class Predecessor {
       call.write(Frames.succeed(successor, door));
       WireReader agreed = new WireReader(call.read());
       if (agreed.readByte() != Frames.YIELD) {
-        throw new IOException("the process at " + control + " does not agree to be replaced");
+        throw new IOException("the process at " + control + " rejected the takeover request");
       }
       long pid = agreed.readFixedLong();
       // Its port is closed when it hangs up.
@@ -49,12 +49,12 @@ public final class Predecessor {
     } catch (ConnectException _) {
       return Optional.empty();
     } catch (MemberCall.RefusedException e) {
-      throw new IOException("the process at " + control + ": " + e.getMessage(), e);
+      throw new IOException("cannot take over from the process at " + control + ": " + e.getMessage(), e);
     } catch (SocketTimeoutException | EOFException | GeneralSecurityException e) {
       throw new IOException(
           "the process at "
               + control
-              + " does not let another one take its place, as earlier releases do not: end it first",
+              + " does not support takeover (it may run an earlier release): stop it first",
           e);
     }
   }

@@ -77,7 +77,8 @@ public final class Questions {
       reply(0, answer.get(), guest);
     } else {
       guest.accept(
-          Frames.reply(0, false, "others could read that: it takes a control-secret-file"));
+          Frames.reply(0, false, "confidential data is sent only over an encrypted connection (set"
+                  + " control-secret-file)"));
     }
   }
 
@@ -93,7 +94,7 @@ public final class Questions {
         () -> {
           if (open.size() == MAX_OPEN) {
             answer.completeExceptionally(
-                new IllegalStateException("too many questions wait for an answer"));
+                new IllegalStateException("too many pending control requests"));
             return;
           }
           long id = ++lastId;
@@ -132,7 +133,7 @@ public final class Questions {
   private void reply(long id, String subject, String text, Consumer<byte[]> asker) {
     Function<String, CompletionStage<String>> answer = subjects.get(subject);
     if (answer == null) {
-      asker.accept(Frames.reply(id, false, "knows nothing of " + subject));
+      asker.accept(Frames.reply(id, false, "unknown control request: " + subject));
       return;
     }
     reply(id, CompletableFuture.completedFuture(text).thenCompose(answer), asker);

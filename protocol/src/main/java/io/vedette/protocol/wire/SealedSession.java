@@ -61,7 +61,7 @@ final class SealedSession {
       begin(sealer, Cipher.ENCRYPT_MODE, outward, sealed++);
       return sealer.doFinal(frame);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("cannot seal a frame", e);
+      throw new IllegalStateException("cannot encrypt a frame", e);
     }
   }
 
@@ -79,7 +79,7 @@ final class SealedSession {
     try {
       return Cipher.getInstance(CIPHER);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no " + CIPHER, e);
+      throw new IllegalStateException("this Java runtime does not support " + CIPHER, e);
     }
   }
 

@@ -37,7 +37,8 @@ final class Sealing extends ChannelDuplexHandler {
       context.fireChannelRead(Unpooled.wrappedBuffer(session.open(bytes((ByteBuf) message))));
     } catch (GeneralSecurityException e) {
       LOG.warn(
-          "closed the connection with {}: what came was changed, repeated, or of no member",
+          "Closed the control connection with {}: a frame failed authentication"
+              + " (modified, replayed, or not sent by a cluster member)",
           context.channel().remoteAddress());
       context.close();
     }

@@ -44,7 +44,7 @@ final class SecretFile {
     PosixFileAttributeView view =
         Files.getFileAttributeView(file, PosixFileAttributeView.class, new LinkOption[0]);
     if (view != null && view.readAttributes().permissions().stream().anyMatch(OTHERS::contains)) {
-      throw new IOException("others than its owner can use it: chmod 600 " + file);
+      throw new IOException("the file is accessible to users other than its owner; run chmod 600 " + file);
     }
     try {
       return MemberSecrets.parse(Files.readString(file), database);
@@ -60,10 +60,10 @@ final class SecretFile {
       if (!changed.equals(readAs)) {
         readAs = changed;
         secrets = read();
-        LOG.info("{} was changed and is in use: {} secrets", file, secrets.all().size());
+        LOG.info("Reloaded {}: {} secrets in use", file, secrets.all().size());
       }
     } catch (IOException e) {
-      LOG.warn("{} cannot be used, its former secrets stay: {}", file, e.getMessage());
+      LOG.warn("Cannot reload {}; keeping the previous secrets: {}", file, e.getMessage());
     }
     return secrets;
   }

@@ -60,7 +60,7 @@ final class Strangers {
             ? from.getAddress().getHostAddress()
             : String.valueOf(stranger.remoteAddress());
     if (told.size() < MAX_TOLD && told.add(host)) {
-      LOG.warn("refused {} at the control port: {}", host, reason);
+      LOG.warn("Rejected a control connection from {}: {}", host, reason);
     }
     stranger.close();
   }

@@ -66,7 +66,7 @@ final class Succession {
       successor.close();
       return;
     }
-    LOG.info("process {} takes over", pid);
+    LOG.info("Process {} is taking over from this process", pid);
     sharePorts.accept(door);
     hasYielded = true;
     hangUp.run();
@@ -81,7 +81,7 @@ final class Succession {
   }
 
   private void resume(long pid) {
-    LOG.warn("process {} has ended before it took over; this one goes on", pid);
+    LOG.warn("Process {} exited before completing the takeover; this process keeps running", pid);
     openAgain();
   }
 

@@ -87,7 +87,7 @@ export function chart(series, format, spanMs, marks) {
     const at = (width - mark.agoMs * width / spanMs).toFixed(1);
     return draw('path', {class: 'mark', d: `M${at} 0V${height}`}, draw('title', {}, mark.text));
   });
-  const said = series.map(line => `${line.name} ${format(line.points.at(-1))}, at most ${format(Math.max(...line.points))}`);
+  const said = series.map(line => `${line.name} ${format(line.points.at(-1))}, peak ${format(Math.max(...line.points))}`);
   return [
     make('dl', {class: 'legend'}, series.map(line => make('div', {class: line.kind},
       make('dt', {}, line.name), make('dd', {}, format(line.points.at(-1)))))),

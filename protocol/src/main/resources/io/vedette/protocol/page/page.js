@@ -28,7 +28,7 @@ function remember(news) {
 function use(news) {
   remember(news);
   if (!past.interval) {
-    for (const id of ['commands', 'network']) show(at(id), [make('p', {class: 'quiet'}, 'no node has answered yet')]);
+    for (const id of ['commands', 'network']) show(at(id), [make('p', {class: 'quiet'}, 'No metrics received from any node yet')]);
     return;
   }
   const marks = news.failovers.map(failover => ({
@@ -47,13 +47,13 @@ function memory(news) {
   const nodes = news.processes.filter(process => process.role === 'node');
   show(at('memory'), nodes.map(({name}) => {
     const node = news.use[name];
-    if (!node) return make('li', {}, make('b', {}, name), make('span', {class: 'quiet'}, 'no answer'), bar(0));
+    if (!node) return make('li', {}, make('b', {}, name), make('span', {class: 'quiet'}, 'not responding'), bar(0));
     const part = node.maxBytes ? node.usedBytes / node.maxBytes : node.residentBytes / node.machineBytes;
     return make('li', {},
       make('b', {}, name),
       make('span', {}, bytes(node.usedBytes), make('small', {}, node.maxBytes ? ' of ' + bytes(node.maxBytes) : ' of data')),
       bar(part, part > 0.9 ? 'tight' : ''),
-      make('small', {}, 'process ' + bytes(node.residentBytes) + ' of the machine’s ' + bytes(node.machineBytes),
+      make('small', {}, 'RSS ' + bytes(node.residentBytes) + ' of ' + bytes(node.machineBytes) + ' system memory',
         node.evictedKeys ? ', ' + number(node.evictedKeys) + ' keys evicted' : ''));
   }));
 }
@@ -61,14 +61,14 @@ function memory(news) {
 function copy(shard, copy, use) {
   const isMaster = copy.node === shard.master;
   const kind = copy.down ? 'down' : copy.trouble ? 'warn' : isMaster ? 'master' : 'replica';
-  const lag = copy.lag > 0 ? bytes(copy.lag) + ' behind' : 'in step';
+  const lag = copy.lag > 0 ? bytes(copy.lag) + ' behind' : 'in sync';
   const text = copy.down ? (isMaster ? 'master, down' : 'down')
     : copy.trouble || (isMaster ? shard.doing || 'master' : lag);
   return make('li', {class: kind}, make('b', {}, copy.node), make('span', {}, text,
-    use?.lostWrites ? make('small', {title: 'vedette lost-writes shows them and plays them back'},
-      ', keeps ' + number(use.lostWrites) + ' lost writes') : undefined,
-    use?.confirmsLess ? make('small', {title: 'too few copies or disks answer: see confirm-fallback'},
-      ', confirms writes by less than was asked for') : undefined));
+    use?.lostWrites ? make('small', {title: 'Use vedette lost-writes to inspect or replay them'},
+      ', ' + number(use.lostWrites) + ' lost writes saved') : undefined,
+    use?.confirmsLess ? make('small', {title: 'Too few replicas or disks are responding, so the confirm-fallback policy applies'},
+      ', write confirmation degraded') : undefined));
 }
 
 function shards(news) {
@@ -83,7 +83,7 @@ function shards(news) {
       make('h3', {}, shard.name),
       make('p', {class: 'quiet'}, facts),
       news.mayHandOver ? make('button', {type: 'button', 'data-shard': shard.name, disabled: Boolean(shard.doing) && 'disabled',
-        'aria-label': 'hand over ' + shard.name + ' to a replica'}, 'hand over') : undefined,
+        'aria-label': 'Hand over ' + shard.name + ' to a replica'}, 'Hand over') : undefined,
       make('ul', {'aria-label': 'copies of ' + shard.name}, copies.map(each =>
         copy(shard, each, news.use[each.node]?.copies[shard.name]))));
   }));
@@ -95,7 +95,7 @@ function size(news) {
   if (!news.mayHandOver || now.replicas === undefined || at('size').contains(document.activeElement)) return;
   show(at('size'), Object.entries(now).map(([name, value]) => make('label', {}, name,
     make('input', {type: 'number', min: name === 'shards' ? 1 : 0, name, value, 'data-now': value}),
-    make('button', {type: 'button', 'data-size': name}, 'change'))));
+    make('button', {type: 'button', 'data-size': name}, 'Apply'))));
 }
 
 function moves(news) {
@@ -118,7 +118,7 @@ function processes(news) {
 
 function standing(process) {
   if (!process.alive) {
-    return process.membership === 'left' ? ', ended in order' : ', silent';
+    return process.membership === 'left' ? ', stopped' : ', not responding';
   }
   return process.release ? ', ' + process.release : '';
 }
@@ -130,7 +130,7 @@ function failovers(news) {
       make('summary', {}, make('b', {}, failover.title), make('time', {datetime: when.toISOString()}, when.toLocaleString())),
       make('ol', {}, failover.steps.map(step => make('li', {class: step.turn ? 'turn' : ''},
         make('span', {}, '+' + span(step.afterMs)), make('span', {}, step.text)))));
-  }) : [make('p', {class: 'quiet'}, 'none since ' + news.from + ' started')]);
+  }) : [make('p', {class: 'quiet'}, 'None since ' + news.from + ' started')]);
 }
 
 function slowCommand(entry, longest) {
@@ -151,9 +151,9 @@ async function slow() {
     const latest = Object.values(await answer.json()).flat().sort((one, other) => other.atMs - one.atMs).slice(0, SLOW_SHOWN);
     const longest = Math.max(...latest.map(entry => entry.tookMicros));
     show(at('slow'), latest.length ? [make('ul', {}, latest.map(entry => slowCommand(entry, longest)))]
-      : [make('p', {class: 'quiet'}, 'none that took longer than slowlog-log-slower-than')]);
+      : [make('p', {class: 'quiet'}, 'No command has exceeded slowlog-log-slower-than')]);
   } catch (error) {
-    show(at('slow'), [make('p', {class: 'quiet'}, 'no news: ' + error.message)]);
+    show(at('slow'), [make('p', {class: 'quiet'}, 'Cannot load the slow log: ' + error.message)]);
   }
 }
 
@@ -177,10 +177,10 @@ async function look() {
     at('database').textContent = news.database;
     document.title = (wrong ? '(' + wrong + ') ' : '') + news.database + ' – Vedette';
     show(at('source'), [
-      make('span', {}, 'seen by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
+      make('span', {}, 'reported by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
       news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
     show(at('troubles'), news.troubles.map(text => make('li', {}, text)));
-    state(wrong ? wrong + (wrong > 1 ? ' problems' : ' problem') : 'all well', !wrong);
+    state(wrong ? wrong + (wrong > 1 ? ' problems' : ' problem') : 'Healthy', !wrong);
     use(news);
     memory(news);
     size(news);
@@ -190,13 +190,13 @@ async function look() {
     processes(news);
     at('main').className = '';
     if (!news.maySeeCommands) {
-      show(at('slow'), [make('p', {class: 'quiet'}, 'for users who may say SLOWLOG GET')]);
+      show(at('slow'), [make('p', {class: 'quiet'}, 'Log in as a user with permission to run SLOWLOG GET')]);
     } else if (Date.now() - slowAskedMs >= SLOW_EVERY_MS) {
       slowAskedMs = Date.now();
       slow();
     }
   } catch (error) {
-    state('no news: ' + error.message.trim(), false);
+    state('Update failed: ' + error.message.trim(), false);
     at('main').className = 'old';
   }
   setTimeout(look, document.hidden ? 10 * EVERY_MS : EVERY_MS);
@@ -217,13 +217,13 @@ at('size').addEventListener('click', event => {
   if (!name) return;
   const field = event.target.parentElement.querySelector('input');
   event.target.blur();
-  if (field.value === field.dataset.now || !confirm('Have ' + field.value + ' ' + name + ' in place of ' + field.dataset.now + '?')) return;
+  if (field.value === field.dataset.now || !confirm('Change the number of ' + name + ' from ' + field.dataset.now + ' to ' + field.value + '?')) return;
   post('resize?name=' + name + '&value=' + encodeURIComponent(field.value));
 });
 
 at('shards').addEventListener('click', event => {
   const shard = event.target.dataset.shard;
-  if (!shard || !confirm('Give ' + shard + ' another master? Clients wait for a moment.')) return;
+  if (!shard || !confirm('Hand ' + shard + ' over to a replica? Commands to this shard will pause briefly.')) return;
   post('handover?shard=' + encodeURIComponent(shard));
 });
 

@@ -68,7 +68,7 @@ public final class CopyInquiry extends SimpleChannelInboundHandler<ByteBuf> {
 
   private void connected(ChannelFuture attempt) {
     if (!attempt.isSuccess()) {
-      fail("no connection");
+      fail("cannot connect");
       return;
     }
     Channel channel = attempt.channel();
@@ -77,7 +77,7 @@ public final class CopyInquiry extends SimpleChannelInboundHandler<ByteBuf> {
         .eventLoop()
         .schedule(
             () -> {
-              fail("no answer within " + TIMEOUT_MS + " ms");
+              fail("no reply within " + TIMEOUT_MS + " ms");
               channel.close();
             },
             TIMEOUT_MS,
@@ -100,7 +100,7 @@ public final class CopyInquiry extends SimpleChannelInboundHandler<ByteBuf> {
       answer(Arrays.copyOf(received, end));
       context.close();
     } else if (received.length > MAX_REPLY_BYTES) {
-      fail("too long an answer");
+      fail("the reply is too long");
       context.close();
     }
   }
@@ -117,7 +117,7 @@ public final class CopyInquiry extends SimpleChannelInboundHandler<ByteBuf> {
 
   private void fail(String reason) {
     answer(
-        ("-ERR the master at " + copy + " was asked: " + reason + "\r\n")
+        ("-ERR the request to the master at " + copy + " failed: " + reason + "\r\n")
             .getBytes(StandardCharsets.UTF_8));
   }
 

@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 final class SentinelAclCommands {
   private static final ErrorReply OWN_USER =
       new ErrorReply(
-          "ERR The user 'default' of a sentinel has the password of its 'requirepass' directive."
-              + " Change the one of the database at a proxy or a copy.");
+          "ERR The password of a sentinel's 'default' user is set by its 'requirepass'"
+              + " directive. To change the database's 'default' user, connect to a proxy or a"
+              + " shard copy.");
 
   private final ApiContext context;
   private final AclAnswers answers;

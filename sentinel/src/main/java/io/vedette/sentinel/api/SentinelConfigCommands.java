@@ -63,7 +63,8 @@ final class SentinelConfigCommands {
     if (!isOfSize) {
       ask(session, toDatabase(args), reply -> told(args, reply));
     } else if (args.length != FIRST_VALUE + 1) {
-      out.error("ERR CONFIG SET of the size of the database: set one at a time");
+      out.error("ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
+              + " parameters: set one at a time");
     } else {
       session.defer();
       new SizeSettings(context.control())
@@ -128,9 +129,10 @@ final class SentinelConfigCommands {
         out,
         "config",
         "GET <pattern> [<pattern> ...]",
-        "    The directives of the first shard's master that match, with their values.",
+        "    Return parameters matching the glob-like <pattern> and their values, from"
+            + " the master of the first shard.",
         "SET <directive> <value> [<directive> <value> ...]",
-        "    Change settings of the whole database, its numbers of replicas and shards among them."
-            + " SENTINEL CONFIG has those of the sentinel.");
+        "    Set database-wide parameters, including 'shards' and 'replicas'. For the"
+            + " sentinel's own parameters, see SENTINEL CONFIG.");
   }
 }

@@ -12,21 +12,21 @@ final class SentinelHelp {
         out,
         "sentinel",
         "CKQUORUM <master-name>",
-        "    Tell whether enough sentinels are reachable to agree on a failover and to vote for"
-            + " it.",
+        "    Check whether enough sentinels are reachable to reach the quorum and"
+            + " authorize a failover.",
         "CONFIG GET <param> [<param> ...]",
-        "    Show what this sentinel was configured with.",
+        "    Get this sentinel's configuration parameters.",
         "FAILOVER <master-name>",
-        "    Hand a shard over to its best replica without losing a write.",
+        "    Hand a shard over to its best replica without losing writes.",
         "FLUSHCONFIG",
-        "    Answer OK: what sentinels decide is on their disks always.",
+        "    Accepted for compatibility. Sentinels always persist their state.",
         "GET-MASTER-ADDR-BY-NAME <master-name>",
-        "    Return the ip and port number of a shard's master, or of a proxy for the database's"
-            + " name.",
+        "    Return the ip and port number of a shard's master. Given the database name,"
+            + " return those of a proxy.",
         "IS-MASTER-DOWN-BY-ADDR <ip> <port> <current-epoch> <runid>",
-        "    Tell whether this sentinel finds that master down. Votes are not cast this way.",
+        "    Check whether this sentinel considers the master down. Does not cast a vote.",
         "LEAVE <node>",
-        "    Have a node's copies go to other nodes, and then end its process.",
+        "    Move a node's shard copies to other nodes, then stop the node.",
         "MASTER <master-name>",
         "    Show the state and info of the specified master.",
         "MASTERS",
@@ -34,23 +34,22 @@ final class SentinelHelp {
         "MYID",
         "    Return the ID of the sentinel.",
         "PENDING-SCRIPTS",
-        "    Show a list of scripts to be called: there are none.",
+        "    Accepted for compatibility. Always returns an empty list.",
         "REPLICAS <master-name>",
-        "    Show a list of replicas for this master and their state; for the database's name, of"
-            + " the other proxies.",
+        "    Show a list of replicas for this master and their state. Given the database"
+            + " name, show the other proxies.",
         "RESHARD <shards> | BALANCE | CANCEL",
-        "    Give the database another number of shards, and spread its data and load over them; or"
-            + " have both spread anew over those that there are; or have slots stay where they"
-            + " are.",
+        "    Change the number of shards, rebalance data and load across the current"
+            + " shards (BALANCE), or cancel the slot migrations in progress (CANCEL).",
         "RESET <pattern>",
-        "    Remake the connections to the copies of shards with a name that matches.",
+        "    Reconnect to the copies of the shards whose names match <pattern>.",
         "SENTINELS <master-name>",
         "    Show a list of the other sentinels and their state.",
         "SPREAD",
-        "    Have nodes that joined get copies at once.",
+        "    Place shard copies on newly joined nodes immediately.",
         "STAY <node>",
-        "    Have a node that is leaving keep its copies.",
+        "    Cancel LEAVE, so that the node keeps its shard copies.",
         "TOPOLOGY",
-        "    Show the voted topology and the known processes.");
+        "    Show the current topology and the known processes.");
   }
 }

@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 public final class SentinelPort implements AutoCloseable {
   private static final int ACCEPT_BACKLOG = 511;
   private static final String DENIED =
-      "DENIED This sentinel is in protected mode and its default user has no password, so it takes"
-          + " clients from the loopback interface only. Set a password, or 'protected-mode no'.";
+      "DENIED This sentinel is running in protected mode and its default user has no"
+          + " password, so it accepts connections only from the loopback interface. Set a"
+          + " password with 'requirepass', or set 'protected-mode no'.";
 
   private final EventLoop loop;
   private final Transport transport;

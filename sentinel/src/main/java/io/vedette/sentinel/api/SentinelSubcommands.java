@@ -65,8 +65,8 @@ final class SentinelSubcommands {
   private static String notHere(String subcommand) {
     return "ERR SENTINEL "
         + SentinelCommands.clip(subcommand, 0).toUpperCase(Locale.ROOT)
-        + " is not supported: masters and replicas come from the topology that the sentinels vote"
-        + " for";
+        + " is not supported: masters and replicas are defined by the topology that the"
+            + " sentinels agree on";
   }
 
   private void view(SentinelSession session, ViewReply.Writer writer) {
@@ -140,7 +140,7 @@ final class SentinelSubcommands {
 
   private void failover(SentinelSession session, String[] args, ReplyBuffer out) {
     if (args[2].equals(context.identity().database())) {
-      out.error("ERR " + args[2] + " is the database as a whole: name the shard to fail over");
+      out.error("ERR " + args[2] + " is the name of the database: specify the shard to fail over");
       return;
     }
     session.defer();
@@ -168,7 +168,7 @@ final class SentinelSubcommands {
     boolean balances = args[2].equalsIgnoreCase("balance");
     long shards = balances ? Resharding.SAME : number(args[2]);
     if (!balances && (shards < 1 || shards > Integer.MAX_VALUE)) {
-      out.error("ERR SENTINEL RESHARD takes the number of shards, BALANCE or CANCEL");
+      out.error("ERR SENTINEL RESHARD argument must be a number of shards, BALANCE or CANCEL");
       return;
     }
     session.defer();

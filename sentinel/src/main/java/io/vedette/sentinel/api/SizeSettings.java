@@ -83,9 +83,9 @@ public final class SizeSettings {
                 answer.accept(
                     "ERR CONFIG SET failed (possibly related to argument 'replicas') - "
                         + number
-                        + " replicas beside a master need more than the "
+                        + " replicas plus a master need more than the current "
                         + nodes
-                        + " nodes that are there: add a node first");
+                        + " nodes: add a node first");
               } else {
                 control.tellSetting(REPLICAS, Integer.toString(number));
                 answer.accept(OK);
@@ -101,9 +101,10 @@ public final class SizeSettings {
       }
       case NODES ->
           answer.accept(
-              "ERR CONFIG SET failed (possibly related to argument 'nodes') - it follows from who is"
-                  + " there: nodes join when they are started, and leave by SENTINEL LEAVE");
-      default -> throw new IllegalArgumentException(name + " is none of " + NAMES);
+              "ERR CONFIG SET failed (possibly related to argument 'nodes') - the number"
+                  + " of nodes cannot be set directly: start a node to add it, or use SENTINEL"
+                  + " LEAVE to remove one");
+      default -> throw new IllegalArgumentException(name + " is not one of " + NAMES);
     }
   }
 

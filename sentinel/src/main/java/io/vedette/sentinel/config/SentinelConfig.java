@@ -51,17 +51,17 @@ public record SentinelConfig(
     Objects.requireNonNull(database, "database");
     Objects.requireNonNull(id, "id");
     sentinels = List.copyOf(sentinels);
-    require(sentinels.contains(control), "sentinels do not name " + control + " itself");
-    require(sentinels.stream().distinct().count() == sentinels.size(), "a sentinel named twice");
+    require(sentinels.contains(control), "'sentinels' must include this sentinel's own control address (" + control + ")");
+    require(sentinels.stream().distinct().count() == sentinels.size(), "'sentinels' lists a sentinel more than once");
     require(quorum >= 1, "quorum " + quorum + " is below 1");
     require(
         quorum <= sentinels.size(),
-        "quorum " + quorum + " is more than the " + sentinels.size() + " sentinels");
+        "quorum " + quorum + " is greater than the number of sentinels (" + sentinels.size() + ")");
     require(nodes >= 1, "nodes " + nodes + " is below 1");
     require(shards >= 1 && shards <= 16_384, "shards " + shards + " is not in 1..16384");
     require(
         replicas >= 0 && replicas < nodes,
-        "replicas " + replicas + " must be less than the " + nodes + " nodes");
+        "replicas " + replicas + " must be less than the number of nodes (" + nodes + ")");
     require(downAfterMs >= 100, "down-after-milliseconds " + downAfterMs + " is below 100");
     require(failoverTimeoutMs >= 1_000, "failover-timeout " + failoverTimeoutMs + " is below 1000");
     require(spreadAfterMs >= 0, "spread-after-milliseconds " + spreadAfterMs + " is negative");

@@ -71,7 +71,7 @@ public final class LedgerCodec {
       in.expectEnd();
       return event;
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("ledger event of type " + type + ": " + e, e);
+      throw new MalformedMessageException("malformed ledger event of type " + type + ": " + e, e);
     }
   }
 
@@ -95,7 +95,7 @@ public final class LedgerCodec {
       in.expectEnd();
       return state;
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("ledger state: " + e, e);
+      throw new MalformedMessageException("malformed ledger state: " + e, e);
     }
   }
 
@@ -110,7 +110,7 @@ public final class LedgerCodec {
     int version = in.readByte();
     if (version != VERSION) {
       throw new MalformedMessageException(
-          "ledger record of version " + version + ", this sentinel writes version " + VERSION);
+          "unsupported ledger record version " + version + "; this sentinel uses version " + VERSION);
     }
   }
 }

@@ -2,13 +2,13 @@ package io.vedette.sentinel.consensus;
 
 /** Why a sentinel gives no vote, or does not accept a proposal. */
 public enum Refusal {
-  TILTED("this sentinel was held up itself and does not act yet"),
-  DISK_STALLED("the disk has not taken earlier promises yet"),
-  OLD_EPOCH("it has taken part in a later epoch"),
-  VOTED("it has voted for another candidate in this epoch"),
-  OLD_TOPOLOGY("it has accepted a newer topology"),
-  LEASE_PROMISED("a master that is to be replaced holds a lease of this sentinel"),
-  STRANGER("the sender is none of the configured sentinels");
+  TILTED("this sentinel is in TILT mode"),
+  DISK_STALLED("this sentinel's disk is stalled"),
+  OLD_EPOCH("this sentinel has already taken part in a later epoch"),
+  VOTED("this sentinel has already voted for another candidate in this epoch"),
+  OLD_TOPOLOGY("this sentinel has already accepted a newer topology"),
+  LEASE_PROMISED("the master to be replaced still holds a lease from this sentinel"),
+  STRANGER("the sender is not listed in 'sentinels'");
 
   private final String text;
 

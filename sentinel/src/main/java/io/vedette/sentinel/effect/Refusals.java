@@ -17,7 +17,7 @@ public final class Refusals {
       last = "";
       return;
     }
-    String text = "refused " + from + " a " + what + ": " + refusal.get();
+    String text = "Rejected a request from " + from + " (" + what + "): " + refusal.get();
     if (!text.equals(last)) {
       last = text;
       out.explain(text);

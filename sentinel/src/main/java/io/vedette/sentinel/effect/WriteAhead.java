@@ -132,7 +132,7 @@ public final class WriteAhead {
   /** What keeps this sentinel from promising anything; empty when nothing does. */
   public String stall(long nowMs) {
     return stalled
-        ? "a write has waited for "
+        ? "a disk write has been pending for "
             + (nowMs - waitingSinceMs) / 1_000
             + " s"
             + (trouble.isEmpty() ? "" : ": " + trouble)

@@ -153,7 +153,7 @@ public final class FailoverMachine {
       return;
     }
     if (sealed.epoch() > epoch) {
-      transitionTo(new Aborted("a copy obeys epoch " + sealed.epoch()), out);
+      transitionTo(new Aborted("a shard copy is already fenced at epoch " + sealed.epoch()), out);
       return;
     }
     if (shard.copy(sealed.node()).isEmpty() || isReplacedProcess(sealed)) {
@@ -257,7 +257,7 @@ public final class FailoverMachine {
     if (isMasterAlive()) {
       keepMaster(out);
     } else {
-      transitionTo(new Aborted("too few copies answered"), out);
+      transitionTo(new Aborted("too few shard copies responded"), out);
     }
   }
 

@@ -132,7 +132,7 @@ public final class FileJournal extends AsyncWriteJournal {
     if (!failing) {
       failing = true;
       failingSinceNanos = System.nanoTime();
-      LOG.error("Cannot write the journal in {}; it is tried again", folder.path(), cause);
+      LOG.error("Cannot write the journal in {}; retrying", folder.path(), cause);
       context().system().eventStream().publish(new JournalTrouble(cause.toString()));
     }
   }
@@ -141,7 +141,7 @@ public final class FileJournal extends AsyncWriteJournal {
     if (failing) {
       failing = false;
       LOG.info(
-          "The journal in {} is written again, after {} ms",
+          "Writes to the journal in {} resumed after {} ms",
           folder.path(),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - failingSinceNanos));
       context().system().eventStream().publish(new JournalTrouble(""));
@@ -187,7 +187,7 @@ public final class FileJournal extends AsyncWriteJournal {
     JournalFile opened = JournalFile.open(folder, persistenceId);
     if (opened.tornBytes() > 0) {
       LOG.warn(
-          "{}: cut off {} bytes of a write that was interrupted and never confirmed",
+          "{}: truncated {} bytes left by an interrupted, unacknowledged write",
           opened.path(),
           opened.tornBytes());
     }

@@ -201,7 +201,7 @@ public final class JournalFile implements Closeable {
 
   private void checkUsable() throws IOException {
     if (failure != null) {
-      throw new IOException(path + " failed before; what it holds is unknown", failure);
+      throw new IOException(path + " is in an unknown state after an earlier write error", failure);
     }
   }
 

@@ -78,14 +78,14 @@ final class JournalSnapshotFile {
   static byte[] read(Entry entry) throws IOException {
     byte[] bytes = Files.readAllBytes(entry.path());
     if (bytes.length < HEADER_BYTES) {
-      throw new DamagedFileException(entry.path(), bytes.length, "shorter than its header");
+      throw new DamagedFileException(entry.path(), bytes.length, "the file is shorter than its header");
     }
     ByteBuffer in = ByteBuffer.wrap(bytes);
     byte[] magic = new byte[MAGIC.length];
     in.get(magic);
     int version = in.getInt();
     if (Arrays.equals(magic, MAGIC) && version != VERSION) {
-      throw new DamagedFileException(entry.path(), 0, "version " + version + " is not known");
+      throw new DamagedFileException(entry.path(), 0, "unsupported format version " + version);
     }
     boolean same = in.getLong() == entry.sequenceNr() && in.getLong() == entry.timestampMs();
     int length = in.getInt();
@@ -96,7 +96,7 @@ final class JournalSnapshotFile {
       throw new DamagedFileException(entry.path(), 0, "bad checksum");
     }
     if (!Arrays.equals(magic, MAGIC) || !same) {
-      throw new DamagedFileException(entry.path(), 0, "not the snapshot of its name");
+      throw new DamagedFileException(entry.path(), 0, "the snapshot does not match its file name");
     }
     return payload;
   }

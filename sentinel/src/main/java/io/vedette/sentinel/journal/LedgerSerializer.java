@@ -29,7 +29,7 @@ public final class LedgerSerializer extends SerializerWithStringManifest {
       case LedgerEvent event -> LedgerCodec.encode(event);
       case LedgerState state -> LedgerCodec.encode(state);
       default ->
-          throw new IllegalArgumentException("not of a ledger: " + persisted.getClass().getName());
+          throw new IllegalArgumentException("not a ledger event or state: " + persisted.getClass().getName());
     };
   }
 

@@ -26,7 +26,7 @@ final class PayloadCodec {
           .deserialize(stored.bytes(), stored.serializerId(), stored.manifest())
           .get();
     } catch (RuntimeException e) {
-      throw new IOException("no serializer understands " + stored.manifest(), e);
+      throw new IOException("no serializer found for manifest " + stored.manifest(), e);
     }
   }
 }

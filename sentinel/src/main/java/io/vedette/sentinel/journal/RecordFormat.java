@@ -61,16 +61,16 @@ final class RecordFormat {
   /** Null if the file starts as it should, else what is wrong. */
   static String headerFault(byte[] file) {
     if (file.length < FILE_HEADER_BYTES) {
-      return "shorter than its header";
+      return "the file is shorter than its header";
     }
     ByteBuffer header = ByteBuffer.wrap(file, 0, FILE_HEADER_BYTES);
     for (byte expected : MAGIC) {
       if (header.get() != expected) {
-        return "not a journal";
+        return "not a journal file";
       }
     }
     int version = header.getInt();
-    return version == VERSION ? null : "version " + version + " is not known";
+    return version == VERSION ? null : "unsupported format version " + version;
   }
 
   static ByteBuffer encode(JournalRecord record) {
@@ -121,7 +121,7 @@ final class RecordFormat {
         return new Read.Sound(new JournalRecord(kind, sequenceNr, payload), end);
       }
     }
-    return new Read.Damaged("unknown kind of record " + code);
+    return new Read.Damaged("unknown record type " + code);
   }
 
   /** Unsound bytes are an interrupted write only at the end, and only with a sector of zeros. */

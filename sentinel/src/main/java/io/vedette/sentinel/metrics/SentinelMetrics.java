@@ -18,13 +18,18 @@ public final class SentinelMetrics {
   private static final Map<String, String> COUNTED =
       Map.of(
           "+try-failover",
-              "vedette_sentinel_failovers_tried_total Failovers of a shard for which it asked to be elected",
+              "vedette_sentinel_failovers_tried_total Shard failovers for which this"
+                  + " sentinel started an election",
           "+elected-leader",
-              "vedette_sentinel_failovers_led_total Failovers of a shard for which it was elected",
+              "vedette_sentinel_failovers_led_total Shard failovers for which this"
+                  + " sentinel was elected leader",
           "+switch-master",
-              "vedette_sentinel_master_changes_total Changes of the address that clients are told",
-          "+odown", "vedette_sentinel_masters_down_total Masters that a quorum found down",
-          "+tilt", "vedette_sentinel_tilts_total Times that its clock or processor stood still");
+              "vedette_sentinel_master_changes_total Changes of the master address"
+                  + " reported to clients",
+          "+odown", "vedette_sentinel_masters_down_total Times a quorum of sentinels declared a"
+                  + " master down",
+          "+tilt", "vedette_sentinel_tilts_total Times this sentinel entered TILT mode after a"
+                  + " clock jump or process pause");
 
   private static final String DOWN = "s_down";
 
@@ -48,10 +53,10 @@ public final class SentinelMetrics {
   public static List<String> troubles(SentinelViews views) {
     List<String> troubles = new ArrayList<>();
     if (views.topology().isNone()) {
-      troubles.add("knows no topology yet");
+      troubles.add("the sentinel has no topology yet");
     }
     if (views.tiltMs() >= 0) {
-      troubles.add("is in TILT");
+      troubles.add("the sentinel is in TILT mode");
     }
     if (!views.diskStall().isEmpty()) {
       troubles.add(views.diskStall());
@@ -60,18 +65,18 @@ public final class SentinelMetrics {
   }
 
   private void tell(SentinelViews views) {
-    out.gauge("redis_up", "Whether the process answers", 1);
-    out.gauge("redis_sentinel_masters", "Shards", views.topology().shards().size());
-    out.gauge("redis_sentinel_tilt", "Whether it is in TILT", views.tiltMs() >= 0 ? 1 : 0);
+    out.gauge("redis_up", "1 if the process is responding", 1);
+    out.gauge("redis_sentinel_masters", "Number of monitored shards", views.topology().shards().size());
+    out.gauge("redis_sentinel_tilt", "1 if the sentinel is in TILT mode", views.tiltMs() >= 0 ? 1 : 0);
     out.gauge(
         "vedette_sentinel_disk_ok",
-        "Whether its disk lets it vote",
+        "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
     views.topology().shards().forEach(shard -> tell(views, shard));
     for (ProcessView process : views.processes()) {
       out.gauge(
           "vedette_process_up",
-          "Whether this sentinel hears a process of the database",
+          "1 if this sentinel receives heartbeats from the process",
           process.alive() ? 1 : 0,
           "role",
           process.role().name().toLowerCase(Locale.ROOT),
@@ -79,7 +84,7 @@ public final class SentinelMetrics {
           process.name());
       out.gauge(
           "vedette_process_hangs",
-          "Whether a process of the database says that one of its threads does not get on",
+          "1 if the process reports a stuck thread",
           process.trouble().isEmpty() ? 0 : 1,
           "role",
           process.role().name().toLowerCase(Locale.ROOT),
@@ -106,7 +111,7 @@ public final class SentinelMetrics {
             .count();
     out.gauge(
         "redis_sentinel_master_status",
-        "1 while the master is not down",
+        "1 if the master is up, 0 if it is down",
         isWell ? 1 : 0,
         "master_name",
         name,
@@ -114,23 +119,24 @@ public final class SentinelMetrics {
         labels[3],
         "master_status",
         isWell ? "ok" : "down");
-    out.gauge("redis_sentinel_master_slaves", "Replicas", replicas.size(), labels);
-    out.gauge("redis_sentinel_master_ok_slaves", "Replicas with a link", well, labels);
+    out.gauge("redis_sentinel_master_slaves", "Number of replicas", replicas.size(), labels);
+    out.gauge("redis_sentinel_master_ok_slaves", "Number of replicas that are up and connected to the master", well, labels);
     out.gauge(
         "redis_sentinel_master_ckquorum_status",
-        "Whether enough sentinels hear each other to replace it",
+        "1 if enough sentinels are reachable to fail over the master",
         views.checkQuorum(name).filter(text -> text.startsWith("OK")).isPresent() ? 1 : 0,
         labels);
-    out.gauge("vedette_shard_epoch", "In which the master was appointed", shard.epoch(), labels);
+    out.gauge("vedette_shard_epoch", "Epoch in which the shard's master was appointed", shard.epoch(), labels);
     views
         .weight(name)
         .ifPresent(
             weight -> {
               out.gauge(
-                  "vedette_shard_bytes", "What keys and values take", weight.dataBytes(), labels);
+                  "vedette_shard_bytes", "Memory used by the shard's keys and values, in bytes", weight.dataBytes(), labels);
               out.gauge(
                   "vedette_shard_commands_per_second",
-                  "Commands that name a key, in the last minutes",
+                  "Commands with keys per second on the shard, averaged over the last few"
+                      + " minutes",
                   weight.commandsPerSecond(),
                   labels);
             });

@@ -52,7 +52,7 @@ public final class ClusterFigures {
   private Map<String, Object> process(ProcessView process) {
     String role = process.role().name().toLowerCase(Locale.ROOT);
     if (!process.alive()) {
-      troubles.add(role + " " + process.name() + " at " + process.endpoint().host() + " is silent");
+      troubles.add(role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
       if (process.role() == Role.NODE) {
         silentNodes.add(process.name());
       }
@@ -73,7 +73,7 @@ public final class ClusterFigures {
 
   private Map<String, Object> move(MoveView view) {
     if (!view.trouble().isEmpty()) {
-      troubles.add("slots " + view.move().slots() + " do not get on: " + view.trouble());
+      troubles.add("migration of slots " + view.move().slots() + " is stalled: " + view.trouble());
     }
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("slots", view.move().slots().toString());
@@ -105,13 +105,13 @@ public final class ClusterFigures {
 
   private Map<String, Object> copy(Shard shard, CopyView copy, long written) {
     boolean isMaster = copy.node().equals(shard.master());
-    String trouble = copy.report().map(report -> trouble(isMaster, report)).orElse("no word yet");
+    String trouble = copy.report().map(report -> trouble(isMaster, report)).orElse("no health report yet");
     if (copy.down() && (isMaster || !silentNodes.contains(copy.node()))) {
       troubles.add(
           shard.name()
-              + (isMaster ? ": the master, on " : ": the copy on ")
+              + (isMaster ? ": the master on " : ": the replica on ")
               + copy.node()
-              + ", is down");
+              + " is down");
     } else if (!copy.down() && !trouble.isEmpty()) {
       troubles.add(shard.name() + " on " + copy.node() + ": " + trouble);
     }
@@ -126,9 +126,9 @@ public final class ClusterFigures {
 
   private static String trouble(boolean isMaster, HealthReport report) {
     if (isMaster) {
-      return report.leaseHeld() ? "" : "takes no writes: no lease";
+      return report.leaseHeld() ? "" : "rejecting writes: no lease";
     }
-    return report.linkUp() ? "" : "no link to its master";
+    return report.linkUp() ? "" : "link to the master is down";
   }
 
   private static long offset(CopyView copy) {

@@ -20,22 +20,22 @@ public final class FailoverTrail {
   /** What is told of whom, by the events' names. */
   private static final Map<String, String> TEXTS =
       Map.ofEntries(
-          Map.entry("+sdown", "the master is silent or dead, as this sentinel sees it"),
-          Map.entry("+odown", "enough sentinels agree that it is down"),
-          Map.entry("+spread", "masters are spread over the hosts"),
-          Map.entry("+try-failover", "this sentinel asks for votes"),
-          Map.entry("+elected-leader", "it is elected"),
-          Map.entry("+failover-state-select-slave", "copies tell what they have"),
-          Map.entry("+selected-slave", "the copy with the most data is chosen"),
+          Map.entry("+sdown", "this sentinel considers the master down"),
+          Map.entry("+odown", "a quorum of sentinels agrees that the master is down"),
+          Map.entry("+spread", "handover requested to spread masters across hosts"),
+          Map.entry("+try-failover", "this sentinel starts an election"),
+          Map.entry("+elected-leader", "this sentinel is elected leader"),
+          Map.entry("+failover-state-select-slave", "shard copies report their replication offsets"),
+          Map.entry("+selected-slave", "the most up-to-date copy is selected"),
           Map.entry("+promoted-slave", "the replica is promoted"),
-          Map.entry(TURN, "clients are sent to the new master"),
-          Map.entry("+convert-to-slave", "the old master returns as a replica"),
-          Map.entry("+slave-reconf-done", "a replica follows the new master"),
-          Map.entry("+failover-end", "all replicas follow"),
-          Map.entry("+failover-end-for-timeout", "not all replicas follow yet"),
-          Map.entry("-failover-abort-not-elected", "given up: another sentinel was elected"),
-          Map.entry("-failover-abort-no-good-slave", "given up: no replica can take over"),
-          Map.entry("-failover-abort-slave-timeout", "given up: the replica did not take over"));
+          Map.entry(TURN, "clients are directed to the new master"),
+          Map.entry("+convert-to-slave", "the old master rejoins as a replica"),
+          Map.entry("+slave-reconf-done", "a replica is connected to the new master"),
+          Map.entry("+failover-end", "failover complete: all replicas are reconfigured"),
+          Map.entry("+failover-end-for-timeout", "failover ended: timed out waiting for replicas to reconfigure"),
+          Map.entry("-failover-abort-not-elected", "aborted: this sentinel was not elected"),
+          Map.entry("-failover-abort-no-good-slave", "aborted: no suitable replica to promote"),
+          Map.entry("-failover-abort-slave-timeout", "aborted: timed out promoting the replica"));
 
   /**
    * A step.
@@ -91,7 +91,7 @@ public final class FailoverTrail {
       course.title =
           shard + ": from " + words[1] + ":" + words[2] + " to " + words[3] + ":" + words[4];
     } else if (event.name().startsWith("-failover") && course.title == null) {
-      course.title = shard + ": an attempt";
+      course.title = shard + ": failover attempt";
     }
   }
 

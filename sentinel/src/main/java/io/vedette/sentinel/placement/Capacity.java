@@ -78,7 +78,7 @@ final class Capacity {
       return Optional.of(
           String.format(
               Locale.ROOT,
-              "%s has memory for %s, holds %s, and would get %s",
+              "%s has capacity for %s, stores %s, and would receive %s",
               node.name(),
               text(node.roomBytes()),
               text(all),
@@ -94,7 +94,8 @@ final class Capacity {
         return Optional.of(
             String.format(
                 Locale.ROOT,
-                "%s on %s may hold %s (maxmemory %s for %d copies), holds %s, and would get %s",
+                "%s on %s is limited to %s (maxmemory %s shared by %d copies), stores %s,"
+                    + " and would receive %s",
                 shard.name(),
                 node.name(),
                 text(maxBytes / copies),

@@ -97,11 +97,11 @@ public final class CopyPlan {
       Predicate<Announce> isAnother = node -> !node.name().equals(name);
       if (others < look.wanted && look.home(shard, isAnother).isEmpty()) {
         return Optional.of(
-            "ERR without "
+            "ERR removing "
                 + name
-                + " there are too few nodes for "
+                + " would leave too few nodes for "
                 + monitor.wishes().replicas()
-                + " replicas of each shard: add a node first, or CONFIG SET replicas "
+                + " replicas per shard: add a node first, or run CONFIG SET replicas "
                 + (others - 1));
       }
     }

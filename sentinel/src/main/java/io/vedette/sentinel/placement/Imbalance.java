@@ -72,7 +72,8 @@ record Imbalance(boolean isKnown, Most data, Most commands) {
   String text() {
     return String.format(
         Locale.ROOT,
-        "%s has most data, %.2f times its part, and %s gets most commands, %.2f times",
+        "%s has the most data (%.2f times the average) and %s receives the most commands"
+            + " (%.2f times the average)",
         data.shard,
         data.times(),
         commands.shard,

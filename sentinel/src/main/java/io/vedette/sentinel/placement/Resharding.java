@@ -55,11 +55,12 @@ public final class Resharding {
       return Optional.of("ERR the database has no shards yet");
     }
     if (shards != SAME && (shards < 1 || shards > SlotPlan.mostShards())) {
-      return Optional.of("ERR a database has 1 to " + SlotPlan.mostShards() + " shards");
+      return Optional.of("ERR the number of shards must be between 1 and " + SlotPlan.mostShards());
     }
     if (!topology.moves().isEmpty()) {
       return Optional.of(
-          "INPROG slots are moving already: wait for the end, or say SENTINEL RESHARD CANCEL");
+          "INPROG slot migration is already in progress: wait for it to finish, or run"
+              + " SENTINEL RESHARD CANCEL");
     }
     List<String> unable = new ArrayList<>();
     for (Member node : monitor.members().nodes()) {
@@ -76,15 +77,15 @@ public final class Resharding {
     return unable.isEmpty()
         ? inVain(topology, shards, nowMs)
         : Optional.of(
-            "ERR slots can't move before all processes are of this release; others, or not heard"
-                + " of yet: "
+            "ERR slot migration requires all processes to support it; these run an"
+                + " earlier release or have not reported yet: "
                 + String.join(", ", unable));
   }
 
   private Optional<String> inVain(Topology topology, int shards, long nowMs) {
     Optional<SlotWeights> weights = weights(topology);
     if (shards == SAME && weights.isEmpty()) {
-      return Optional.of("ERR not all masters have said yet what their slots weigh: try again");
+      return Optional.of("ERR not all masters have reported their slot statistics yet: try again later");
     }
     Topology next = begin(topology, shards, 0, nowMs);
     if (shards == SAME && next.moves().isEmpty()) {
@@ -92,7 +93,7 @@ public final class Resharding {
     }
     return weights
         .flatMap(known -> Capacity.lack(next, known, monitor))
-        .map(lack -> "ERR there is no memory for the slots that would move: " + lack);
+        .map(lack -> "ERR not enough memory for the slots to be migrated: " + lack);
   }
 
   private Optional<SlotWeights> weights(Topology topology) {

@@ -86,7 +86,7 @@ final class Programs {
 
   void add(String program, List<String> arguments, long nowMs) {
     if (queued.size() == MAX_QUEUED) {
-      LOG.warn("{} programs wait already: {} is not run", MAX_QUEUED, queued.peek().command);
+      LOG.warn("The script queue is full ({} scripts); dropping {}", MAX_QUEUED, queued.peek().command);
       queued.remove();
     }
     String path = canRun(folder, program) ? locate(folder, text(program)).getPath() : text(program);
@@ -103,7 +103,7 @@ final class Programs {
         running.remove(job);
         ended(job, nowMs);
       } else if (nowMs - job.atMs > periodsMs.applyAsLong(Period.SCRIPT_MAX_RUNTIME)) {
-        LOG.warn("{} does not end and is killed", job.command);
+        LOG.warn("Script {} timed out and is being killed", job.command);
         job.process.destroyForcibly();
       }
     }
@@ -133,7 +133,7 @@ final class Programs {
               .start();
       job.process.getOutputStream().close();
     } catch (IOException | RuntimeException e) {
-      LOG.warn("{} cannot be run: {}", job.command, e.getMessage());
+      LOG.warn("Cannot run script {}: {}", job.command, e.getMessage());
       job.hasFailed = true;
     }
   }
@@ -144,7 +144,7 @@ final class Programs {
       job.atMs = nowMs + (periodsMs.applyAsLong(Period.SCRIPT_RETRY_DELAY) << job.attempts - 1);
       queued.add(job);
     } else if (status != 0) {
-      LOG.warn("{} ended with status {}", job.command, status);
+      LOG.warn("Script {} exited with status {}", job.command, status);
     }
   }
 

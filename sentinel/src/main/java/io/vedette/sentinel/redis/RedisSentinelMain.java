@@ -110,7 +110,7 @@ public final class RedisSentinelMain {
 
   private Service service() throws ConfigException, IOException {
     if (!Files.isDirectory(settings.dir())) {
-      throw new ConfigException("the folder " + settings.dir() + " of 'dir' is not there");
+      throw new ConfigException("the directory " + settings.dir() + " specified by 'dir' does not exist");
     }
     if (System.getenv(Systemd.SOCKET) != null) {
       // Every kind of sentinel tells systemd whenever that wants it.
@@ -137,7 +137,7 @@ public final class RedisSentinelMain {
       List<String> words = line.arguments();
       if (words.size() == 2 && words.getFirst().equalsIgnoreCase("myid")) {
         if (!words.get(1).matches("[0-9a-f]{" + 2 * ID_BYTES + "}")) {
-          throw line.refused("not the id of a sentinel");
+          throw line.refused("invalid sentinel ID");
         }
         return words.get(1);
       }

@@ -56,7 +56,7 @@ final class RedisSentinelSettings {
       String name = line.problem() == null ? line.name() : "";
       if (name.equals(SENTINEL)) {
         if (!line.source().equals(file.toString())) {
-          throw line.refused("the state is kept in " + file + ", so this has to stand there");
+          throw line.refused("the sentinel stores its state in " + file + ", so this directive must be in that file");
         }
         state.add(line);
       } else if (name.equals(USER)) {
@@ -72,7 +72,7 @@ final class RedisSentinelSettings {
     List<Directive<?>> all = new ArrayList<>(ServiceDirectives.ALL);
     all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACLLOG_MAX_LEN, Watchdog.EXIT));
     all.addAll(List.of(LoginDirectives.REQUIREPASS, LoginDirectives.MAXCLIENTS));
-    OF_SERVERS.forEach(name -> all.add(Directive.texts(name).idle("it is about servers")));
+    OF_SERVERS.forEach(name -> all.add(Directive.texts(name).idle("applies only to servers")));
     return TlsDirectives.with(all.toArray(Directive<?>[]::new));
   }
 

@@ -31,7 +31,7 @@ final class ReplyReader implements KeptConnection.Reader {
   public void read(ByteBuffer in) throws ProtocolException {
     int more = in.remaining();
     if (length + more > MAX_REPLY_BYTES) {
-      throw new IllegalArgumentException("a reply of more than " + MAX_REPLY_BYTES + " bytes");
+      throw new IllegalArgumentException("the reply is larger than " + MAX_REPLY_BYTES + " bytes");
     }
     if (length + more > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more));

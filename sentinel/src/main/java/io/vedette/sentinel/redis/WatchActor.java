@@ -105,12 +105,12 @@ final class WatchActor {
     try {
       file.write(watch.lines());
       if (!isSaved) {
-        LOG.warn("the state is in {} again", file.path());
+        LOG.warn("The sentinel state was saved to {}; voting resumed", file.path());
       }
       isSaved = true;
     } catch (IOException e) {
       if (isSaved) {
-        LOG.error("no votes until the state can be kept in {}: {}", file.path(), e.toString());
+        LOG.error("Cannot save the sentinel state to {}; voting is suspended: {}", file.path(), e.toString());
       }
       isSaved = false;
     }
@@ -148,7 +148,7 @@ final class WatchActor {
         file.change(name, List.of(name + " " + level.name().toLowerCase(Locale.ROOT)));
       }
       case Order.Crash(String point) -> {
-        LOG.warn("the process ends, as SENTINEL SIMULATE-FAILURE {} has asked", point);
+        LOG.warn("Exiting as requested by SENTINEL SIMULATE-FAILURE {}", point);
         Runtime.getRuntime().halt(CRASH_STATUS);
       }
       case Order.Run(String program, List<String> arguments) ->

@@ -315,11 +315,12 @@ public final class CoreViews implements SentinelViews {
     Optional<Announce> told =
         monitor.members().node(node).filter(member -> member.isFresh(nowMs)).map(Member::announce);
     if (told.isEmpty() && topology().shardsOn(node).isEmpty()) {
-      throw new IllegalArgumentException("ERR there is no node " + node);
+      throw new IllegalArgumentException("ERR no such node: " + node);
     }
     if (told.isPresent() && !told.get().dropsCopies()) {
       throw new IllegalArgumentException(
-          "ERR " + node + " is of an earlier release, which can't be rid of its copies");
+          "ERR " + node + " runs an earlier release, which cannot give up its shard copies: upgrade"
+                  + " it first");
     }
     needs
         .copyPlan()

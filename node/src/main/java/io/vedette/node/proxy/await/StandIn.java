@@ -100,7 +100,7 @@ abstract class StandIn implements Asker, WaitPlace {
 
   @Override
   public final void lacks(List<byte[]> keys) {
-    throw new IllegalStateException("it calls no scripts of its own");
+    throw new IllegalStateException("an internal client does not call scripts");
   }
 
   @Override
@@ -110,16 +110,16 @@ abstract class StandIn implements Asker, WaitPlace {
 
   @Override
   public final void mayWaitAt(WaitPlace at) {
-    throw new IllegalStateException("nothing that waits there is the command itself");
+    throw new IllegalStateException("an internal client does not send the blocking command itself");
   }
 
   @Override
   public final void onReply(Pending pending, byte[] bytes, int from, int to) {
-    throw new IllegalStateException("each request has a collector");
+    throw new IllegalStateException("every internal request must have a reply collector");
   }
 
   @Override
   public final void onReply(Pending pending, PagedBytes reply) {
-    throw new IllegalStateException("each request has a collector");
+    throw new IllegalStateException("every internal request must have a reply collector");
   }
 }

@@ -105,7 +105,7 @@ record StreamRead(byte[][] words, ReadOptions options) {
     try {
       return new ReplyScanner().scan(reply, from, reply.length);
     } catch (ProtocolException e) {
-      throw new IllegalStateException("a reply that was complete", e);
+      throw new IllegalStateException("cannot parse a complete reply", e);
     }
   }
 }

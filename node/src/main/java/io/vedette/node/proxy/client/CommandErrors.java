@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Redis's words for commands that are not as they should be, and ours for those it alone has. */
 public final class CommandErrors {
   public static final String NO_TOPOLOGY =
-      "LOADING The proxy has not learnt yet where the shards are.";
+      "LOADING The proxy has not received the topology from the sentinels yet.";
   public static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
   public static final String BAD_NUMBER = "ERR value is not an integer or out of range";
 
@@ -61,14 +61,14 @@ public final class CommandErrors {
     String refusal =
         "ERR "
             + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
-            + " is not possible through the proxy";
+            + " is not supported through the proxy";
     if (OF_SENTINELS.contains(spec.name())) {
-      return refusal + ": the sentinels decide who is master";
+      return refusal + ": the sentinels choose the masters";
     }
     return topology.isNone()
         ? refusal
         : refusal
-            + ": ask the shards' masters, "
+            + ": send it directly to the shard masters: "
             + topology.shards().stream()
                 .map(shard -> shard.masterCopy().endpoint().toString())
                 .collect(Collectors.joining(", "));

@@ -20,7 +20,7 @@ final class DeferredCommands {
   private static final int STEP_BYTES = 96;
 
   private static final String MALFORMED =
-      "ERR EXEC ran, but the reply of the shards does not match the queued commands";
+      "ERR EXEC was executed, but the replies from the shards do not match the queued commands";
 
   private enum State {
     /** Between MULTI and EXEC. */
@@ -178,7 +178,7 @@ final class DeferredCommands {
     copyElementsBefore(offsets.length - 1);
     state = State.DONE;
     if (overflowed) {
-      core.fail(place, "ERR EXEC ran, but its reply exceeds the proxy's output limit");
+      core.fail(place, "ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
     } else {
       core.answer(place, reply.bytes(), 0, reply.size());
     }

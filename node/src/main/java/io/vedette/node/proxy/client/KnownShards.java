@@ -107,7 +107,7 @@ final class KnownShards {
 
   /** The error of a command that only this shard could have answered. */
   static String farewell(ShardState gone) {
-    return "MASTERDOWN " + gone.name() + " is not part of the database any more.";
+    return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
   }
 
   /** One at which commands wait for a master; null if there is none. */

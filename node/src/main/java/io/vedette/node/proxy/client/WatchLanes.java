@@ -112,7 +112,7 @@ public final class WatchLanes {
     if (lane == null) {
       lane = shard.takeWatchLane(session.protocol(), session.policyAt(shard));
       if (lane == null) {
-        session.error("ERR max number of clients that watch keys of " + shard.name() + " reached");
+        session.error("ERR max number of clients watching keys on " + shard.name() + " reached");
         return false;
       }
       lanes.put(shard, lane);

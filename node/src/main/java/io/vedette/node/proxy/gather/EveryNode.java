@@ -115,11 +115,11 @@ public final class EveryNode {
     } else {
       core.fail(
           place,
-          "ERR done at "
+          "ERR the command succeeded on "
               + (nodes.size() - refusals.size())
               + " of "
               + nodes.size()
-              + " nodes, not at "
+              + " nodes; it failed on "
               + String.join(", ", refusals));
     }
   }

@@ -108,7 +108,7 @@ final class Gathers {
           byte[] reply = replies[part];
           int end = scanner.scan(reply, at[part], reply.length);
           if (end < 0) {
-            throw new ProtocolException("a shard left out elements");
+            throw new ProtocolException("a shard's reply has too few elements");
           }
           out.raw(reply, at[part], end - at[part]);
           at[part] = end;

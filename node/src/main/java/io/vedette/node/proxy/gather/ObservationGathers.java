@@ -52,7 +52,7 @@ final class ObservationGathers {
         while (at < to) {
           int end = scanner.scan(bytes, at, to);
           if (end < 0) {
-            throw new IllegalStateException("a reply of a lane is whole");
+            throw new IllegalStateException("incomplete reply from an upstream connection");
           }
           entries.add(
               new Timed(
@@ -60,7 +60,7 @@ final class ObservationGathers {
           at = end;
         }
       } catch (ProtocolException e) {
-        throw new IllegalStateException("a lane has read this reply before", e);
+        throw new IllegalStateException("cannot parse a reply that the upstream connection has already validated", e);
       }
     }
 

@@ -33,8 +33,8 @@ public final class Scatter {
   private static final byte[] UNKNOWN =
       ("-ERR unknown subcommand '" + ProxyCommands.FOR + "'").getBytes(StandardCharsets.US_ASCII);
   private static final String OF_EARLIER_RELEASE =
-      "NOPERM The master of these keys is of an earlier release, which runs scripts and such SORTs"
-          + " only for users with the rules ~* &* +@all";
+      "NOPERM The master of these keys runs an earlier release, which allows scripts and"
+          + " SORT with patterns only for users with the rules ~* &* +@all";
 
   /** They may be repeated, and are if keys move meanwhile. */
   private static final Set<String> ABOUT_ALL_KEYS =

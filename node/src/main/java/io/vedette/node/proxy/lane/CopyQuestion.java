@@ -80,7 +80,7 @@ final class CopyQuestion implements SocketOwner {
 
   @Override
   public void onConnectFailed(ShardSocket which) {
-    fail("no connection");
+    fail("cannot connect");
   }
 
   @Override
@@ -96,7 +96,7 @@ final class CopyQuestion implements SocketOwner {
   /** Time passed; answers whether it waits on. */
   boolean tick() {
     if (asker != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
-      fail("no answer within " + TIMEOUT_MS + " ms");
+      fail("no reply within " + TIMEOUT_MS + " ms");
     }
     return asker != null;
   }

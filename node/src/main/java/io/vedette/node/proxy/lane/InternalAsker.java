@@ -17,7 +17,7 @@ public record InternalAsker(int protocol, UnconfirmedWrites written) implements 
 
   @Override
   public void lacks(List<byte[]> keys) {
-    throw new IllegalStateException("its requests call no scripts");
+    throw new IllegalStateException("internal requests do not call scripts");
   }
 
   @Override
@@ -27,17 +27,17 @@ public record InternalAsker(int protocol, UnconfirmedWrites written) implements 
 
   @Override
   public void mayWaitAt(WaitPlace place) {
-    throw new IllegalStateException("its requests do not block on keys");
+    throw new IllegalStateException("internal requests do not block on keys");
   }
 
   @Override
   public void onReply(Pending pending, byte[] bytes, int from, int to) {
-    throw new IllegalStateException("each request has a collector");
+    throw new IllegalStateException("every internal request must have a reply collector");
   }
 
   @Override
   public void onReply(Pending pending, PagedBytes reply) {
-    throw new IllegalStateException("each request has a collector");
+    throw new IllegalStateException("every internal request must have a reply collector");
   }
 
   @Override

@@ -71,7 +71,7 @@ final class LaneErrors {
   static String lostWhileWaiting(String shard) {
     return "UNBLOCKED The connection to the master of "
         + shard
-        + " was lost while the command waited: it may or may not have been executed.";
+        + " was lost while the command was blocked: it may or may not have been executed.";
   }
 
   static String parkedTooLong(String shard, long timeoutMs) {
@@ -94,16 +94,16 @@ final class LaneErrors {
   static String knowsNoPolicies(String shard) {
     return "NOPERM The master of "
         + shard
-        + " is of an earlier release, which confirms the writes of all clients alike: the command"
-        + " was not executed.";
+        + " runs an earlier release, which does not support per-client write confirmation"
+            + " policies: the command was not executed.";
   }
 
   static String parkingFull(String shard, long bytes) {
     return "MASTERDOWN The master of "
         + shard
-        + " cannot be reached and "
+        + " cannot be reached and the queue is full ("
         + bytes
-        + " bytes of commands wait already: the command was not executed.";
+        + " bytes of commands): the command was not executed.";
   }
 
   private static byte[] word(String text) {

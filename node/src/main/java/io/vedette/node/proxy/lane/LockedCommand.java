@@ -13,7 +13,8 @@ import java.util.function.Consumer;
  */
 final class LockedCommand {
   private static final String ABANDONED =
-      "UNBLOCKED The client left while the keys were locked: the command was not executed.";
+      "UNBLOCKED The client disconnected while the keys were locked: the command was not"
+          + " executed.";
 
   private final LaneHost core;
   private final ShardLane lane;

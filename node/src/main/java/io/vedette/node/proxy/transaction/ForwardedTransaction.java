@@ -43,7 +43,7 @@ final class ForwardedTransaction {
   private static final long NEVER = Long.MAX_VALUE;
   private static final String EARLIER_RELEASE =
       ProxyCommands.AGAIN
-          + " The cross-shard command was not executed: a master is of an earlier release.";
+          + " The cross-shard command was not executed: a master runs an earlier release.";
 
   private enum State {
     WAITING,
@@ -135,7 +135,7 @@ final class ForwardedTransaction {
         }
       }
       case BACKING_OFF -> submit(shardOfFirstKey());
-      case DONE -> throw new IllegalStateException("an event after the end");
+      case DONE -> throw new IllegalStateException("received an event after the transaction finished");
     }
   }
 

@@ -54,7 +54,7 @@ final class ArgumentSyntax {
       type = ArgumentType.PURE_TOKEN;
     }
     if (name.indexOf('/') >= 0 && type == null) {
-      throw new IllegalArgumentException("no type behind " + name);
+      throw new IllegalArgumentException("missing type after " + name);
     }
     int keySpec = take('@') ? text.charAt(at++) - '0' : -1;
     List<DocArgument> within = List.of();
@@ -63,7 +63,7 @@ final class ArgumentSyntax {
       type = block ? ArgumentType.BLOCK : ArgumentType.ONEOF;
       within = arguments();
       if (!take(block ? ')' : '}')) {
-        throw new IllegalArgumentException("no end behind those of " + name);
+        throw new IllegalArgumentException("unclosed argument list of " + name);
       }
     }
     if (type == null) {
@@ -95,7 +95,7 @@ final class ArgumentSyntax {
       at++;
     }
     if (at == start) {
-      throw new IllegalArgumentException("no name at " + text.substring(at));
+      throw new IllegalArgumentException("missing name at " + text.substring(at));
     }
     return text.substring(start, at);
   }

@@ -50,7 +50,7 @@ public final class CommandDocs {
     private static CommandDocs load() {
       try (InputStream in = CommandDocs.class.getResourceAsStream(RESOURCE)) {
         if (in == null) {
-          throw new IllegalStateException("the program lacks its resource " + RESOURCE);
+          throw new IllegalStateException("missing classpath resource " + RESOURCE);
         }
         return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
       } catch (IOException e) {

@@ -26,7 +26,7 @@ final class CommandDocsParser {
 
     CommandDoc finished() {
       if (head.length != 3 || summary == null) {
-        throw new IllegalArgumentException("no group, version or summary of " + head[0]);
+        throw new IllegalArgumentException("missing group, version or summary for " + head[0]);
       }
       return new CommandDoc(
           head[0],
@@ -70,14 +70,14 @@ final class CommandDocsParser {
 
   private void finish() {
     if (draft != null && docs.put(draft.head[0], draft.finished()) != null) {
-      throw new IllegalArgumentException(draft.head[0] + " twice");
+      throw new IllegalArgumentException(draft.head[0] + " is documented twice");
     }
   }
 
   private void add(String line) {
     int blank = line.indexOf(' ');
     if (draft == null || blank < 0) {
-      throw new IllegalArgumentException("what is " + line);
+      throw new IllegalArgumentException("unrecognized line: " + line);
     }
     String rest = line.substring(blank + 1);
     switch (line.substring(0, blank)) {
@@ -95,14 +95,14 @@ final class CommandDocsParser {
         draft.replacedBy = change.text();
       }
       case "arguments" -> draft.arguments.addAll(ArgumentSyntax.parse(rest));
-      default -> throw new IllegalArgumentException("what is " + line);
+      default -> throw new IllegalArgumentException("unrecognized line: " + line);
     }
   }
 
   private static Change change(String rest) {
     int blank = rest.indexOf(' ');
     if (blank < 0) {
-      throw new IllegalArgumentException("no text behind " + rest);
+      throw new IllegalArgumentException("missing text after " + rest);
     }
     return new Change(rest.substring(0, blank), rest.substring(blank + 1));
   }

@@ -117,7 +117,7 @@ final class Parts {
     try {
       checkScore(Double.parseDouble(text));
     } catch (NumberFormatException _) {
-      throw new RdbException("A score that is no number: '" + text + "'");
+      throw new RdbException("Sorted set score is not a number: '" + text + "'");
     }
   }
 
@@ -145,7 +145,7 @@ final class Parts {
             return 1;
           }
           if (container != NODE_PACKED) {
-            throw new RdbException("A list's node of unknown kind " + container);
+            throw new RdbException("Unknown quicklist node container type " + container);
           }
           return Listpack.read(
               scratch.bytes(), scratch.offset(), scratch.length(), PackedVisitor.NONE);
@@ -188,7 +188,7 @@ final class Parts {
 
   private static Object pairsOf(long entries) throws RdbException {
     if (entries % 2 != 0) {
-      throw new RdbException("A field or member without its value or score");
+      throw new RdbException("Field or member is missing its value or score");
     }
     return entries / 2;
   }

@@ -92,7 +92,7 @@ public final class RdbCheck implements RdbVisitor {
   @Override
   public void function(Slice code) throws RdbException {
     if (code.length() < 2 || code.bytes()[code.offset()] != '#') {
-      throw new RdbException("A function library without its first line");
+      throw new RdbException("Function library is missing its shebang line");
     }
     functions++;
   }

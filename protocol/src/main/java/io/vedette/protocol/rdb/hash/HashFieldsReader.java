@@ -95,7 +95,7 @@ public final class HashFieldsReader implements RdbDecoder {
 
   private static long checked(long expiresAtMs) throws RdbException {
     if (expiresAtMs < 0) {
-      throw new RdbException("A hash field expires at an impossible time");
+      throw new RdbException("Hash field has an invalid expiration time");
     }
     return expiresAtMs;
   }
@@ -104,7 +104,7 @@ public final class HashFieldsReader implements RdbDecoder {
     Triplets triplets = new Triplets();
     Listpack.read(value.bytes(), value.offset(), value.length(), triplets);
     if (triplets.seen % 3 != 0) {
-      throw new RdbException("A hash field without its value or time");
+      throw new RdbException("Hash field is missing its value or expiration time");
     }
   }
 
@@ -118,7 +118,7 @@ public final class HashFieldsReader implements RdbDecoder {
       switch (seen++ % 3) {
         case 0 -> name.set(bytes, offset, length);
         case 1 -> content.set(bytes, offset, length);
-        default -> throw new RdbException("A hash field's time is no number");
+        default -> throw new RdbException("Hash field expiration time is not a number");
       }
     }
 

@@ -20,16 +20,16 @@ public final class Intset {
     long width = in.littleEndian(0, 4);
     long count = in.littleEndian(4, 4);
     if (width != 2 && width != 4 && width != 8) {
-      throw in.broken("numbers of " + width + " bytes");
+      throw in.broken("unsupported integer width of " + width + " bytes");
     }
     if (count == 0 || HEADER_BYTES + width * count != length) {
-      throw in.broken("its size is not that of the string");
+      throw in.broken("the size in the header does not match the payload");
     }
     long previous = Long.MIN_VALUE;
     for (int i = 0; i < count; i++) {
       long number = in.signed(HEADER_BYTES + i * (int) width, (int) width);
       if (i > 0 && number <= previous) {
-        throw in.broken("its numbers do not rise");
+        throw in.broken("the integers are not in ascending order");
       }
       visitor.integer(number);
       previous = number;

@@ -22,7 +22,7 @@ public final class Listpack {
       throws RdbException {
     PackedBytes in = new PackedBytes("listpack", bytes, offset, length);
     if (length < HEADER_BYTES + 1 || in.littleEndian(0, 4) != length) {
-      throw in.broken("its size is not that of the string");
+      throw in.broken("the size in the header does not match the payload");
     }
     int at = HEADER_BYTES;
     int count = 0;
@@ -32,7 +32,7 @@ public final class Listpack {
       count++;
     }
     if (at != length - 1) {
-      throw in.broken("it ends early");
+      throw in.broken("unexpected end marker");
     }
     in.requireCount(in.littleEndian(4, 2), count);
     return count;
@@ -83,7 +83,7 @@ public final class Listpack {
     for (int i = 0; i < width; i++) {
       int bits = size >>> 7 * (width - 1 - i) & 127;
       if (in.byte1(at + i) != (i == 0 ? bits : bits | 128)) {
-        throw in.broken("an entry's length before and after it differ");
+        throw in.broken("an entry's length does not match its back length");
       }
     }
     return width;

@@ -26,7 +26,7 @@ final class PackedBytes {
   /** Refuses unless {@code width} bytes at {@code at} are there. */
   void need(int at, long width) throws RdbException {
     if (at < 0 || at + width > end - start) {
-      throw broken("an entry goes beyond its end");
+      throw broken("an entry extends past the end of the payload");
     }
   }
 
@@ -85,7 +85,7 @@ final class PackedBytes {
   /** Refuses a count that is known and wrong. */
   void requireCount(long announced, int count) throws RdbException {
     if (announced != UNKNOWN_COUNT && announced != count) {
-      throw broken("it holds " + count + " entries instead of " + announced);
+      throw broken("found " + count + " entries, expected " + announced);
     }
   }
 }

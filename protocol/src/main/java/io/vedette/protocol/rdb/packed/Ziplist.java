@@ -23,7 +23,7 @@ public final class Ziplist {
       throws RdbException {
     PackedBytes in = new PackedBytes("ziplist", bytes, offset, length);
     if (length < HEADER_BYTES + 1 || in.littleEndian(0, 4) != length) {
-      throw in.broken("its size is not that of the string");
+      throw in.broken("the size in the header does not match the payload");
     }
     int at = HEADER_BYTES;
     int last = at;
@@ -33,7 +33,7 @@ public final class Ziplist {
       int link = in.byte1(at);
       int linkBytes = link == LONG_LINK ? 5 : 1;
       if ((link == LONG_LINK ? in.littleEndian(at + 1, 4) : link) != previousSize) {
-        throw in.broken("an entry does not know the size of the one before");
+        throw in.broken("an entry has the wrong previous-entry length");
       }
       int size = linkBytes + entry(in, at + linkBytes, visitor);
       last = at;
@@ -42,7 +42,7 @@ public final class Ziplist {
       count++;
     }
     if (at != length - 1 || in.littleEndian(4, 4) != last) {
-      throw in.broken("it ends elsewhere than it says");
+      throw in.broken("the end marker or tail offset does not match the header");
     }
     in.requireCount(in.littleEndian(8, 2), count);
     return count;

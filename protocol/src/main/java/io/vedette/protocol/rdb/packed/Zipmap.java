@@ -32,10 +32,10 @@ public final class Zipmap {
       count++;
     }
     if (at != length - 1) {
-      throw in.broken("it ends early");
+      throw in.broken("unexpected end marker");
     }
     if (announced < UNKNOWN_COUNT && announced != count) {
-      throw in.broken("it holds " + count + " fields instead of " + announced);
+      throw in.broken("found " + count + " fields, expected " + announced);
     }
     return count;
   }
@@ -45,7 +45,7 @@ public final class Zipmap {
       throws RdbException {
     int first = in.byte1(at);
     if (first == END) {
-      throw in.broken("a field without a value");
+      throw in.broken("a field has no value");
     }
     boolean isLong = first == LONG_LENGTH;
     long length = isLong ? in.littleEndian(at + 1, 4) : first;

@@ -94,7 +94,7 @@ public final class StreamReader implements RdbDecoder {
         case PRODUCERS -> producers(in);
         case PRODUCER -> producer(in);
         case PRODUCED -> produced(in);
-        case END -> throw new IllegalStateException("there is nothing more to read");
+        case END -> throw new IllegalStateException("the stream has already been read to its end");
       }
       in.mark();
     }
@@ -129,11 +129,11 @@ public final class StreamReader implements RdbDecoder {
   private void ids(RdbInput in) throws RdbException, RdbInput.Underflow {
     long length = in.unsigned64();
     if (length != entries) {
-      throw new RdbException("A stream of " + length + " entries holds " + entries);
+      throw new RdbException("Stream length is " + length + ", but the number of entries is " + entries);
     }
     Id last = idOfLengths(in);
     if (length > 0 && last.isZero()) {
-      throw new RdbException("A stream with entries and without a last ID");
+      throw new RdbException("Stream has entries but no last ID");
     }
     boolean told = type != LISTPACKS;
     Id first = told ? idOfLengths(in) : null;

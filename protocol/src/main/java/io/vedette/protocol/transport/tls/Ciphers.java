@@ -40,7 +40,7 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
   static Ciphers of(String protocols, String ciphers, String ciphersuites) {
     List<String> older = ciphers.isBlank() ? List.of() : CipherNames.choose(ciphers);
     if (older.isEmpty() && !ciphers.isBlank()) {
-      throw new IllegalArgumentException("tls-ciphers: nothing of " + ciphers + " is offered");
+      throw new IllegalArgumentException("tls-ciphers: no supported cipher matches " + ciphers);
     }
     return new Ciphers(
         words("tls-protocols", protocols, PROTOCOLS),
@@ -63,7 +63,7 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
                             new IllegalArgumentException(
                                 String.format(
                                     Locale.ROOT,
-                                    "%s: %s is not offered, only %s",
+                                    "%s: %s is not supported; supported values: %s",
                                     directive,
                                     word,
                                     String.join(" ", known)))))

@@ -41,7 +41,7 @@ public record ClientIdentity(
       context.init(proof(), trust(), null);
       return context;
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no " + e.getFile(), e);
+      throw new IOException("file not found: " + e.getFile(), e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException("cannot use the certificates: " + e.getMessage(), e);
     }
@@ -49,7 +49,7 @@ public record ClientIdentity(
 
   private KeyManager[] proof() throws IOException, GeneralSecurityException {
     if (certificate.isEmpty() != key.isEmpty()) {
-      throw new IOException("a certificate needs its key, and a key its certificate");
+      throw new IOException("a client certificate and its private key must be specified together");
     }
     if (certificate.isEmpty()) {
       return new KeyManager[0];

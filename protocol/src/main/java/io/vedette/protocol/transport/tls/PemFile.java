@@ -50,7 +50,8 @@ final class PemFile {
       if (found.group(2).contains(":")) {
         throw new IOException(
             file
-                + ": a key in OpenSSL's old encrypted form; rewrite it with 'openssl pkcs8 -topk8'");
+                + ": the key is encrypted in OpenSSL's legacy format; convert it with"
+                    + " 'openssl pkcs8 -topk8'");
       }
       parts.add(new Part(found.group(1), Base64.getMimeDecoder().decode(found.group(2))));
     }
@@ -69,7 +70,7 @@ final class PemFile {
       }
     }
     if (found.isEmpty()) {
-      throw new IOException(file + " holds no certificate");
+      throw new IOException(file + " contains no certificate");
     }
     return found;
   }
@@ -77,7 +78,7 @@ final class PemFile {
   /** Throws an IOException unless a file holds parameters to agree upon keys. */
   static void checkParameters(Path file) throws IOException {
     if (parts(file).stream().noneMatch(part -> part.kind.endsWith("PARAMETERS"))) {
-      throw new IOException(file + " holds no parameters");
+      throw new IOException(file + " contains no parameters");
     }
   }
 
@@ -100,7 +101,7 @@ final class PemFile {
         default -> {} // Parameters, or the certificate beside it.
       }
     }
-    throw new IOException(file + " holds no private key");
+    throw new IOException(file + " contains no private key");
   }
 
   private static PrivateKey key(Path file, PKCS8EncodedKeySpec spec) throws IOException {
@@ -111,7 +112,7 @@ final class PemFile {
         // Of another kind, then.
       }
     }
-    throw new IOException(file + " holds a private key of an unknown kind");
+    throw new IOException(file + " contains a private key of an unsupported type");
   }
 
   private static PKCS8EncodedKeySpec decrypted(byte[] der, String password)
@@ -145,7 +146,7 @@ final class PemFile {
       }
       at = end;
     }
-    throw new IOException("an EC key that does not name its curve");
+    throw new IOException("the EC private key does not specify a named curve");
   }
 
   private static int contentAt(byte[] der, int at) {

@@ -82,7 +82,7 @@ public final class Tls {
     try {
       load();
     } catch (IOException e) {
-      LOG.warn("TLS stays as it was: {}", e.getMessage());
+      LOG.warn("Failed to update the TLS configuration; keeping the previous one: {}", e.getMessage());
       throw new InvalidValueException("Unable to update TLS configuration: " + e.getMessage());
     }
   }
@@ -118,11 +118,12 @@ public final class Tls {
     }
     try {
       load();
-      LOG.info("certificates were changed, and are in use");
+      LOG.info("Reloaded the changed TLS certificates");
     } catch (IOException e) {
       // They are looked at again once they change: they may be half written.
       unusable = now;
-      LOG.warn("certificates were changed and cannot be used yet: {}", e.getMessage());
+      LOG.warn("The TLS certificate files changed but cannot be loaded; keeping the previous"
+              + " certificates: {}", e.getMessage());
     }
   }
 

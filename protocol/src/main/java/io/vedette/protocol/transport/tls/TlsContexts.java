@@ -38,7 +38,7 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
     try {
       return new Loading(config).load();
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no " + e.getFile(), e);
+      throw new IOException("file not found: " + e.getFile(), e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
@@ -66,7 +66,7 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
       checkParameters();
       Ciphers ciphers = ciphers();
       if (!ciphers.suit(key)) {
-        throw new IOException("tls-ciphers: none goes with the key of tls-cert-file");
+        throw new IOException("tls-ciphers: no listed cipher is compatible with the key type of tls-cert-file");
       }
       SslContextBuilder server =
           common(SslContextBuilder.forServer(key, chain), authorities, ciphers)
@@ -141,7 +141,7 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
       Path file = file(directive);
       PrivateKey key = PemFile.key(file, config.get(password));
       if (!isOf(key, certificate)) {
-        throw new IOException(file + " does not hold the key of the certificate");
+        throw new IOException(file + " does not contain the private key that matches the certificate");
       }
       return key;
     }

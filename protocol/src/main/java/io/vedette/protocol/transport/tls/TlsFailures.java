@@ -32,7 +32,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
     if (nowNs - beforeNs >= QUIET_NS && toldNs.compareAndSet(beforeNs, nowNs)) {
       // The bytes that were no TLS may be a password.
       String text = String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", "");
-      LOG.warn("TLS with {} failed: {}", context.channel().remoteAddress(), text);
+      LOG.warn("TLS connection with {} failed: {}", context.channel().remoteAddress(), text);
     }
     context.fireExceptionCaught(reason);
     context.close();

@@ -63,7 +63,7 @@ final class Branch extends AbstractChannel {
   /** So many bytes are about to come. */
   void expect(int bytes) throws ProtocolException {
     if (bytes > mayComeBytes || isEnded) {
-      throw new ProtocolException("more has come than was allowed");
+      throw new ProtocolException("the peer sent data beyond the flow control window or after the end of the stream");
     }
     mayComeBytes -= bytes;
   }
@@ -129,7 +129,7 @@ final class Branch extends AbstractChannel {
 
   void onCredit(int bytes) throws ProtocolException {
     if (bytes > WINDOW_BYTES - maySendBytes) {
-      throw new ProtocolException("more was read than was sent");
+      throw new ProtocolException("the peer acknowledged more bytes than were sent");
     }
     maySendBytes += bytes;
     goOn();
@@ -201,7 +201,7 @@ final class Branch extends AbstractChannel {
 
   @Override
   protected void doBind(SocketAddress address) {
-    throw new UnsupportedOperationException("a branch has its trunk's address");
+    throw new UnsupportedOperationException("a multiplexed stream uses the address of its connection");
   }
 
   @Override
@@ -218,7 +218,7 @@ final class Branch extends AbstractChannel {
     @Override
     public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
       promise.setFailure(
-          new UnsupportedOperationException("a branch is connected when it is made"));
+          new UnsupportedOperationException("a multiplexed stream is already connected when it is created"));
     }
 
     void goOn() {

@@ -154,7 +154,7 @@ public final class Dialer {
 
     @Override
     void onOpen(int id, int door) throws ProtocolException {
-      throw new ProtocolException("a branch from the side that was dialled");
+      throw new ProtocolException("the accepting side of a multiplexed connection must not open streams");
     }
 
     @Override

@@ -106,7 +106,7 @@ abstract class Trunk extends ChannelInboundHandlerAdapter {
     head.clear();
     Branch branch = branches.get(id);
     if (kind == null || number < 0 || kind == Frame.OPEN && branch != null) {
-      throw new ProtocolException("no frame of a trunk");
+      throw new ProtocolException("invalid frame on a multiplexed connection");
     }
     switch (kind) {
       case OPEN -> onOpen(id, number);
@@ -227,9 +227,9 @@ abstract class Trunk extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof ProtocolException) {
-      LOG.warn("closing the trunk to {}: {}", socket.remoteAddress(), cause.getMessage());
+      LOG.warn("Closing the multiplexed connection to {}: {}", socket.remoteAddress(), cause.getMessage());
     } else if (!(cause instanceof IOException)) {
-      LOG.warn("closing the trunk to {}", socket.remoteAddress(), cause);
+      LOG.warn("Closing the multiplexed connection to {} after an error", socket.remoteAddress(), cause);
     }
     context.close();
   }

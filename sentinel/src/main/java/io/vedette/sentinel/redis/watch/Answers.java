@@ -85,7 +85,7 @@ final class Answers {
       case "failover" -> result(commands.failover(vigil), out);
       case "remove" -> result(commands.remove(vigil), out);
       case "set" -> result(commands.set(vigil, args), out);
-      default -> throw new IllegalArgumentException("no subcommand " + args.get(1));
+      default -> throw new IllegalArgumentException("unknown subcommand " + args.get(1));
     }
   }
 

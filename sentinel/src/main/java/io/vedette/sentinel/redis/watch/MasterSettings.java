@@ -78,14 +78,14 @@ final class MasterSettings {
       case RENAME -> {
         String command = value.toUpperCase(Locale.ROOT);
         if (command.isEmpty() || values.get(1).isEmpty()) {
-          throw new IllegalArgumentException("a command without a name");
+          throw new IllegalArgumentException("the command name must not be empty");
         }
         renamed.remove(command);
         if (!command.equalsIgnoreCase(values.get(1))) {
           renamed.put(command, values.get(1));
         }
       }
-      default -> throw new IllegalArgumentException("no option " + option);
+      default -> throw new IllegalArgumentException("unknown option " + option);
     }
   }
 

@@ -61,7 +61,7 @@ public record Reply(char type, String text, List<Reply> items) {
         return new Reply(type, text, List.of());
       }
       if (depth == MAX_DEPTH) {
-        throw new IllegalArgumentException("a reply nested deeper than " + MAX_DEPTH);
+        throw new IllegalArgumentException("the reply is nested deeper than " + MAX_DEPTH);
       }
       List<Reply> items = new ArrayList<>();
       for (int i = 0; i < length; i++) {

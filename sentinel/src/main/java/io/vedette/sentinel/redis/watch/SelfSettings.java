@@ -68,7 +68,7 @@ final class SelfSettings {
       case ANNOUNCE_PORT -> {
         int number = Integer.parseInt(value);
         if (number < 0 || number > MAX_PORT) {
-          throw new IllegalArgumentException("not a port");
+          throw new IllegalArgumentException("invalid port number");
         }
         yield Integer.toString(number);
       }
@@ -78,7 +78,7 @@ final class SelfSettings {
 
   static boolean isYes(String value) {
     if (!value.equalsIgnoreCase(YES) && !value.equalsIgnoreCase(NO)) {
-      throw new IllegalArgumentException("yes or no is expected");
+      throw new IllegalArgumentException("argument must be 'yes' or 'no'");
     }
     return value.equalsIgnoreCase(YES);
   }

@@ -69,7 +69,7 @@ final class StateReader {
   }
 
   private static String reason(IllegalArgumentException e) {
-    return e instanceof NumberFormatException ? "a number is expected" : e.getMessage();
+    return e instanceof NumberFormatException ? "argument must be a number" : e.getMessage();
   }
 
   private void read(String option, List<String> line) {
@@ -81,7 +81,7 @@ final class StateReader {
                 ? 2 + MasterSettings.arguments(option)
                 : lengths.getOrDefault(option, -1);
     if (length < 0) {
-      throw new IllegalArgumentException("this option of sentinel is not supported");
+      throw new IllegalArgumentException("unsupported sentinel option");
     }
     if (line.size() != length) {
       throw new IllegalArgumentException("wrong number of arguments");
@@ -143,7 +143,7 @@ final class StateReader {
   private Endpoint address(String host, String port) {
     if (!watch.station.names.isAllowed(host)) {
       throw new IllegalArgumentException(
-          "the name of a host needs 'sentinel resolve-hostnames yes'");
+          "host names require 'sentinel resolve-hostnames yes'");
     }
     return new Endpoint(host, Integer.parseInt(port));
   }
