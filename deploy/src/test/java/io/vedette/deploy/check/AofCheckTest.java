@@ -110,7 +110,7 @@ class AofCheckTest {
     flipped[good.length + 24] ^= 1;
     Path file = file("t.aof", flipped);
     assertThat(check(file, false, 0, "")).isFalse();
-    assertThat(printed.toString()).contains("damaged: a wrong checksum").contains("ok_up_to=248");
+    assertThat(printed.toString()).contains("damaged: wrong checksum").contains("ok_up_to=248");
     assertThat(check(file, true, 0, "y")).isTrue();
     assertThat(Files.readAllBytes(file)).isEqualTo(good);
   }

@@ -305,7 +305,7 @@ final class TestHosts implements AutoCloseable {
           String before = lines.get(i - 1);
           if (lines.get(i).startsWith("\tat ")
               && !before.startsWith("\tat ")
-              && !before.contains(" has been at one task ")) {
+              && !before.contains(" has been busy with one task ")) {
             found.add(role + "-" + host + ": " + before);
           }
         }

@@ -86,11 +86,11 @@ class WebPageIT {
           Browser.contentOf("http://" + LOOPBACK + ":" + port.number() + "/", A_WHILE_MS, folder);
       assertThat(content)
           .contains(
-              "1 problem", "node node-3 is silent", "<span>master</span>", "4.2&nbsp;kB behind")
-          .contains("hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
-          .contains("reads 1&nbsp;k/s, at most 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
+              "1 problem", "node node-3 is not responding", "<span>master</span>", "4.2&nbsp;kB behind")
+          .contains("Hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
+          .contains("reads 1&nbsp;k/s, peak 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
           .contains("<code>SET &lt;img src=x")
-          .doesNotContain("<img", "owned</title>", "no news");
+          .doesNotContain("<img", "owned</title>", "Update failed", "Cannot load");
     }
   }
 
@@ -103,7 +103,7 @@ class WebPageIT {
         Map.entry("epoch", 7),
         Map.entry("mayHandOver", viewer.mayHandOver()),
         Map.entry("maySeeCommands", viewer.maySeeCommands()),
-        Map.entry("troubles", List.of("node node-3 is silent")),
+        Map.entry("troubles", List.of("node node-3 is not responding")),
         Map.entry(
             "processes",
             List.of(process("node-1", true), process("node-2", true), process("node-3", false))),

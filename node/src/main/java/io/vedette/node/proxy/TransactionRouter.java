@@ -122,7 +122,7 @@ final class TransactionRouter {
           transaction.refuse(
               "ERR "
                   + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
-                  + " inside MULTI is not supported through the proxy");
+                  + " inside MULTI is not possible through the proxy");
     }
   }
 

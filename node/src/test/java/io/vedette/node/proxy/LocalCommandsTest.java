@@ -21,7 +21,7 @@ class LocalCommandsTest {
   @Test
   void withoutTopologyKeysAreRefused() {
     client.send("GET a", "DBSIZE", "WATCH a");
-    String loading = "-LOADING The proxy has not learnt yet where the shards are.";
+    String loading = "-LOADING The proxy has not received the topology from the sentinels yet.";
     assertThat(client.replies()).isEqualTo(loading + "|" + loading + "|" + loading);
     client.send("INFO persistence");
     assertThat(client.replies()).contains("loading:1");
@@ -78,9 +78,9 @@ class LocalCommandsTest {
     client.send("MODULE LOAD x", "CLUSTER INFO", "CLIENT FOO");
     assertThat(client.replies())
         .isEqualTo(
-            "-ERR MODULE is not supported: this server loads no modules|"
-                + "-ERR This instance has cluster support disabled|"
-                + "-ERR unknown subcommand 'FOO'. Try CLIENT HELP.");
+            "-ERR MODULE is not supported: this server cannot load modules|-ERR This"
+                + " instance has cluster support disabled|-ERR unknown subcommand 'FOO'. Try"
+                + " CLIENT HELP.");
   }
 
   @Test
@@ -137,11 +137,10 @@ class LocalCommandsTest {
     client.send("REPLICAOF a 1", "SHUTDOWN", "DEBUG RELOAD");
     assertThat(client.replies())
         .isEqualTo(
-            "-ERR REPLICAOF is not possible through the proxy: the sentinels decide who is master|"
-                + "-ERR SHUTDOWN is not possible through the proxy: the sentinels decide who is"
-                + " master|"
-                + "-ERR DEBUG is not possible through the proxy: ask the shards' masters,"
-                + " 127.0.0.1:1001");
+            "-ERR REPLICAOF is not possible through the proxy: the sentinels choose the"
+                + " masters|-ERR SHUTDOWN is not possible through the proxy: the sentinels"
+                + " choose the masters|-ERR DEBUG is not possible through the proxy: send it"
+                + " directly to the shard masters: 127.0.0.1:1001");
     assertThat(proxy.links).isEmpty();
   }
 
@@ -152,8 +151,8 @@ class LocalCommandsTest {
     client.send("SYNC");
     assertThat(client.replies())
         .isEqualTo(
-            "-ERR SYNC is not possible through the proxy: ask the shards' masters,"
-                + " 127.0.0.1:1001, 127.0.0.1:1002");
+            "-ERR SYNC is not possible through the proxy: send it directly to the shard"
+                + " masters: 127.0.0.1:1001, 127.0.0.1:1002");
   }
 
   @Test

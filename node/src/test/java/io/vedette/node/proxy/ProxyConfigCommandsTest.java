@@ -93,7 +93,8 @@ class ProxyConfigCommandsTest {
     answer("b", "-ERR no room");
     answer("c", "+OK");
     assertThat(client.replies())
-        .isEqualTo("-ERR done at 2 of 3 nodes, not at b at 127.0.0.1:980 (no room)");
+        .isEqualTo("-ERR the command succeeded on 2 of 3 nodes; it failed on b at 127.0.0.1:980 (no"
+            + " room)");
   }
 
   @Test
@@ -103,8 +104,8 @@ class ProxyConfigCommandsTest {
     proxy.link(0).reply("+OK");
     proxy.advance(5_010);
     assertThat(client.replies())
-        .startsWith("-ERR done at 1 of 3 nodes, not at b")
-        .endsWith("c at 127.0.0.1:991 (no answer within 5000 ms)");
+        .startsWith("-ERR the command succeeded on 1 of 3 nodes; it failed on b")
+        .endsWith("c at 127.0.0.1:991 (no reply within 5000 ms)");
     assertThat(proxy.told).isEmpty();
   }
 
@@ -129,12 +130,12 @@ class ProxyConfigCommandsTest {
         "CONFIG SET timeout x");
     assertThat(client.replies())
         .isEqualTo(
-            "-ERR CONFIG SET failed (possibly related to argument 'port') - can't set immutable"
-                + " config"
-                + "|-ERR CONFIG SET of directives of the proxy and of the nodes: set them apart"
-                + "|-ERR CONFIG SET failed - can't set protected config through the proxy"
-                + "|-ERR CONFIG SET failed (possibly related to argument 'timeout') - argument"
-                + " couldn't be parsed into an integer");
+            "-ERR CONFIG SET failed (possibly related to argument 'port') - can't set"
+                + " immutable config|-ERR CONFIG SET cannot combine proxy directives with node"
+                + " directives: set them in separate commands|-ERR CONFIG SET failed - can't"
+                + " set protected config through the proxy|-ERR CONFIG SET failed (possibly"
+                + " related to argument 'timeout') - argument couldn't be parsed into an"
+                + " integer");
     assertThat(proxy.links).isEmpty();
   }
 

@@ -43,7 +43,7 @@ class ProxyUsersTest {
     assertThat(proxy.link(0).received())
         .isEqualTo("MULTI, VEDETTE FOR anna ~a* resetchannels +@all EVAL x 0, EXEC");
     assertThat(operator.replies())
-        .startsWith("+OK|+OK|:1|*0|-NOPERM The master of these keys is of an earlier release");
+        .startsWith("+OK|+OK|:1|*0|-NOPERM The master of these keys runs an earlier release");
   }
 
   @Test

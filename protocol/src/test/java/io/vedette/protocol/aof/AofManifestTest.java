@@ -88,7 +88,7 @@ class AofManifestTest {
   @Test
   void badManifestsSayWhatIsWrong() {
     refused("", "empty");
-    refused("# only a comment\n", "names no file");
+    refused("# only a comment\n", "does not list any file");
     refused("file a seq 1 type b", "too long line 1");
     refused("file " + "a".repeat(1100) + " seq 1 type b\n", "too long line 1");
     refused("\n", "invalid format: line 1");

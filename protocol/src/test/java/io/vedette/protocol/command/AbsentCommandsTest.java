@@ -10,9 +10,9 @@ class AbsentCommandsTest {
   @CsvSource(
       delimiterString = " = ",
       value = {
-        "migrate = ERR MIGRATE is not supported: this server sends no keys to others; DUMP and"
-            + " RESTORE do",
-        "module|load = ERR MODULE is not supported: this server loads no modules",
+        "migrate = ERR MIGRATE is not supported: use DUMP and RESTORE to copy keys to"
+            + " another server",
+        "module|load = ERR MODULE is not supported: this server cannot load modules",
         "cluster|nodes = ERR This instance has cluster support disabled",
         "readonly = ERR This instance has cluster support disabled",
       })

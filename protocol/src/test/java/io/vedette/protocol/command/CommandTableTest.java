@@ -90,13 +90,13 @@ class CommandTableTest {
   void aMalformedLineIsNamed() {
     assertThatThrownBy(() -> CommandTable.parse("# head\nget  2  fast\n"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("command table, line 2: 3 columns for 6");
+        .hasMessage("command table, line 2: 3 columns, expected 6");
     assertThatThrownBy(() -> CommandTable.parse("get  2  quick  -  -  -"))
         .hasMessageContaining("line 1");
     assertThatThrownBy(() -> CommandTable.parse("a|b  2  fast  -  -  -"))
-        .hasMessageContaining("a|b before its container");
+        .hasMessageContaining("a|b is listed before its container command");
     assertThatThrownBy(() -> CommandTable.parse("get  2  -  -  -  -\nget  2  -  -  -  -"))
-        .hasMessage("command twice in the table: get");
+        .hasMessage("duplicate command in the command table: get");
   }
 
   private CommandSpec find(CommandSpec container, String before, String name, String after) {

@@ -73,7 +73,7 @@ class SentinelSearchTest {
     try (ControlWire _ = openMember()) {
       assertThatThrownBy(() -> search("fedcba9876543210fedcba9876543210", "db"))
           .hasMessageContaining(member.toString())
-          .hasMessageContaining("another control-secret-file");
+          .hasMessageContaining("a different secret (check control-secret-file)");
       assertThatThrownBy(() -> search(SECRET, "other")).hasMessageContaining("another database");
     }
   }

@@ -215,13 +215,13 @@ class RdbReaderTest {
     "REDIS0015, fe00, Can't handle RDB format version 15",
     "REDIS0080, fe00, Can't handle RDB format version 80",
     "VALKEY081, fe00, Can't handle RDB format version 81",
-    "VALKEY08x, fe00, Wrong version number: this is no RDB",
+    "VALKEY08x, fe00, Invalid version number: not an RDB file",
     "REDIS0014, 1c 0161 00, 'Key ''a'' has a value of RDB type 28, which is not supported'",
     "VALKEY080, 18 0161 00, 'Key ''a'' has a value of RDB type 24, which is not supported'",
     // ReJSON-RL, in the module's third encoding
     "REDIS0012, 07 0161 8145e25238df912c03, 'Key ''a'' has a value of module ''ReJSON-RL'', which'",
     "REDIS0013, f3 01 002ca8b5 020500 00 0161 0162, 'Key ''a'' has data of module ''tags'', which'",
-    "VALKEY080, f3 0161, while slots moved to its server"
+    "VALKEY080, f3 0161, during a Valkey slot import"
   })
   void refusesWhatItCannotKeep(String header, String hex, String why) {
     assertThatThrownBy(() -> read(file(header, hex), 100))

@@ -74,7 +74,7 @@ class TopologyTest {
         new Topology(new Version(1, 1), List.of(all, shard(1, 2).withSlots(SlotSet.NONE)));
     assertThat(topology.shardOfSlot(16_383)).contains(all);
     assertThatThrownBy(() -> new Topology(new Version(1, 1), List.of(all, shard(1, 2))))
-        .hasMessageContaining("belong to others");
+        .hasMessageContaining("also assigned to another shard");
   }
 
   @Test

@@ -34,6 +34,6 @@ class ProcessorsTest {
   void refusesWhatNamesNoProcessors(String text) {
     assertThatThrownBy(() -> Processors.TYPE.parse(List.of(text), Processors.ANY))
         .isInstanceOf(InvalidValueException.class)
-        .hasMessageContaining("list of processors");
+        .hasMessageContaining("CPU list");
   }
 }

@@ -53,7 +53,7 @@ class QuestionsTest {
         });
     assertThatThrownBy(() -> asking.ask(THERE, "trouble", "").join()).hasMessageContaining("wine");
     assertThatThrownBy(() -> asking.ask(THERE, "weather", "").join())
-        .hasMessageContaining("knows nothing of weather");
+        .hasMessageContaining("unknown control request: weather");
   }
 
   @Test

@@ -74,7 +74,7 @@ class SuccessionTest {
     try (ControlWire old = ControlWire.open(control, BIND, 1, admission)) {
       assertThatThrownBy(
               () -> Predecessor.replace(control, BIND, admission, "door", successor.pid()))
-          .hasMessageContaining("end it first");
+          .hasMessageContaining("stop it first");
       assertThat(old.hasYielded()).isFalse();
     }
   }

@@ -81,7 +81,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     if (node.equals("node-1")) {
       return leaving().with(node, 17);
     }
-    throw new IllegalArgumentException("ERR there is no node " + node);
+    throw new IllegalArgumentException("ERR no such node: " + node);
   }
 
   @Override

@@ -89,7 +89,7 @@ class SentinelApiTest {
     fixture.sentinel.failoverAnswer = FailoverAnswer.UNKNOWN_SHARD;
     assertThat(client.call("SENTINEL FAILOVER shard-9"))
         .isEqualTo("-ERR No such master with that name");
-    assertThat(client.call("SENTINEL FAILOVER vedette")).startsWith("-ERR vedette is the database");
+    assertThat(client.call("SENTINEL FAILOVER vedette")).startsWith("-ERR vedette is the name of the database");
   }
 
   @Test
@@ -120,7 +120,7 @@ class SentinelApiTest {
 
   @Test
   void nodesLeaveAndStay() throws IOException {
-    assertThat(client.call("SENTINEL LEAVE node-9")).isEqualTo("-ERR there is no node node-9");
+    assertThat(client.call("SENTINEL LEAVE node-9")).isEqualTo("-ERR no such node: node-9");
     assertThat(client.call("SENTINEL LEAVE node-1")).isEqualTo("+OK");
     assertThat(fixture.sentinel.told).isEqualTo("leaving-nodes node-1:11 node-2:5");
     assertThat(client.call("SENTINEL STAY node-2")).isEqualTo("+OK");
@@ -338,7 +338,7 @@ class SentinelApiTest {
       assertThat(anna.read()).isEqualTo("closed");
     }
     assertThat(client.call("ACL SETUSER default >x"))
-        .startsWith("-ERR The user 'default' of a sentinel has the password of its 'requirepass'");
+        .startsWith("-ERR The password of a sentinel's 'default' user is set by its 'requirepass'");
   }
 
   @Test

@@ -138,7 +138,7 @@ class JournalFileTest {
     assertThatThrownBy(() -> append(journal, 2, "b")).isInstanceOf(IOException.class);
     assertThatThrownBy(journal::force)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("failed before");
+        .hasMessageContaining("after an earlier write error");
   }
 
   @Test

@@ -122,9 +122,9 @@ class BalancingSimTest {
     cluster.roomBytes = 11_000L << 20;
     cluster.world.runFor(3_000);
     assertThat(reshard(cluster, 2).orElseThrow())
-        .startsWith("ERR there is no memory")
+        .startsWith("ERR not enough memory")
         .contains("node-")
-        .contains("would get");
+        .contains("would receive");
     assertThat(cluster.topology().moves()).isEmpty();
     cluster.roomBytes = 60_000L << 20;
     cluster.world.runFor(3_000);

@@ -61,7 +61,7 @@ public final class CommandErrors {
     String refusal =
         "ERR "
             + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
-            + " is not supported through the proxy";
+            + " is not possible through the proxy";
     if (OF_SENTINELS.contains(spec.name())) {
       return refusal + ": the sentinels choose the masters";
     }

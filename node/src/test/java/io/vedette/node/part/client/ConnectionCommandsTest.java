@@ -61,7 +61,7 @@ class ConnectionCommandsTest {
         "CLIENT NO-EVICT x ; -ERR syntax error",
         "CLIENT REPLY x ; -ERR syntax error",
         "FOO a b ; -ERR unknown command 'FOO', with args beginning with: 'a' 'b'",
-        "MODULE LOAD x ; -ERR MODULE is not supported: this server loads no modules",
+        "MODULE LOAD x ; -ERR MODULE is not supported: this server cannot load modules",
         "GET ; -ERR wrong number of arguments for 'get' command",
         "VEDETTE PROXY a b c ; -ERR unknown command 'VEDETTE', with args beginning with: 'PROXY'"
             + " 'a' 'b' 'c'",

@@ -311,11 +311,11 @@ class ConfirmPartTest {
   void whatIsNoPolicyIsRefused() {
     assertThat(client.send("CLIENT CONFIRM all"))
         .isEqualTo(
-            "-ERR CLIENT CONFIRM takes one of the following: default, no, replica, majority, disk,"
-                + " majority-disk");
+            "-ERR CLIENT CONFIRM argument must be one of the following: default, no,"
+                + " replica, majority, disk, majority-disk");
     assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger' is 'all', and");
     assertThatThrownBy(() -> users("ledger")).hasMessageContaining("not of the form USER=POLICY");
-    assertThatThrownBy(() -> users("a=no a=disk")).hasMessageContaining("'a' is named twice");
+    assertThatThrownBy(() -> users("a=no a=disk")).hasMessageContaining("'a' is listed more than once");
   }
 
   private void users(String policies) throws Exception {

@@ -89,7 +89,7 @@ class PolicyLanesTest {
     client.send("CLIENT CONFIRM majority", "SET a 1");
     greetEarlier(ConfirmPolicy.MAJORITY, false);
     assertThat(client.replies())
-        .startsWith("+OK|-NOPERM The master of shard-0 is of an earlier release");
+        .startsWith("+OK|-NOPERM The master of shard-0 runs an earlier release");
     client.send("CLIENT CONFIRM no", "SET a 1");
     greetEarlier(ConfirmPolicy.NO, true);
   }

@@ -174,8 +174,8 @@ class TransactionTest {
     early.send("MULTI", "SET foo 1", "EXEC", "MULTI", "EXEC");
     assertThat(early.replies())
         .isEqualTo(
-            "+OK|-LOADING The proxy has not learnt yet where the shards are."
-                + "|-EXECABORT Transaction discarded because of previous errors.|+OK|*0");
+            "+OK|-LOADING The proxy has not received the topology from the sentinels"
+                + " yet.|-EXECABORT Transaction discarded because of previous errors.|+OK|*0");
   }
 
   @Test

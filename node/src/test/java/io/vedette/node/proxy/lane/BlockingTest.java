@@ -52,8 +52,8 @@ class BlockingTest {
     proxy.link(1).lose();
     assertThat(client.replies())
         .isEqualTo(
-            "-UNBLOCKED The connection to the master of shard-1 was lost while the command waited:"
-                + " it may or may not have been executed.");
+            "-UNBLOCKED The connection to the master of shard-1 was lost while the"
+                + " command was blocked: it may or may not have been executed.");
   }
 
   @Test

@@ -94,16 +94,19 @@ class CommandDocsTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "get string ; no group, version or summary of get",
-        "get string 1.0.0 ; no group, version or summary of get",
+        "get string ; missing group, version or summary for get",
+        "get string 1.0.0 ; missing group, version or summary for get",
         "'  summary Lost.' ; line 1: what is summary Lost.",
         "get string 1.0.0|  summary Gets.|  nonsense x ; line 3: what is nonsense x",
-        "get string 1.0.0|  summary Gets.|  history 2.0.0 ; line 3: no text behind 2.0.0",
+        "get string 1.0.0|  summary Gets.|  history 2.0.0 ; line 3: missing text after"
+            + " 2.0.0",
         "get string 1.0.0|  summary Gets.|get string 1.0.0|  summary Gets. ; get twice",
-        "get string 1.0.0|  summary Gets.|  arguments a(b ; line 3: no end behind those of a",
+        "get string 1.0.0|  summary Gets.|  arguments a(b ; line 3: unclosed argument"
+            + " list of a",
         "get string 1.0.0|  summary Gets.|  arguments a) ; line 3: unexpected )",
-        "get string 1.0.0|  summary Gets.|  arguments a/number ; line 3: no type behind a/number",
-        "get string 1.0.0|  summary Gets.|  arguments a ? ; line 3: no name at ?",
+        "get string 1.0.0|  summary Gets.|  arguments a/number ; line 3: missing type"
+            + " after a/number",
+        "get string 1.0.0|  summary Gets.|  arguments a ? ; line 3: missing name at ?",
       })
   void aMalformedLineIsNamed(String text, String reason) {
     assertThatThrownBy(() -> CommandDocs.parse(text.replace('|', '\n')))

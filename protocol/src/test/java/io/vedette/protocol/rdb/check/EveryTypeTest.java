@@ -181,15 +181,15 @@ class EveryTypeTest {
   @Test
   void saysWhatIsWrong() {
     refused(3, "01 0161 fd", "NAN");
-    refused(3, "01 0161 0178", "no number");
+    refused(3, "01 0161 0178", "not a number");
     refused(5, "01 0161 000000000000f87f", "NAN");
     refused(6, "00", "type 6");
-    refused(7, "00 06", "Unknown item 6");
+    refused(7, "00 06", "Unknown opcode 6");
     refused(12, "0f" + ZIPLIST.replace("02f6", "03f6"), "ziplist");
     refused(18, "01 03 0161", "unknown kind 3");
-    refused(16, "09 0900000001000101ff", "without its value");
-    refused(23, "0d 0d0000000200 816102 816202 ff", "without its value or time");
-    refused(23, "10 100000000300 816102 816202 816302 ff", "time is no number");
+    refused(16, "09 0900000001000101ff", "missing its value");
+    refused(23, "0d 0d0000000200 816102 816202 ff", "missing its value or expiration time");
+    refused(23, "10 100000000300 816102 816202 816302 ff", "time is not a number");
     refused(15, "01 0161", "not the size of a stream ID");
     refused(15, "02" + ("10" + ID + "1c" + NODE).repeat(2), "out of order");
     refused(99, "00", "type 99");

@@ -76,9 +76,9 @@ class WatchApiTest {
             List.of("monitor", "m", "127.0.0.1", "6379", "2")),
         (line, reason) -> refused.add(line + " " + reason));
     assertThat(refused).hasSize(3);
-    assertThat(refused.get(0)).startsWith("0 this option of sentinel is not supported");
+    assertThat(refused.get(0)).startsWith("0 unsupported sentinel option");
     assertThat(refused.get(1)).startsWith("1 No such master");
-    assertThat(refused.get(2)).startsWith("2 the name of a host needs");
+    assertThat(refused.get(2)).startsWith("2 host names require");
   }
 
   private List<String> sentUntil(long endMs) {

@@ -219,7 +219,7 @@ class StreamRdbFormatTest {
           lengths(out, 3, 2, 5, 1, 1, 0, 0, 2, 0);
         };
     assertThatThrownBy(() -> load(OneValueRdb.of(19, miscounted), 100))
-        .hasMessageContaining("A stream of 3 entries holds 2");
+        .hasMessageContaining("Stream length is 3, but the number of entries is 2");
   }
 
   /** Flags of an entry, which are 2, in each form that a number can have. */
