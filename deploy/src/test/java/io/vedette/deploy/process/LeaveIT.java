@@ -40,7 +40,7 @@ class LeaveIT {
       Running node = cluster.nodeOfMaster(0);
       String name = node.member().name();
       assertThat(leave(cluster, name).text())
-          .contains("too few nodes for 2 replicas of each shard")
+          .contains("too few nodes for 2 replicas per shard")
           .contains("CONFIG SET replicas 1");
       SteadyWriter writer = SteadyWriter.start(cluster.proxy());
       writer.awaitMore(100);

@@ -110,7 +110,7 @@ class SentinelApiTest {
         .isEqualTo("[\"nodes\", \"1\", \"replicas\", \"1\", \"shards\", \"1\"]");
     assertThat(client.call("CONFIG SET replicas 0")).isEqualTo("+OK");
     assertThat(fixture.sentinel.told).isEqualTo("replicas 0");
-    assertThat(client.call("CONFIG SET replicas 1")).contains("need more than the 1 nodes");
+    assertThat(client.call("CONFIG SET replicas 1")).contains("need more than the current 1 nodes");
     assertThat(client.call("CONFIG SET replicas many")).contains("between 0 and 100");
     assertThat(client.call("CONFIG SET shards 5")).isEqualTo("-ERR no 5 shards here");
     assertThat(client.call("CONFIG SET nodes 5")).contains("SENTINEL LEAVE");

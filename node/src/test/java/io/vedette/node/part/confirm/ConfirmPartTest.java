@@ -313,7 +313,7 @@ class ConfirmPartTest {
         .isEqualTo(
             "-ERR CLIENT CONFIRM argument must be one of the following: default, no,"
                 + " replica, majority, disk, majority-disk");
-    assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger' is 'all', and");
+    assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger': 'all' must be");
     assertThatThrownBy(() -> users("ledger")).hasMessageContaining("not of the form USER=POLICY");
     assertThatThrownBy(() -> users("a=no a=disk")).hasMessageContaining("'a' is listed more than once");
   }

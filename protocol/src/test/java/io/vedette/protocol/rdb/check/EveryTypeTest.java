@@ -186,7 +186,7 @@ class EveryTypeTest {
     refused(6, "00", "type 6");
     refused(7, "00 06", "Unknown opcode 6");
     refused(12, "0f" + ZIPLIST.replace("02f6", "03f6"), "ziplist");
-    refused(18, "01 03 0161", "unknown kind 3");
+    refused(18, "01 03 0161", "container type 3");
     refused(16, "09 0900000001000101ff", "missing its value");
     refused(23, "0d 0d0000000200 816102 816202 ff", "missing its value or expiration time");
     refused(23, "10 100000000300 816102 816202 816302 ff", "time is not a number");
