@@ -5,11 +5,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.access.AccessPart;
 import io.vedette.node.part.aof.AofPart;
 import io.vedette.node.part.client.ClientPart;
-import io.vedette.node.part.cluster.ClusterPart;
 import io.vedette.node.part.confirm.ConfirmPart;
-import io.vedette.node.part.control.ControlPart;
-import io.vedette.node.part.debug.DebugPart;
-import io.vedette.node.part.drill.DrillPart;
 import io.vedette.node.part.keyspace.KeyspacePart;
 import io.vedette.node.part.loss.LossPart;
 import io.vedette.node.part.memory.MemoryPart;
@@ -22,7 +18,6 @@ import io.vedette.node.part.server.ServerPart;
 import io.vedette.node.part.shutdown.ShutdownPart;
 import io.vedette.node.part.slots.SlotsPart;
 import io.vedette.node.part.snapshot.SnapshotPart;
-import io.vedette.node.part.standalone.StandalonePart;
 import io.vedette.node.part.tracking.TrackingPart;
 import io.vedette.node.part.transaction.TransactionPart;
 import java.util.List;
@@ -30,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a copy consists of, in the order in which its parts join: each finds those before it. A new
- * subsystem is a folder below {@code part}, and a line here.
+ * Lists the subsystems that have directives or metrics, which are needed before a shard copy
+ * exists. {@link CopyAssembly} creates the subsystems themselves.
  */
 public final class CopyParts {
   private static final List<Subsystem> DATA =
@@ -46,15 +41,16 @@ public final class CopyParts {
           AofPart.SUBSYSTEM,
           LossPart.SUBSYSTEM,
           RecoveryPart.SUBSYSTEM,
-          DebugPart.SUBSYSTEM,
           MemoryPart.SUBSYSTEM,
           PubSubPart.SUBSYSTEM,
           TrackingPart.SUBSYSTEM,
           ShutdownPart.SUBSYSTEM);
 
   private static final List<Subsystem> COMMANDS =
-      List.of(
-          ServingState.SUBSYSTEM, Serving.SUBSYSTEM, ScriptPart.SUBSYSTEM, ServerPart.SUBSYSTEM);
+      List.of(Serving.SUBSYSTEM, ScriptPart.SUBSYSTEM, ServerPart.SUBSYSTEM);
+
+  private static final List<Subsystem> CLUSTER =
+      List.of(SlotsPart.SUBSYSTEM, TransactionPart.SUBSYSTEM);
 
   private CopyParts() {}
 
@@ -65,27 +61,9 @@ public final class CopyParts {
 
   /** What Prometheus gets of every copy's numbers. */
   public static String metrics() {
-    return ofMember().stream().map(Subsystem::metrics).collect(Collectors.joining());
-  }
-
-  /** Of a server without a cluster. */
-  public static List<Subsystem> ofServer() {
-    return with(List.of(StandalonePart.SUBSYSTEM));
-  }
-
-  /** Of a copy whose role sentinels decide. */
-  public static List<Subsystem> ofMember() {
-    return with(
-        List.of(
-            ControlPart.SUBSYSTEM,
-            SlotsPart.SUBSYSTEM,
-            ClusterPart.SUBSYSTEM,
-            TransactionPart.SUBSYSTEM,
-            DrillPart.SUBSYSTEM,
-            DatabaseConfigCommand.SUBSYSTEM));
-  }
-
-  private static List<Subsystem> with(List<Subsystem> own) {
-    return Stream.of(DATA, own, COMMANDS).flatMap(List::stream).toList();
+    return Stream.of(DATA, CLUSTER, COMMANDS)
+        .flatMap(List::stream)
+        .map(Subsystem::metrics)
+        .collect(Collectors.joining());
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.engine.Part;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.InvalidValueException;
 import io.vedette.store.command.CommandError;
@@ -16,10 +15,6 @@ import java.util.List;
  * tell all others.
  */
 public final class DatabaseConfigCommand implements Part {
-  static final Subsystem SUBSYSTEM =
-      new Subsystem(
-          List.of(), copy -> DatabaseConfigCommand.of(copy.commands(), copy.settings().config()));
-
   private final ConfigSet config;
 
   private DatabaseConfigCommand(ConfigSet config) {

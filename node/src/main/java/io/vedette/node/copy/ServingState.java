@@ -5,7 +5,6 @@ import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.SlotGuard;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.aof.AppendOnly;
 import io.vedette.node.part.confirm.ConfirmPart;
 import io.vedette.node.part.control.CopyControl;
@@ -19,15 +18,12 @@ import io.vedette.node.part.snapshot.Saves;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
-import java.util.List;
 
 /**
  * What a copy may do at present: its place in replication, its disk, and the sentinels' word say
  * it. Whoever had to wait and need not any more goes on.
  */
 public final class ServingState implements CopyState, Part {
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), ServingState::new);
-
   /** Sentinels give a handover up sooner; where none is left, clients are to hear of it. */
   static final int SUCCESSOR_MS = 10_000;
 
@@ -54,21 +50,32 @@ public final class ServingState implements CopyState, Part {
   /** Until when writes wait for the end of a handover; NEVER: there is none. */
   private long successorDueMs = NEVER;
 
-  ServingState(Copy copy) {
-    this.replication = copy.the(Replication.class);
-    this.control = copy.find(CopyControl.class).orElse(null);
-    this.slots = SlotGuard.of(copy);
-    this.confirm = copy.the(ConfirmPart.class);
-    this.loading = copy.the(Loading.class);
-    this.aof = copy.the(AppendOnly.class);
-    this.snapshots = copy.the(FileSnapshots.class);
-    this.saves = copy.the(Saves.class);
-    this.reload = copy.the(Reload.class);
-    this.shutdown = copy.the(CopyShutdown.class);
-    this.memory = copy.the(MemoryLimit.class);
+  ServingState(
+      Copy copy,
+      Replication replication,
+      CopyControl control,
+      SlotGuard slots,
+      ConfirmPart confirm,
+      Loading loading,
+      AppendOnly aof,
+      FileSnapshots snapshots,
+      Saves saves,
+      Reload reload,
+      CopyShutdown shutdown,
+      MemoryLimit memory) {
+    this.replication = replication;
+    this.control = control;
+    this.slots = slots;
+    this.confirm = confirm;
+    this.loading = loading;
+    this.aof = aof;
+    this.snapshots = snapshots;
+    this.saves = saves;
+    this.reload = reload;
+    this.shutdown = shutdown;
+    this.memory = memory;
     this.clock = copy.clock();
     this.resumeAll = copy.ports().resumeAll();
-    copy.offer(CopyState.class, this);
   }
 
   @Override

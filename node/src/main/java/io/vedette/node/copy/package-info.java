@@ -1,6 +1,6 @@
 /**
- * What a copy consists of: {@link io.vedette.node.copy.CopyParts} lists its parts, {@link
- * io.vedette.node.copy.ServingState} says what all of them let it do at present, {@link
- * io.vedette.node.copy.CopyDirectives} what it can be told.
+ * Builds a shard copy. {@link io.vedette.node.copy.CopyAssembly} creates and connects its
+ * subsystems, {@link io.vedette.node.copy.ServingState} decides which commands it may serve at
+ * present, and {@link io.vedette.node.copy.CopyDirectives} lists its directives.
  */
 package io.vedette.node.copy;

@@ -65,20 +65,20 @@ public final class BlockedServing {
 
   private boolean serving;
 
-  /** Serves a copy whose gate and calls are there. */
-  BlockedServing(Copy copy) {
+  BlockedServing(
+      Copy copy, WriteStream stream, CommandGate gate, CommandCalls calls, LockAdmission locks) {
     this.keyspace = copy.keyspace();
-    this.calls = copy.the(CommandCalls.class);
-    this.gate = copy.the(CommandGate.class);
+    this.calls = calls;
+    this.gate = gate;
     this.copy = copy.state();
     this.server = copy.server();
     this.clients = copy.clients();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.stats = copy.stats();
     this.held = copy.held();
     this.clock = copy.clock();
     this.timer = copy.ports().timer();
-    this.locks = copy.the(LockAdmission.class);
+    this.locks = locks;
     this.blocked = new BlockedClients(keyspace);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());

@@ -43,19 +43,25 @@ public final class CommandCalls {
   /** Up to where in the stream replies show changes that are not confirmed. */
   private long shown = Durability.NOTHING;
 
-  CommandCalls(Copy copy) {
+  CommandCalls(
+      Copy copy,
+      WriteStream stream,
+      CommandObserver observation,
+      Confirmation confirmation,
+      KeyAccessGuard guard,
+      Speculation speculation) {
     this.keyspace = copy.keyspace();
     this.commands = copy.commands();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.stats = copy.stats();
-    this.observation = copy.the(CommandObserver.class);
+    this.observation = observation;
     this.clock = copy.clock();
-    this.confirmation = copy.find(Confirmation.class).orElse(Confirmation.NONE);
+    this.confirmation = confirmation;
     this.leaving = new LeavingKeys(keyspace, commands, stream);
     this.propagation = new Propagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
-    this.guard = copy.the(KeyAccessGuard.class);
-    this.speculation = copy.the(Speculation.class);
+    this.guard = guard;
+    this.speculation = speculation;
   }
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */

@@ -7,16 +7,13 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Server;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One copy of a shard: what all its {@linkplain Part parts} share, and their way to each other. A
- * part is asked for by its type, or by what it offers to others. Confined to the shard's thread.
+ * The state that all {@linkplain Part subsystems} of one shard copy share: keyspace, commands,
+ * clients, clock and configuration. It gives no access to a particular subsystem; a class receives
+ * the subsystems that it needs as constructor arguments. Confined to the shard's thread.
  */
 public final class Copy {
   private final CopySettings settings;
@@ -32,8 +29,9 @@ public final class Copy {
   private final Pushes pushes;
   private final Server server;
   private final HeldReplies held;
-  private final List<Part> parts = new ArrayList<>();
-  private final Map<Class<?>, Object> offers = new HashMap<>();
+  private final Authenticator authenticator;
+  private List<Part> parts = List.of();
+  private CopyState state;
 
   /**
    * A copy without parts.
@@ -55,6 +53,7 @@ public final class Copy {
     this.random = random;
     this.ports = ports;
     this.keyspace = keyspace;
+    this.authenticator = authenticator;
     this.clients = new Clients(policy, authenticator, stats);
     this.held = new HeldReplies(() -> state().mayAcknowledge(), ports.resume());
     this.pushes = new Pushes(clients, held, ports.shard(), clock);
@@ -62,46 +61,26 @@ public final class Copy {
     this.server =
         new LocalServer(
             clients, ports.resume(), pushes, session -> alarm.raise(session, System.nanoTime()));
-    offer(Authenticator.class, authenticator).offer(ShardClock.class, clock);
   }
 
   // ---- parts
 
-  /** Adds parts, each of which finds those before it. */
-  public Copy join(List<Subsystem> subsystems) {
-    for (Subsystem subsystem : subsystems) {
-      Part part = subsystem.join().apply(this);
-      parts.add(part);
-      offers.put(part.getClass(), part);
-    }
-    return this;
+  /** Sets the subsystems, in the order in which their hooks run. Called once. */
+  public void install(List<Part> all) {
+    parts = List.copyOf(all);
   }
 
-  /** In the order in which they joined. */
+  /** Returns the subsystems, in the order in which their hooks run. */
   public List<Part> parts() {
     return parts;
   }
 
-  /** Has others find something by its type. */
-  public <T> Copy offer(Class<T> type, T what) {
-    offers.put(type, what);
-    return this;
-  }
-
   /**
-   * What is of this type.
-   *
-   * @throws IllegalStateException if nobody offers it: its part is not in the list, or stands
-   *     behind the one that asks
+   * Sets the copy's state. Called once. It is not a constructor argument because it is computed
+   * from subsystems that in turn consult it.
    */
-  public <T> T the(Class<T> type) {
-    return find(type)
-        .orElseThrow(() -> new IllegalStateException("no part offers " + type.getName()));
-  }
-
-  /** The same where there may be none. */
-  public <T> Optional<T> find(Class<T> type) {
-    return Optional.ofNullable(type.cast(offers.get(type)));
+  public void bindState(CopyState state) {
+    this.state = state;
   }
 
   // ---- what all share
@@ -169,13 +148,13 @@ public final class Copy {
     return held;
   }
 
-  /** The copy's own disk, as far as it keeps the stream of writes. */
-  public Durability disk() {
-    return find(Durability.class).orElse(Durability.NONE);
+  /** Checks the credentials of clients. */
+  public Authenticator authenticator() {
+    return authenticator;
   }
 
-  /** What the copy may do at present; there when all parts have joined. */
+  /** Returns what the copy may do at present; null until {@link #bindState} is called. */
   public CopyState state() {
-    return the(CopyState.class);
+    return state;
   }
 }

@@ -30,17 +30,23 @@ public final class InternalCommands {
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
 
-  InternalCommands(Copy copy, ShardCore core) {
+  public InternalCommands(
+      Copy copy,
+      ShardCore core,
+      Serving serving,
+      WriteStream stream,
+      ClientPause pause,
+      ScriptTurn turn) {
     this.core = core;
     this.keyspace = copy.keyspace();
     this.state = copy.state();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.clock = copy.clock();
-    this.calls = copy.the(CommandCalls.class);
-    this.gate = copy.the(CommandGate.class);
-    this.pause = copy.the(ClientPause.class);
-    this.turn = copy.the(ScriptTurn.class);
-    this.blocking = copy.the(BlockedServing.class);
+    this.calls = serving.calls();
+    this.gate = serving.gate();
+    this.pause = pause;
+    this.turn = turn;
+    this.blocking = serving.blocking();
     this.replayer = new StreamExecutor(keyspace, copy.commands(), copy.server(), clock);
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
     execution.events(copy.events());

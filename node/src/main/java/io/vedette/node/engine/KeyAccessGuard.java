@@ -37,12 +37,12 @@ public final class KeyAccessGuard implements KeyGuard {
   private final Speculation speculation;
   private Session caller;
 
-  KeyAccessGuard(Copy copy) {
+  KeyAccessGuard(Copy copy, WriteStream stream, Speculation speculation) {
     this.keyspace = copy.keyspace();
     this.locks = keyspace.locks();
     this.state = copy.state();
-    this.stream = copy.the(WriteStream.class);
-    this.speculation = copy.the(Speculation.class);
+    this.stream = stream;
+    this.speculation = speculation;
   }
 
   /** Whether a command must be guarded. A script or EXEC is guarded command by command. */

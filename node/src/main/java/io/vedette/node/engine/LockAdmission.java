@@ -32,10 +32,10 @@ final class LockAdmission {
   private final Consumer<Client> resume;
   private final Map<Session, LockQueue.Request> waiting = new IdentityHashMap<>();
 
-  LockAdmission(Copy copy) {
+  LockAdmission(Copy copy, WriteStream stream, LockQueue queue) {
     this.locks = copy.keyspace().locks();
-    this.queue = copy.the(LockQueue.class);
-    this.stream = copy.the(WriteStream.class);
+    this.queue = queue;
+    this.stream = stream;
     this.clients = copy.clients();
     this.resume = copy.ports().resume();
     clients.onLeave(this::stopWaiting);

@@ -6,19 +6,17 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 
 /**
- * A subsystem of one copy. It is made out of the {@link Copy} that all share, adds its commands and
- * follows its directives there, and is told here of what concerns it. Confined to the shard's
- * thread.
+ * A subsystem of one shard copy. Its constructor receives the shared {@link Copy} and the other
+ * subsystems that it needs, registers its commands and follows its directives. The methods here are
+ * its lifecycle hooks. Confined to the shard's thread.
  *
- * <p>A new one is a folder below {@code part}, and a line in the list of them, {@code CopyParts}.
- * Parts are told things in the order of that list.
+ * <p>To add a subsystem, create a package below {@code part} and construct it in {@code
+ * CopyAssembly}, which also sets the order of the hooks. If it has directives or metrics, list its
+ * {@link Subsystem} in {@code CopyParts}.
  */
 public interface Part {
   /** Tells of itself in a section of INFO; metrics and pages show the same. */
   default void tell(InfoSection section, Figures out) {}
-
-  /** All parts are there, also those that came later: they may be asked for. */
-  default void joined() {}
 
   /**
    * The copy begins to serve.

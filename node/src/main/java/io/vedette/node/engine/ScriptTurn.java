@@ -38,12 +38,13 @@ public final class ScriptTurn {
   /** Whether commands run that can pause. */
   private boolean running;
 
-  ScriptTurn(Copy copy) {
-    this.scripts = copy.the(RunningScripts.class);
-    this.calls = copy.the(CommandCalls.class);
-    this.clock = copy.the(ShardClock.class);
-    this.timer = copy.ports().timer();
-    this.resumeAll = copy.ports().resumeAll();
+  public ScriptTurn(
+      RunningScripts scripts, CommandCalls calls, ShardClock clock, ShardPorts ports) {
+    this.scripts = scripts;
+    this.calls = calls;
+    this.clock = clock;
+    this.timer = ports.timer();
+    this.resumeAll = ports.resumeAll();
     scripts.onInterval(this::restIfDue);
   }
 

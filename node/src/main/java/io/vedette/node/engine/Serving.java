@@ -12,28 +12,68 @@ import java.util.Optional;
  */
 public final class Serving implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(DebugAccess.ENABLE_DEBUG_COMMAND), Serving::new);
+      new Subsystem(List.of(DebugAccess.ENABLE_DEBUG_COMMAND));
 
+  private final CommandGate gate;
+  private final Speculation speculation;
+  private final KeyAccessGuard guard;
+  private final LockQueue lockQueue;
+  private final LockAdmission locks;
+  private final CommandCalls calls;
   private final BlockedServing blocking;
   private final SlotGuard slots;
 
-  private Serving(Copy copy) {
-    this.slots = SlotGuard.of(copy);
-    copy.offer(
-        CommandGate.class,
+  /** The copy's state must be bound. */
+  public Serving(
+      Copy copy,
+      WriteStream stream,
+      AccessGuard access,
+      SlotGuard slots,
+      CommandObserver observer,
+      Confirmation confirmation,
+      HeldMessages messages) {
+    this.slots = slots;
+    this.gate =
         new CommandGate(
             copy.commands(),
             copy.state(),
             copy.settings().get(DebugAccess.ENABLE_DEBUG_COMMAND),
-            copy.the(AccessGuard.class),
-            slots));
-    copy.offer(Speculation.class, new Speculation(copy));
-    copy.offer(KeyAccessGuard.class, new KeyAccessGuard(copy));
-    copy.offer(LockQueue.class, new LockQueue(copy.keyspace().locks()));
-    copy.offer(LockAdmission.class, new LockAdmission(copy));
-    copy.offer(CommandCalls.class, new CommandCalls(copy));
-    this.blocking = new BlockedServing(copy);
-    copy.offer(BlockedServing.class, blocking);
+            access,
+            slots);
+    this.speculation = new Speculation(copy, stream, messages);
+    this.guard = new KeyAccessGuard(copy, stream, speculation);
+    this.lockQueue = new LockQueue(copy.keyspace().locks());
+    this.locks = new LockAdmission(copy, stream, lockQueue);
+    this.calls = new CommandCalls(copy, stream, observer, confirmation, guard, speculation);
+    this.blocking = new BlockedServing(copy, stream, gate, calls, locks);
+  }
+
+  public Speculation speculation() {
+    return speculation;
+  }
+
+  public KeyAccessGuard guard() {
+    return guard;
+  }
+
+  public LockQueue lockQueue() {
+    return lockQueue;
+  }
+
+  public CommandCalls calls() {
+    return calls;
+  }
+
+  public BlockedServing blocking() {
+    return blocking;
+  }
+
+  CommandGate gate() {
+    return gate;
+  }
+
+  LockAdmission locks() {
+    return locks;
   }
 
   @Override

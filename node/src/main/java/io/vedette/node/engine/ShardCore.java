@@ -71,27 +71,32 @@ public final class ShardCore {
 
   private final ActiveExpiry activeExpiry;
 
-  /** The core of a copy whose parts have all joined. */
-  ShardCore(Copy of) {
+  public ShardCore(
+      Copy of,
+      Serving serving,
+      WriteStream stream,
+      CommandObserver observation,
+      ClientPause pause,
+      Room room,
+      ScriptTurn turn) {
     this.keyspace = of.keyspace();
     this.commands = of.commands();
-    this.gate = of.the(CommandGate.class);
+    this.gate = serving.gate();
     this.copy = of.state();
-    this.stream = of.the(WriteStream.class);
+    this.stream = stream;
     this.server = of.server();
     this.stats = of.stats();
     this.held = of.held();
     this.pushes = of.pushes();
-    this.observation = of.the(CommandObserver.class);
-    this.pause = of.the(ClientPause.class);
-    this.room = of.the(Room.class);
-    this.blocking = of.the(BlockedServing.class);
+    this.observation = observation;
+    this.pause = pause;
+    this.room = room;
+    this.blocking = serving.blocking();
     this.clock = of.clock();
-    this.calls = of.the(CommandCalls.class);
-    this.speculation = of.the(Speculation.class);
-    this.locks = of.the(LockAdmission.class);
-    this.turn = new ScriptTurn(of);
-    of.offer(ScriptTurn.class, turn);
+    this.calls = serving.calls();
+    this.speculation = serving.speculation();
+    this.locks = serving.locks();
+    this.turn = turn;
     KeyspaceEvents events = of.events();
     this.postponement = new Postponement(copy, pause, turn, gate, locks);
     this.acting = new ActingUsers(commands);
@@ -100,7 +105,6 @@ public final class ShardCore {
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
-    of.offer(InternalCommands.class, new InternalCommands(of, this));
   }
 
   /** Has the commands that follow use another lane; the answer is the one before. */

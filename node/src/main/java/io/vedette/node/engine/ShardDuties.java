@@ -1,6 +1,8 @@
 package io.vedette.node.engine;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -11,27 +13,36 @@ public final class ShardDuties {
   private static final int TICKS_A_SECOND = 10;
 
   private final Copy copy;
+  private final CopyHost host;
   private final ShardCore core;
   private final ScriptTurn turn;
   private final AfterScript afterScript = new AfterScript();
   private final Clients clients;
   private final WriteStream stream;
   private final List<Part> parts;
+  private final Map<Class<?>, Part> recipients = new HashMap<>();
   private final Runnable[] behindEach;
   private int ticksToCheck = TICKS_A_SECOND;
 
-  /** Begins with a copy whose parts have all joined. */
-  public ShardDuties(Copy copy) {
+  /** Starts a copy whose subsystems are installed and connected. */
+  public ShardDuties(
+      Copy copy,
+      ShardCore core,
+      ScriptTurn turn,
+      WriteStream stream,
+      CopyHost host,
+      CopyStart start) {
     this.copy = copy;
-    this.core = new ShardCore(copy);
-    this.turn = copy.the(ScriptTurn.class);
+    this.host = host;
+    this.core = core;
+    this.turn = turn;
     this.clients = copy.clients();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.parts = copy.parts();
-    parts.forEach(Part::joined);
+    parts.forEach(part -> recipients.put(part.getClass(), part));
     this.behindEach =
         parts.stream().map(Part::behindEach).filter(Objects::nonNull).toArray(Runnable[]::new);
-    copy.the(CopyStart.class).begin();
+    start.begin();
     endTurn();
   }
 
@@ -51,7 +62,7 @@ public final class ShardDuties {
       }
     } catch (RuntimeException | Error e) {
       // A copy that stops leaves its port open, and clients that wait for ever.
-      copy.the(CopyHost.class).fail(e);
+      host.fail(e);
     }
   }
 
@@ -101,8 +112,8 @@ public final class ShardDuties {
     }
   }
 
-  private <P> void tell(ShardMessage.ToPart<P> told) {
-    told.what().accept(copy.the(told.part()));
+  private <P extends Part> void tell(ShardMessage.ToPart<P> told) {
+    told.what().accept(told.part().cast(recipients.get(told.part())));
   }
 
   private void run(Client client) {

@@ -30,11 +30,11 @@ public sealed interface ShardMessage {
   record DataTask(long streamBytes, Runnable task) implements ShardMessage {}
 
   /**
-   * Something to be told to a part of the copy, or to what one offers.
+   * A message for the subsystem of the given class.
    *
    * @param <P> its type
    */
-  record ToPart<P>(Class<P> part, Consumer<P> what) implements ShardMessage {}
+  record ToPart<P extends Part>(Class<P> part, Consumer<P> what) implements ShardMessage {}
 
   /**
    * The process ends: the copy gives up its lease for good, then runs what follows, which is to

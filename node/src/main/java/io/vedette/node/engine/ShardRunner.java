@@ -31,7 +31,7 @@ public final class ShardRunner implements ShardInbox {
    */
   public ShardRunner(
       ScheduledExecutorService loop,
-      Function<ShardPorts, Copy> assembly,
+      Function<ShardPorts, ShardDuties> assembly,
       Consumer<Throwable> failed,
       Runnable actorWanted) {
     this.loop = loop;
@@ -46,7 +46,7 @@ public final class ShardRunner implements ShardInbox {
         });
   }
 
-  private void begin(Function<ShardPorts, Copy> assembly) {
+  private void begin(Function<ShardPorts, ShardDuties> assembly) {
     ShardPorts ports =
         new ShardPorts(
             children,
@@ -56,7 +56,7 @@ public final class ShardRunner implements ShardInbox {
             () -> duties.resumeStalled(),
             task -> tell(new ShardMessage.Task(task)),
             this::after);
-    duties = new ShardDuties(assembly.apply(ports));
+    duties = assembly.apply(ports);
     awaitTick();
   }
 

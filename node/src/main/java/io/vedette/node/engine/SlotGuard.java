@@ -33,11 +33,6 @@ public interface SlotGuard {
         }
       };
 
-  /** That of a copy. */
-  static SlotGuard of(Copy copy) {
-    return copy.find(SlotGuard.class).orElse(NONE);
-  }
-
   /** What INFO and HELLO call the copy. */
   default String mode() {
     return guidesClients() ? "cluster" : "standalone";

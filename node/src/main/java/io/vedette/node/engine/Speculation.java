@@ -66,11 +66,11 @@ public final class Speculation {
   /** Null unless a coordinator runs commands on shipped keys. */
   private ShippedKeys shipped;
 
-  Speculation(Copy copy) {
+  Speculation(Copy copy, WriteStream stream, HeldMessages messages) {
     this.state = copy.state();
     this.locks = copy.keyspace().locks();
-    this.stream = copy.the(WriteStream.class);
-    this.messages = copy.the(HeldMessages.class);
+    this.stream = stream;
+    this.messages = messages;
     this.undo = new KeyUndo(copy.keyspace());
   }
 

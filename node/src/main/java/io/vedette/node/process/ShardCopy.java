@@ -1,11 +1,14 @@
 package io.vedette.node.process;
 
-import io.vedette.node.copy.CopyParts;
+import io.vedette.node.copy.CopyAdapters;
+import io.vedette.node.copy.CopyAssembly;
+import io.vedette.node.copy.CopyEnvironment;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopyPlace;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardDuties;
 import io.vedette.node.engine.ShardPorts;
 import io.vedette.node.engine.ShardRunner;
 import io.vedette.node.engine.loop.EventLoops;
@@ -143,39 +146,38 @@ public final class ShardCopy {
     return shard;
   }
 
-  /** What the process has for the copy stands before its parts, which take it from there. */
-  private Copy assemble(ShardPorts ports) {
+  /** Builds and starts the copy, on its own thread. */
+  private ShardDuties assemble(ShardPorts ports) {
     ConfigSet config = host.config();
     CopySettings settings = new CopySettings(config, host.loops().executor(loop));
     Copy copy =
         new Copy(
-                settings,
-                ShardClock.SYSTEM,
-                new SecureRandom(),
-                ports,
-                CopyKeyspace.empty(config),
-                new Authenticator(users, new GuessLimit()))
-            .offer(CopyPlace.class, place)
-            .offer(CopyHost.class, new Process())
-            .offer(PortSettings.class, connections)
-            .offer(
-                MasterLink.Sockets.class,
-                new MasterLink.Sockets(
-                    host.loops().dialer(loop), host.loops().doors(loop)::takesTrunks))
-            .offer(Users.class, users)
-            .offer(SharedAccounts.class, new SharedAccounts(users, this::changed))
-            .offer(MemoryShare.class, host.memory())
-            .offer(ProcessFacts.class, facts())
-            .offer(ProcessCommands.Shutdowns.class, new Shutdowns(host.end(), ports));
-    host.file().ifPresent(file -> copy.offer(ConfigFile.class, file));
-    membership.ifPresent(cluster -> copy.offer(Membership.class, cluster));
-    copy.join(membership.isPresent() ? CopyParts.ofMember() : CopyParts.ofServer());
+            settings,
+            ShardClock.SYSTEM,
+            new SecureRandom(),
+            ports,
+            CopyKeyspace.empty(config),
+            new Authenticator(users, new GuessLimit()));
+    CopyEnvironment environment =
+        new CopyEnvironment(
+            place,
+            new Process(),
+            connections,
+            new MasterLink.Sockets(
+                host.loops().dialer(loop), host.loops().doors(loop)::takesTrunks),
+            new SharedAccounts(users, this::changed),
+            host.memory(),
+            facts(),
+            new Shutdowns(host.end(), ports),
+            host.file(),
+            membership);
+    CopyAssembly assembly = new CopyAssembly(copy, environment, CopyAdapters.REAL);
     host.web()
         .joined(
             membership.map(Membership::shard).orElse(""),
             settings.thread(),
             figures -> InfoCommand.tellAll(copy, figures));
-    return copy;
+    return assembly.start();
   }
 
   /** A user was changed, or deleted, at this copy. */

@@ -33,7 +33,6 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.Version;
-import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +56,7 @@ class ServingStateTest {
   private ServingState state() {
     FileSnapshots snapshots =
         new FileSnapshots(
-            rig.copy.the(KeyspaceSnapshots.class),
+            rig.snapshots,
             nothing(SnapshotPorts.class),
             () -> SnapshotSettings.DEFAULT,
             () -> 0);
@@ -84,15 +83,22 @@ class ServingStateTest {
             () -> 0,
             ShardClock.SYSTEM,
             text -> {});
-    rig.copy
-        .offer(CopyControl.class, control)
-        .offer(Loading.class, loading)
-        .offer(FileSnapshots.class, snapshots)
-        .offer(Saves.class, saves)
-        .offer(AppendOnly.class, aof)
-        .offer(Reload.class, new Reload(loading, saves, aof))
-        .offer(CopyShutdown.class, shutdown);
-    return new ServingState(rig.copy);
+    ServingState serving =
+        new ServingState(
+            rig.copy,
+            rig.replication,
+            control,
+            rig.slotGuard,
+            rig.confirm,
+            loading,
+            aof,
+            snapshots,
+            saves,
+            new Reload(loading, saves, aof),
+            shutdown,
+            rig.memory);
+    rig.copy.bindState(serving);
+    return serving;
   }
 
   @Test

@@ -134,7 +134,7 @@ class LeavingKeysTest {
     ShardRig.Connection waiting = rig.connect();
     client.send("SELECT 0");
     long before = rig.log.offset();
-    rig.copy.the(CommandCalls.class).leaving(LEAVING);
+    rig.calls.leaving(LEAVING);
     for (int i = 0; i < 600; i++) {
       if (random.nextInt(20) == 0) {
         client.send("SELECT " + random.nextInt(2));
@@ -193,7 +193,7 @@ class LeavingKeysTest {
     long before = rig.log.offset();
     client.send("SUNIONSTORE k1 k0 k2");
     assertThat(commands(stream(before))).containsExactly("sunionstore");
-    rig.copy.the(CommandCalls.class).leaving(LEAVING);
+    rig.calls.leaving(LEAVING);
     before = rig.log.offset();
     String in = in(true);
     client.send("SUNIONSTORE " + in + " " + in(false) + " k0");

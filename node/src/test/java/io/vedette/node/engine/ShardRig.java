@@ -1,18 +1,18 @@
 package io.vedette.node.engine;
 
 import io.vedette.node.copy.CopyDirectives;
+import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.CopyStats;
+import io.vedette.node.figures.ProcessFacts;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.part.access.AccessPart;
 import io.vedette.node.part.client.ClientPart;
 import io.vedette.node.part.confirm.ConfirmPart;
-import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.keyspace.KeyspacePart;
 import io.vedette.node.part.memory.MemoryLimit;
 import io.vedette.node.part.memory.MemoryPart;
-import io.vedette.node.part.memory.MemoryShare;
 import io.vedette.node.part.observe.Observation;
 import io.vedette.node.part.observe.ObservePart;
 import io.vedette.node.part.observe.ObserveSettings;
@@ -32,6 +32,7 @@ import io.vedette.protocol.access.SharedAccounts;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.login.GuessLimit;
 import io.vedette.protocol.login.LoginDirectives;
@@ -45,6 +46,7 @@ import io.vedette.store.command.Server;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +55,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** A shard's core with its commands, without sockets: lines in, RESP text out. */
@@ -64,6 +67,12 @@ public final class ShardRig {
 
   /** Refuses other shards' keys. */
   public SlotGuard slots = SlotGuard.NONE;
+
+  /** The guard that the copy uses; it delegates to {@link #slots}. */
+  public final SlotGuard slotGuard = guard();
+
+  /** The process statistics that MEMORY reports. */
+  public ProcessFacts process;
 
   /** What replication had its port do: method and arguments. */
   public final List<String> asked = new ArrayList<>();
@@ -90,11 +99,15 @@ public final class ShardRig {
   public final ReplicationLog log;
   public final BlockedServing blocking;
   public final MemoryLimit memory;
+  public final KeyspaceSnapshots snapshots;
+  public final ConfirmPart confirm;
+  public final CommandCalls calls;
   private final List<RigTimer> timers = new ArrayList<>();
   private final List<Client> resumed = new ArrayList<>();
   private boolean running;
   private final ShardCore core;
-  private final ConfirmPart confirm;
+  private final ScriptTurn turn;
+  private final MemoryPart memoryPart;
   private long nextId;
 
   /** Null unless the shard takes part in cross-shard transactions. */
@@ -110,73 +123,106 @@ public final class ShardRig {
   public ShardRig(DebugAccess debugAccess, String shard, PeerConnector peers) {
     config.put(DebugAccess.ENABLE_DEBUG_COMMAND, debugAccess);
     config.put(LoginDirectives.MAXCLIENTS, 3);
-    Users users = authenticator.users();
     copy =
         new Copy(
-                new CopySettings(config, Runnable::run),
-                new RigClock(),
-                new Random(shard == null ? 3 : shard.hashCode()),
-                new ShardPorts(
-                    null,
-                    null,
-                    this::on,
-                    this::resumeInTurn,
-                    this::resumeStalled,
-                    this::later,
-                    this::later),
-                keyspace,
-                authenticator)
-            .offer(CopyPlace.class, new CopyPlace(Path.of(""), 0, false))
-            .offer(PortSettings.class, new PortSettings())
-            .offer(Users.class, users)
-            .offer(SharedAccounts.class, new SharedAccounts(users, (name, rules) -> {}))
-            .offer(MemoryShare.class, MemoryPart.ofGuest())
-            .offer(ReplicationPort.class, port())
-            .offer(CopyState.class, state)
-            .offer(SlotGuard.class, guard())
-            .join(
-                List.of(
-                    KeyspacePart.SUBSYSTEM,
-                    AccessPart.SUBSYSTEM,
-                    ClientPart.SUBSYSTEM,
-                    ObservePart.SUBSYSTEM,
-                    ConfirmPart.SUBSYSTEM,
-                    ReplicationPart.SUBSYSTEM,
-                    MemoryPart.SUBSYSTEM,
-                    PubSubPart.SUBSYSTEM,
-                    TrackingPart.SUBSYSTEM,
-                    Serving.SUBSYSTEM))
-            .offer(ShardClock.class, new HastyClock())
-            .join(List.of(ScriptPart.SUBSYSTEM));
+            new CopySettings(config, Runnable::run),
+            new RigClock(),
+            new Random(shard == null ? 3 : shard.hashCode()),
+            new ShardPorts(
+                null,
+                null,
+                this::on,
+                this::resumeInTurn,
+                this::resumeStalled,
+                this::later,
+                this::later),
+            keyspace,
+            authenticator);
+    copy.bindState(state);
     held = copy.held();
     commands = copy.commands();
     stats = copy.stats();
     policy = copy.policy();
     clients = copy.clients();
     server = copy.server();
-    pubSub = copy.the(PubSub.class);
-    tracking = copy.the(Tracking.class);
     events = copy.events();
-    observation = copy.the(Observation.class);
+
+    CopyPlace place = new CopyPlace(Path.of(""), 0, false);
+    PortSettings port = new PortSettings();
+    SharedAccounts accounts = new SharedAccounts(authenticator.users(), (name, rules) -> {});
+    new KeyspacePart(copy);
+    AccessGuard access = new AccessPart(copy, port, accounts, () -> slotGuard).guard();
+    ClientPause pause = new ClientPart(copy, port, this::blockedClients).pause();
+    observation = new ObservePart(copy).observation();
     observe = observation.settings();
-    replication = copy.the(Replication.class);
+    confirm = new ConfirmPart(copy);
+    ReplicationPart replicationPart =
+        new ReplicationPart(copy, place, observation, null, Optional.of(port()));
+    replication = replicationPart.replication();
+    snapshots = replicationPart.snapshots();
     log = replication.log();
-    memory = copy.the(MemoryLimit.class);
+    memoryPart =
+        new MemoryPart(
+            copy,
+            MemoryPart.ofGuest(),
+            process(),
+            replication,
+            Durability.NONE,
+            this::isScriptPaused);
+    memory = memoryPart.limit();
+    pubSub = new PubSubPart(copy).pubSub();
+    tracking = new TrackingPart(copy, place).tracking();
+    Serving serving =
+        new Serving(copy, replication, access, slotGuard, observation, confirm, pubSub);
+    calls = serving.calls();
+    blocking = serving.blocking();
+    ShardClock hasty = new HastyClock();
+    ScriptPart script =
+        new ScriptPart(
+            copy, replication, access, calls, serving.speculation(), serving.guard(), hasty);
     state.lacksMemory = memory::isFull;
     log.keepBacklog();
-    blocking = copy.the(BlockedServing.class);
-    core = new ShardCore(copy);
-    confirm = copy.the(ConfirmPart.class);
-    confirm.joined();
+    turn = new ScriptTurn(script.scripts(), calls, hasty, copy.ports());
+    core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
+    confirm.connect(replication, Durability.NONE, _ -> {});
+    List<Part> parts = new ArrayList<>(List.of(confirm, replicationPart, memoryPart, serving));
     if (shard == null) {
       transactions = null;
     } else {
-      copy.offer(Membership.class, new Membership(shard, null, 1, null, null, null, null))
-          .offer(PeerConnector.class, peers)
-          .join(List.of(TransactionPart.SUBSYSTEM));
-      transactions = copy.the(TransactionPart.class);
-      transactions.joined();
+      transactions =
+          new TransactionPart(
+              copy,
+              shard,
+              replication,
+              Durability.NONE,
+              confirm,
+              memory,
+              serving.lockQueue(),
+              serving.speculation(),
+              new InternalCommands(copy, core, serving, replication, pause, turn),
+              peers,
+              () -> true);
+      parts.add(transactions);
     }
+    copy.install(parts);
+  }
+
+  /** Whether a script is paused halfway. */
+  public boolean isScriptPaused() {
+    return turn.isPaused();
+  }
+
+  private BlockedClients blockedClients() {
+    return blocking.clients();
+  }
+
+  /** Delegates to {@link #process}, which a test sets after construction. */
+  private ProcessFacts process() {
+    return (ProcessFacts)
+        Proxy.newProxyInstance(
+            ProcessFacts.class.getClassLoader(),
+            new Class<?>[] {ProcessFacts.class},
+            (proxy, method, arguments) -> method.invoke(process, arguments));
   }
 
   private SlotGuard guard() {
@@ -323,7 +369,7 @@ public final class ShardRig {
   /** Does what the clock asks for, and what the actor does behind each message. */
   public void tick() {
     core.tick();
-    copy.the(MemoryPart.class).tick();
+    memoryPart.tick();
     confirm.tick();
     core.serveWoken();
     if (transactions != null) {

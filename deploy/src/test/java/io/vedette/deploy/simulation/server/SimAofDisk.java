@@ -4,7 +4,6 @@ import io.vedette.node.part.aof.AofDisk;
 import io.vedette.node.part.aof.AofDone;
 import io.vedette.node.part.aof.AofFilesAccess;
 import io.vedette.node.part.aof.AofTask;
-import io.vedette.node.part.aof.AppendOnly;
 import java.nio.file.Path;
 
 /** Runs the tasks of the real append-only file on the simulated disk, in order and with latency. */
@@ -34,7 +33,8 @@ final class SimAofDisk implements AofDisk {
     if (done.failure() != null) {
       copy.fail("AOF task failed on a healthy disk: " + done.failure());
     }
-    copy.part(AppendOnly.class)
+    copy.parts()
+                .appendOnly()
         .done(
             new AofDone(
                 done.chain(),
@@ -55,6 +55,6 @@ final class SimAofDisk implements AofDisk {
 
   @Override
   public void wakeAfter(long delayNs) {
-    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.part(AppendOnly.class).woken());
+    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.parts().appendOnly().woken());
   }
 }

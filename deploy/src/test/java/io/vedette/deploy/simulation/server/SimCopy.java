@@ -1,6 +1,8 @@
 package io.vedette.deploy.simulation.server;
 
-import io.vedette.node.copy.CopyParts;
+import io.vedette.node.copy.CopyAdapters;
+import io.vedette.node.copy.CopyAssembly;
+import io.vedette.node.copy.CopyEnvironment;
 import io.vedette.node.engine.ChildrenAdapter;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyHost;
@@ -11,22 +13,13 @@ import io.vedette.node.engine.ShardDuties;
 import io.vedette.node.engine.ShardDutiesAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardPorts;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.ProcessFacts;
 import io.vedette.node.metrics.JvmProcessFacts;
-import io.vedette.node.part.aof.AofDisk;
 import io.vedette.node.part.control.ControlPart;
 import io.vedette.node.part.control.Membership;
-import io.vedette.node.part.memory.MemoryShare;
-import io.vedette.node.part.recovery.Loading;
 import io.vedette.node.part.replication.MasterConnector;
-import io.vedette.node.part.replication.ReplicationPort;
 import io.vedette.node.part.shutdown.ProcessCommands;
-import io.vedette.node.part.slots.SlotsPart;
-import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.SnapshotPart;
-import io.vedette.node.part.transaction.PeerConnector;
 import io.vedette.protocol.access.SharedAccounts;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.login.Authenticator;
@@ -37,12 +30,12 @@ import io.vedette.protocol.topology.Endpoint;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A shard copy with all the real parts of {@link CopyParts#ofMember}. Only the adapters to actors,
+ * A shard copy with all the real subsystems of a {@link CopyAssembly}. Only the adapters to actors,
  * sockets and threads are replaced.
  */
 final class SimCopy implements ShardClock, CopyHost {
@@ -55,7 +48,7 @@ final class SimCopy implements ShardClock, CopyHost {
 
   private final SimNode node;
   private final Endpoint port;
-  private final Copy copy;
+  private final CopyAssembly parts;
   private final ShardDuties duties;
   private boolean isPortOpen;
 
@@ -63,7 +56,7 @@ final class SimCopy implements ShardClock, CopyHost {
     this.node = node;
     this.port = port;
     Users users = new Users();
-    this.copy =
+    Copy copy =
         new Copy(
             new CopySettings(node.config(), this::execute),
             this,
@@ -72,28 +65,29 @@ final class SimCopy implements ShardClock, CopyHost {
             node.newKeyspace(),
             new Authenticator(users, new GuessLimit()));
     MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
-    copy.offer(CopyPlace.class, new CopyPlace(directory, port.port(), true))
-        .offer(CopyHost.class, this)
-        .offer(PortSettings.class, new PortSettings())
-        .offer(Users.class, users)
-        .offer(SharedAccounts.class, new SharedAccounts(users, (_, _) -> {}))
-        .offer(MemoryShare.class, node.memory())
-        .offer(ProcessFacts.class, FACTS)
-        .offer(ProcessCommands.Shutdowns.class, unsupported(ProcessCommands.Shutdowns.class))
-        .offer(Membership.class, membership)
-        .offer(MasterConnector.class, masters)
-        .offer(PeerConnector.class, new SimPeerConnector(this))
-        .offer(ReplicationPort.class, new SimReplicationPort(this, masters))
-        .offer(AofDisk.class, new SimAofDisk(this, directory))
-        .offer(Loading.Port.class, new SimLoader(this));
-    for (Subsystem subsystem : CopyParts.ofMember()) {
-      copy.join(List.of(subsystem));
-      if (subsystem == SnapshotPart.SUBSYSTEM) {
-        copy.offer(FileSnapshots.class, new SimSnapshotFiles(this).snapshots());
-      }
-    }
-    copy.the(ControlPart.class).slots(new CachedWeight(copy.the(SlotsPart.class)));
-    this.duties = new ShardDuties(copy);
+    CopyEnvironment environment =
+        new CopyEnvironment(
+            new CopyPlace(directory, port.port(), true),
+            this,
+            new PortSettings(),
+            null,
+            new SharedAccounts(users, (_, _) -> {}),
+            node.memory(),
+            FACTS,
+            unsupported(ProcessCommands.Shutdowns.class),
+            Optional.empty(),
+            Optional.of(membership));
+    CopyAdapters adapters =
+        new CopyAdapters(
+            Optional.of(new SimReplicationPort(this, masters)),
+            Optional.of(masters),
+            Optional.of(new SimPeerConnector(this)),
+            Optional.of(new SimSnapshotFiles(this)),
+            Optional.of(new SimAofDisk(this, directory)),
+            Optional.of(new SimLoader(this)));
+    this.parts = new CopyAssembly(copy, environment, adapters);
+    parts.control().slots(new CachedWeight(parts.slots()));
+    this.duties = parts.start();
     node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
   }
 
@@ -144,8 +138,8 @@ final class SimCopy implements ShardClock, CopyHost {
     return node;
   }
 
-  <T> T part(Class<T> type) {
-    return copy.the(type);
+  CopyAssembly parts() {
+    return parts;
   }
 
   @Override

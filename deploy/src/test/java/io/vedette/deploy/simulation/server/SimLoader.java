@@ -53,6 +53,6 @@ final class SimLoader implements Loading.Port, LoadObserver {
   }
 
   private void report(LoadEvent event) {
-    copy.part(Loading.class).on(event);
+    copy.parts().loading().on(event);
   }
 }

@@ -6,7 +6,6 @@ import io.vedette.node.part.aof.backlog.BacklogEvent;
 import io.vedette.node.part.aof.backlog.BacklogRange;
 import io.vedette.node.part.aof.backlog.StreamFiles;
 import io.vedette.node.part.aof.backlog.StreamFilesAccess;
-import io.vedette.node.part.control.CopyControl;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.MasterTarget;
@@ -29,7 +28,7 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   private Replication replication() {
-    return copy.part(Replication.class);
+    return copy.parts().replication();
   }
 
   @Override
@@ -58,7 +57,7 @@ final class SimReplicationPort implements ReplicationPort {
 
   @Override
   public void synced() {
-    copy.part(CopyControl.class).onSynced();
+    copy.parts().control().control().onSynced();
   }
 
   @Override

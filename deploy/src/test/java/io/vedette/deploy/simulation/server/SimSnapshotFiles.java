@@ -9,7 +9,6 @@ import io.vedette.node.part.snapshot.SnapshotTarget;
 import io.vedette.protocol.file.DurableFile;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbFinisher;
-import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,20 +18,13 @@ import java.nio.file.Path;
 /** Writes the snapshots of a copy, such as the base of its append-only file, to the disk. */
 final class SimSnapshotFiles implements SnapshotPorts {
   private final SimCopy copy;
-  private final FileSnapshots snapshots;
 
   SimSnapshotFiles(SimCopy copy) {
     this.copy = copy;
-    this.snapshots =
-        new FileSnapshots(
-            copy.part(KeyspaceSnapshots.class),
-            this,
-            () -> new SnapshotSettings(true, false),
-            copy::monotonicNs);
   }
 
-  FileSnapshots snapshots() {
-    return snapshots;
+  private FileSnapshots snapshots() {
+    return copy.parts().snapshots();
   }
 
   @Override
@@ -42,7 +34,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
 
   @Override
   public void requestSlice() {
-    copy.after(0, snapshots::slice);
+    copy.after(0, snapshots()::slice);
   }
 
   private final class Writer implements SnapshotFile {
@@ -63,7 +55,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
       copy.execute(
           () -> {
             finisher.draft(draft);
-            snapshots.onEvent(new SnapshotFileEvent.Written(number, draft));
+            snapshots().onEvent(new SnapshotFileEvent.Written(number, draft));
           });
     }
 
@@ -88,7 +80,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      snapshots.onEvent(new SnapshotFileEvent.Completed(number, content.size()));
+      snapshots().onEvent(new SnapshotFileEvent.Completed(number, content.size()));
     }
   }
 }

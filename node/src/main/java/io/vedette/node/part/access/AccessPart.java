@@ -17,21 +17,29 @@ import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.login.Login;
 import io.vedette.protocol.login.LoginDirectives;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Who may log in, and what users may do. */
 public final class AccessPart implements Part {
-  public static final Subsystem SUBSYSTEM = new Subsystem(AccessDirectives.all(), AccessPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(AccessDirectives.all());
 
   private final Copy copy;
   private final CopySettings settings;
   private final Users users;
+  private final AccessGuard guard;
 
-  private AccessPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param slots a supplier because slot ownership depends on cluster control, which depends on
+   *     this subsystem
+   */
+  public AccessPart(
+      Copy copy, PortSettings port, SharedAccounts shared, Supplier<SlotGuard> slots) {
     this.copy = copy;
     this.settings = copy.settings();
-    this.users = copy.the(Users.class);
-    SharedAccounts shared = copy.the(SharedAccounts.class);
-    Authenticator authenticator = copy.the(Authenticator.class);
+    Authenticator authenticator = copy.authenticator();
+    this.users = authenticator.users();
     settings.followChanges(
         LoginDirectives.REQUIREPASS,
         password -> {
@@ -42,14 +50,13 @@ public final class AccessPart implements Part {
           }
           shared.changed();
         });
-    copy.the(PortSettings.class).passwordRequired = authenticator::isRequired;
+    port.passwordRequired = authenticator::isRequired;
     AccessLog log = copy.stats().refusals();
     settings.follow(AccessDirectives.LOG_MAX_LEN, log::maxEntries);
     settings.follow(
         AccessDirectives.PUBSUB_DEFAULT,
         value -> users.allChannelsByDefault(value == AccessDirectives.PubSubDefault.ALLCHANNELS));
-    AccessGuard guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
-    copy.offer(AccessGuard.class, guard);
+    this.guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
     AclAnswers answers =
         new AclAnswers(
             users,
@@ -71,8 +78,12 @@ public final class AccessPart implements Part {
                     new Login(
                         authenticator,
                         guard,
-                        () -> SlotGuard.of(copy).mode(),
+                        () -> slots.get().mode(),
                         () -> copy.state().isReplica() ? "replica" : "master")));
+  }
+
+  public AccessGuard guard() {
+    return guard;
   }
 
   /** Users were changed elsewhere: some of those who are connected may have to go. */

@@ -3,7 +3,6 @@ package io.vedette.node.part.aof;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyPlace;
 import io.vedette.node.engine.CopySettings;
-import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Recovered;
 import io.vedette.node.engine.RecoveredAof;
@@ -27,8 +26,7 @@ import org.slf4j.LoggerFactory;
  * what that has done comes back as a message: then replies leave that waited for it.
  */
 public final class AofPart implements Part, AofContext, AofListener {
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(AofDirectives.all(), AofInfo.METRICS, AofPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(AofDirectives.all(), AofInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -40,23 +38,34 @@ public final class AofPart implements Part, AofContext, AofListener {
   private FsyncPolicy configured;
   private boolean confirms;
 
-  private AofPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param files replaces the actor that writes the files, if present
+   */
+  public AofPart(
+      Copy copy,
+      CopyPlace place,
+      WriteStream stream,
+      FileSnapshots snapshots,
+      Optional<AofDisk> files) {
     this.copy = copy;
-    this.stream = copy.the(WriteStream.class);
-    this.snapshots = copy.the(FileSnapshots.class);
+    this.stream = stream;
+    this.snapshots = snapshots;
     this.own =
         new AofSettings(
-            copy.the(CopyPlace.class)
-                .folder()
-                .resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
+            place.folder().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
-    AofDisk disk = copy.find(AofDisk.class).orElseGet(this::disk);
+    AofDisk disk = files.orElseGet(this::disk);
     this.aof =
         new AppendOnly(
             own, stream.log(), this, new FileBases(own.folder, stream, snapshots), disk, this);
-    copy.offer(AppendOnly.class, aof).offer(Durability.class, aof);
     copy.commands().later(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
     follow(copy.settings());
+  }
+
+  public AppendOnly appendOnly() {
+    return aof;
   }
 
   private AofDisk disk() {

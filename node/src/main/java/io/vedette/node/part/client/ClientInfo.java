@@ -1,6 +1,5 @@
 package io.vedette.node.part.client;
 
-import io.vedette.node.engine.BlockedServing;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.figures.Figures;
@@ -24,9 +23,8 @@ final class ClientInfo {
 
   private ClientInfo() {}
 
-  static void tell(Figures out, Copy copy) {
+  static void tell(Figures out, Copy copy, BlockedClients blocked) {
     Collection<Session> sessions = copy.server().sessions();
-    BlockedClients blocked = copy.the(BlockedServing.class).clients();
     long waiting =
         sessions.stream().filter(session -> session.isBlocked() || session.isPostponed()).count();
     long replicas =

@@ -7,30 +7,38 @@ import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.TransactionCommands;
+import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandCategory;
-import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.transport.Coalescing;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Connections of clients: how many, how long, and what each may take. */
 public final class ClientPart implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(ClientDirectives.all(), ClientInfo.METRICS, ClientPart::new);
+      new Subsystem(ClientDirectives.all(), ClientInfo.METRICS);
 
   private static final long SECOND_MS = 1000;
 
   private final Copy copy;
+  private final ClientPause pause;
+  private final Supplier<BlockedClients> blocked;
 
-  private ClientPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param blocked for INFO; a supplier because the command path is built after the subsystems
+   */
+  public ClientPart(Copy copy, PortSettings port, Supplier<BlockedClients> blocked) {
     this.copy = copy;
-    PortSettings port = copy.the(PortSettings.class);
+    this.blocked = blocked;
     port.traffic = copy.stats().traffic();
     follow(copy.settings(), copy.policy(), port);
     copy.settings()
@@ -45,15 +53,17 @@ public final class ClientPart implements Part {
         .follow(
             ClientDirectives.COALESCE_REQUESTS_US,
             us -> coalescing.atMost(TimeUnit.MICROSECONDS.toNanos(us)));
-    ClientPause pause = new ClientPause(copy.clock(), copy.ports().resumeAll());
-    copy.offer(ClientPause.class, pause);
-    ConnectionCommands.register(
-        copy.commands(), copy.the(Authenticator.class), copy.clients()::reset);
+    this.pause = new ClientPause(copy.clock(), copy.ports().resumeAll());
+    ConnectionCommands.register(copy.commands(), copy.authenticator(), copy.clients()::reset);
+    Users users = copy.authenticator().users();
     copy.commands()
-        .later(
-            CommandCategory.CONNECTION, all -> ClientCommands.register(all, copy.the(Users.class)))
+        .later(CommandCategory.CONNECTION, all -> ClientCommands.register(all, users))
         .later(CommandCategory.CONNECTION, pause::register)
         .later(CommandCategory.TRANSACTION, TransactionCommands::register);
+  }
+
+  public ClientPause pause() {
+    return pause;
   }
 
   private static void follow(CopySettings settings, ClientPolicy policy, PortSettings port) {
@@ -78,7 +88,7 @@ public final class ClientPart implements Part {
   @Override
   public void tell(InfoSection section, Figures out) {
     if (section == InfoSection.CLIENTS) {
-      ClientInfo.tell(out, copy);
+      ClientInfo.tell(out, copy, blocked.get());
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.vedette.node.part.cluster;
 
-import io.vedette.node.engine.Copy;
 import io.vedette.node.part.control.ControlPart;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.pubsub.PubSub;
@@ -14,20 +13,27 @@ final class Broadcasts {
   private final Membership membership;
   private final Replication replication;
   private final MovingSlots slots;
+  private final PubSub pubSub;
+  private final ControlPart control;
 
-  private Broadcasts(Copy copy) {
-    this.membership = copy.the(Membership.class);
-    this.replication = copy.the(Replication.class);
-    this.slots = copy.the(MovingSlots.class);
+  Broadcasts(
+      Membership membership,
+      Replication replication,
+      MovingSlots slots,
+      PubSub pubSub,
+      ControlPart control) {
+    this.membership = membership;
+    this.replication = replication;
+    this.slots = slots;
+    this.pubSub = pubSub;
+    this.control = control;
   }
 
   /** Begins, or ends, to hand on what is published. */
-  static void follow(Copy copy, boolean isOn) {
-    PubSub pubSub = copy.the(PubSub.class);
-    pubSub.relay(isOn ? new Broadcasts(copy)::send : null);
-    copy.the(ControlPart.class)
-        .onPublished(
-            isOn ? message -> pubSub.relayed(message.channel(), message.payload()) : _ -> {});
+  void follow(boolean isOn) {
+    pubSub.relay(isOn ? this::send : null);
+    control.onPublished(
+        isOn ? message -> pubSub.relayed(message.channel(), message.payload()) : _ -> {});
   }
 
   private Runnable send(byte[] channel, byte[] payload) {

@@ -23,6 +23,7 @@ import java.util.Map;
 /** CLUSTER and its subcommands, CLUSTERSCAN, READONLY, READWRITE, ASKING. */
 final class ClusterCommands {
   private final Copy copy;
+  private final CopyControl control;
   private final Membership membership;
   private final MovingSlots slots;
   private final Surroundings surroundings;
@@ -31,11 +32,17 @@ final class ClusterCommands {
   /** Of the newest topology that somebody has asked about; null before. */
   private ClusterMap map;
 
-  ClusterCommands(Copy copy) {
+  ClusterCommands(
+      Copy copy,
+      Membership membership,
+      MovingSlots slots,
+      CopyControl control,
+      Surroundings surroundings) {
     this.copy = copy;
-    this.membership = copy.the(Membership.class);
-    this.slots = copy.the(MovingSlots.class);
-    this.surroundings = new Surroundings(copy);
+    this.control = control;
+    this.membership = membership;
+    this.slots = slots;
+    this.surroundings = surroundings;
     this.keys = new KeysOfSlots(copy);
   }
 
@@ -91,7 +98,7 @@ final class ClusterCommands {
   }
 
   private String state() {
-    return ClusterState.text(known(), surroundings, copy.the(CopyControl.class), copy.clock());
+    return ClusterState.text(known(), surroundings, control, copy.clock());
   }
 
   private String ownId() {

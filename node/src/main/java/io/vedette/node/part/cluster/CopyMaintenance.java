@@ -1,7 +1,6 @@
 package io.vedette.node.part.cluster;
 
 import io.vedette.node.engine.Copy;
-import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.slots.MovingSlots;
 import io.vedette.protocol.login.MaintenanceNotices;
 import io.vedette.protocol.login.MaintenanceNotices.Cause;
@@ -14,11 +13,15 @@ import java.util.function.Consumer;
  */
 final class CopyMaintenance implements MaintenanceNotices.Port<Session> {
   private final Copy copy;
+  private final String shard;
+  private final MovingSlots slots;
   private final MaintenanceNotices<Session> notices = new MaintenanceNotices<>(this);
   private boolean ticks;
 
-  CopyMaintenance(Copy copy) {
+  CopyMaintenance(Copy copy, String shard, MovingSlots slots) {
     this.copy = copy;
+    this.shard = shard;
+    this.slots = slots;
   }
 
   void onSealed() {
@@ -30,8 +33,7 @@ final class CopyMaintenance implements MaintenanceNotices.Port<Session> {
   private void tick() {
     long nowMs = copy.clock().monotonicMs();
     if (copy.state().awaitsSuccessor()) {
-      String shard = copy.the(Membership.class).shard();
-      notices.waiting(Cause.at(shard, copy.the(MovingSlots.class).topology()), shard, nowMs);
+      notices.waiting(Cause.at(shard, slots.topology()), shard, nowMs);
     }
     ticks = notices.tick(nowMs);
     if (ticks) {

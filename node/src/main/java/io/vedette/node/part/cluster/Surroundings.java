@@ -20,11 +20,11 @@ final class Surroundings implements ClusterReplies.Knowledge {
   private final Replication replication;
   private final DownReports reports;
 
-  Surroundings(Copy copy) {
+  Surroundings(Copy copy, Membership membership, Replication replication, DownReports reports) {
     this.copy = copy;
-    this.membership = copy.the(Membership.class);
-    this.replication = copy.the(Replication.class);
-    this.reports = copy.the(DownReports.class);
+    this.membership = membership;
+    this.replication = replication;
+    this.reports = reports;
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
-import io.vedette.node.part.aof.AofPart;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -19,6 +18,7 @@ import io.vedette.store.command.Session;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +36,7 @@ public final class ConfirmPart implements Part, Confirmation {
       confirm_fallbacks vedette_confirm_fallbacks_total 1 Times that this began
       """;
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(ConfirmDirectives.all(), METRICS, ConfirmPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(ConfirmDirectives.all(), METRICS);
 
   /** A tick comes ten times a second, unless this process gets to run too seldom. */
   private static final long MOST_PER_TICK_MS = 200;
@@ -54,6 +53,8 @@ public final class ConfirmPart implements Part, Confirmation {
   private final Concessions concessions = new Concessions();
   private final WhoseWrites whose = new WhoseWrites(concessions);
   private Replication replication;
+  private Durability disk;
+  private Consumer<Boolean> diskConfirms;
 
   /** By the ordinals of their policies. */
   private Threshold[] thresholds;
@@ -73,11 +74,10 @@ public final class ConfirmPart implements Part, Confirmation {
   private long tickedAtMs;
   private long timeouts;
 
-  private ConfirmPart(Copy copy) {
+  public ConfirmPart(Copy copy) {
     this.copy = copy;
     this.held = copy.held();
     held.confirmedBy(this);
-    copy.offer(Confirmation.class, this);
     copy.commands()
         .register(
             "client|confirm",
@@ -89,13 +89,19 @@ public final class ConfirmPart implements Part, Confirmation {
 
   // ---- as part of a copy
 
-  @Override
-  public void joined() {
-    replication = copy.the(Replication.class);
+  /**
+   * Connects the subsystems that are created after this one. Called once, before the copy starts.
+   *
+   * @param diskConfirms is told whether replies wait for an fsync by default
+   */
+  public void connect(Replication replication, Durability disk, Consumer<Boolean> diskConfirms) {
+    this.replication = replication;
+    this.disk = disk;
+    this.diskConfirms = diskConfirms;
     replication.onAcknowledgement(this::heard);
     thresholds =
         Arrays.stream(ConfirmPolicy.values())
-            .map(policy -> new Threshold(policy, copy, replication, () -> answered(policy)))
+            .map(policy -> new Threshold(policy, copy, replication, disk, () -> answered(policy)))
             .toArray(Threshold[]::new);
     tickedAtMs = copy.clock().monotonicMs();
     copy.settings()
@@ -116,7 +122,7 @@ public final class ConfirmPart implements Part, Confirmation {
     ConfirmPolicy wanted = copy.settings().get(ConfirmDirectives.WRITES);
     concessions.follow(copy.settings().get(ConfirmDirectives.FALLBACK));
     whose.follow(wanted, copy.settings().get(ConfirmDirectives.USERS));
-    copy.find(AofPart.class).ifPresent(aof -> aof.confirms(wanted.wantsDisk()));
+    diskConfirms.accept(wanted.wantsDisk());
     ToldProxies.tell(copy);
     decideWhetherWanted();
     ConfirmPolicy now = whose.ofWrites(null);
@@ -342,7 +348,7 @@ public final class ConfirmPart implements Part, Confirmation {
       return null;
     }
     ConfirmPolicy policy = whose.ofWrites(client);
-    if (policy.wantsDisk() && !copy.disk().isEnabled()) {
+    if (policy.wantsDisk() && !disk.isEnabled()) {
       return "MISCONF confirm-writes is '"
           + policy.word()
           + "', but there is no append-only file: set appendonly to yes.";

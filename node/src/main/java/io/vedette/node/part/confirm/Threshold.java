@@ -15,6 +15,7 @@ final class Threshold {
   final ConfirmPolicy policy;
   private final Copy copy;
   private final Replication replication;
+  private final Durability disk;
   private final Runnable answered;
   private long confirmedOffset = Durability.NOTHING;
 
@@ -27,10 +28,16 @@ final class Threshold {
   /**
    * @param answered run when a question was answered
    */
-  Threshold(ConfirmPolicy policy, Copy copy, Replication replication, Runnable answered) {
+  Threshold(
+      ConfirmPolicy policy,
+      Copy copy,
+      Replication replication,
+      Durability disk,
+      Runnable answered) {
     this.policy = policy;
     this.copy = copy;
     this.replication = replication;
+    this.disk = disk;
     this.answered = answered;
   }
 
@@ -97,7 +104,7 @@ final class Threshold {
 
   /** Looks at what replicas and disk have said; answers whether more is confirmed than before. */
   boolean advance(int copies) {
-    long local = policy.wantsDisk() ? copy.disk().durableOffset() : Long.MAX_VALUE;
+    long local = policy.wantsDisk() ? disk.durableOffset() : Long.MAX_VALUE;
     int replicas = policy.replicas(copies);
     long elsewhere =
         replicas == 0

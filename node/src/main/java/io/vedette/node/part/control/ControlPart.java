@@ -1,20 +1,17 @@
 package io.vedette.node.part.control;
 
-import io.vedette.node.engine.BlockedServing;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
+import io.vedette.node.engine.ProxiedWaits;
 import io.vedette.node.engine.Recovered;
-import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.SlotGuard;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.access.AccessPart;
 import io.vedette.node.part.confirm.ConfirmPart;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.ReplicationDirectives;
 import io.vedette.node.part.replication.ReplicationPart;
 import io.vedette.protocol.access.SharedAccounts;
-import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.message.CopyWeight;
@@ -27,23 +24,26 @@ import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What sentinels want of the copy of a cluster, and what proxies do: its role, its lease, seals. A
  * topology that comes while there is nothing to serve yet waits until there is.
  */
 public final class ControlPart implements Part {
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), ControlPart::new);
-
   /** Each sentinel hears of the copy's weight in one answer of so many: every ten seconds. */
   private static final int CHECKS_PER_WEIGHT = 50;
 
   private static final int NEWS_MS = 1_000;
 
   private final Copy copy;
+  private final ReplicationPart replicationPart;
+  private final ConfirmPart confirm;
+  private final BooleanSupplier scriptPaused;
+  private final Supplier<SlotGuard> slotGuard;
   private final ShardClock clock;
   private final Replication replication;
   private final ControlOutbox outbox;
@@ -63,11 +63,29 @@ public final class ControlPart implements Part {
   /** With another role or other slots, everybody is to hear of the copy's weight soon. */
   private long weighedUntilMs;
 
-  private ControlPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
+   *     depends on this subsystem through the copy's state
+   * @param slotGuard a supplier because slot ownership depends on this subsystem
+   */
+  public ControlPart(
+      Copy copy,
+      Membership membership,
+      ReplicationPart replicationPart,
+      ConfirmPart confirm,
+      AccessPart access,
+      SharedAccounts shared,
+      BooleanSupplier scriptPaused,
+      Supplier<SlotGuard> slotGuard) {
     this.copy = copy;
+    this.replicationPart = replicationPart;
+    this.confirm = confirm;
+    this.scriptPaused = scriptPaused;
+    this.slotGuard = slotGuard;
     this.clock = copy.clock();
-    this.replication = copy.the(Replication.class);
-    Membership membership = copy.the(Membership.class);
+    this.replication = replicationPart.replication();
     this.outbox = membership.outbox();
     this.control =
         new CopyControl(
@@ -79,17 +97,23 @@ public final class ControlPart implements Part {
             membership.sentinels(),
             membership.outbox().of(membership.shard()),
             new ClusteredReplication(replication, clock));
-    copy.offer(CopyControl.class, control).offer(DownReports.class, down);
     copy.settings().follow(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
     copy.settings().follow(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
-    join(membership);
+    join(membership, access, shared);
+  }
+
+  public CopyControl control() {
+    return control;
+  }
+
+  public DownReports downReports() {
+    return down;
   }
 
   /** The copy knows the users of the whole database, and the cluster's other processes. */
-  private void join(Membership membership) {
-    copy.the(Authenticator.class).admit(membership.admission()::isMember);
+  private void join(Membership membership, AccessPart access, SharedAccounts shared) {
+    copy.authenticator().admit(membership.admission()::isMember);
     replication.settings().memberPassword = membership.admission()::login;
-    SharedAccounts shared = copy.the(SharedAccounts.class);
     shared.heard(membership.users().texts());
     membership
         .users()
@@ -97,19 +121,21 @@ public final class ControlPart implements Part {
             copy.settings().thread(),
             rules -> {
               if (shared.heard(rules)) {
-                copy.the(AccessPart.class).closeForbidden();
+                access.closeForbidden();
               }
             });
   }
 
   // ---- as part of a copy
 
-  @Override
-  public void joined() {
-    ProxyHandlers.register(
-        copy.commands(), control, replication, copy.the(BlockedServing.class).proxied(), clock);
-    copy.the(ConfirmPart.class).answersProxies();
-    copy.the(ReplicationPart.class).onSynced(control::onSynced);
+  /**
+   * Connects the command path, which depends on this subsystem through the copy's state. Called
+   * once, before the copy starts.
+   */
+  public void connect(ProxiedWaits waits) {
+    ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
+    confirm.answersProxies();
+    replicationPart.onSynced(control::onSynced);
   }
 
   @Override
@@ -194,7 +220,6 @@ public final class ControlPart implements Part {
       case TopologyUpdate update -> {
         long epoch = control.epoch();
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());
-        ConfirmPart confirm = copy.the(ConfirmPart.class);
         confirm.copies(control.copies());
         if (changed && control.role() == CopyRole.MASTER) {
           confirm.appointed();
@@ -203,7 +228,7 @@ public final class ControlPart implements Part {
           weighedUntilMs = clock.monotonicMs() + NEWS_MS;
         }
         if (changed) {
-          copy.clients().sendAway(copy.the(SlotGuard.class).guidesClients());
+          copy.clients().sendAway(slotGuard.get().guidesClients());
         } else if (control.epoch() != epoch) {
           copy.clients().appointedAnew();
         }
@@ -215,7 +240,7 @@ public final class ControlPart implements Part {
   }
 
   private boolean isHalfWay() {
-    return copy.state().isLoading() || copy.the(ScriptTurn.class).isPaused();
+    return copy.state().isLoading() || scriptPaused.getAsBoolean();
   }
 
   private void takeDeferred() {

@@ -2,6 +2,7 @@ package io.vedette.node.part.debug;
 
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.aof.backlog.AofPlace;
 import io.vedette.node.part.recovery.CopyRecovery;
@@ -21,14 +22,21 @@ final class CopyReloads implements DebugCommands.Reloads {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Copy copy;
+  private final CopyPlace place;
+  private final Saves saves;
+  private final Durability disk;
   private final Reload reload;
   private final WriteStream stream;
   private final ConfigSet config;
 
-  CopyReloads(Copy copy, Reload reload) {
+  CopyReloads(
+      Copy copy, Reload reload, CopyPlace place, WriteStream stream, Saves saves, Durability disk) {
     this.copy = copy;
+    this.place = place;
+    this.saves = saves;
+    this.disk = disk;
     this.reload = reload;
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.config = copy.settings().config();
   }
 
@@ -37,7 +45,7 @@ final class CopyReloads implements DebugCommands.Reloads {
     if (!stream.isMaster()) {
       return "ERR a replica's data are its master's: reload the master";
     }
-    if (appendOnly && !copy.disk().isEnabled()) {
+    if (appendOnly && !disk.isEnabled()) {
       return "ERR there is no append only file to load: appendonly is no";
     }
     return null;
@@ -59,14 +67,13 @@ final class CopyReloads implements DebugCommands.Reloads {
   @Override
   public void appendOnly(Consumer<Optional<String>> done) {
     // Its folder stays what it was at the start.
-    Optional<AofPlace> place =
-        CopyRecovery.aof(copy.the(CopyPlace.class).folder(), config).map(AofPlace::inUse);
+    Optional<AofPlace> files = CopyRecovery.aof(place.folder(), config).map(AofPlace::inUse);
     reload.fromAppendOnly(
-        into(Adoption.INSTEAD), () -> request(new DataFiles(rdb(), place, false)), done);
+        into(Adoption.INSTEAD), () -> request(new DataFiles(rdb(), files, false)), done);
   }
 
   private Path rdb() {
-    return copy.the(Saves.class).settings().path();
+    return saves.settings().path();
   }
 
   private LoadRequest request(DataFiles files) {

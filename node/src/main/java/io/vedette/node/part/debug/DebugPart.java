@@ -1,14 +1,15 @@
 package io.vedette.node.part.debug;
 
 import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.Part;
-import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.recovery.Loading;
 import io.vedette.node.part.snapshot.Saves;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -16,15 +17,18 @@ import org.slf4j.LoggerFactory;
 
 /** DEBUG, and the reloads of the data that it asks for. */
 public final class DebugPart implements Part {
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), DebugPart::new);
-
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Reload reload;
 
-  private DebugPart(Copy copy) {
-    this.reload = new Reload(copy.the(Loading.class), copy.the(Saves.class), copy.disk());
-    copy.offer(Reload.class, reload);
+  public DebugPart(
+      Copy copy,
+      CopyPlace place,
+      WriteStream stream,
+      Loading loading,
+      Saves saves,
+      Durability disk) {
+    this.reload = new Reload(loading, saves, disk);
     copy.commands()
         .later(
             CommandCategory.ADMIN,
@@ -32,10 +36,14 @@ public final class DebugPart implements Part {
                 DebugCommands.register(
                     all,
                     DebugPart::sleep,
-                    new CopyReloads(copy, reload),
+                    new CopyReloads(copy, reload, place, stream, saves, disk),
                     LOG::warn,
                     Types::value,
                     entry -> DumpCommands.bytes(entry, Types::value)));
+  }
+
+  public Reload reload() {
+    return reload;
   }
 
   /** DEBUG SLEEP is meant to stop the event loop: it stands in for a copy that hangs. */

@@ -1,13 +1,11 @@
 package io.vedette.node.part.drill;
 
 import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.Part;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.drill.socket.Blackout;
-import io.vedette.protocol.access.Users;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.transport.FaultPoints;
-import java.util.List;
 
 /** Drills: the process meets a fault because somebody wants to see what comes of it. */
 public final class DrillPart implements Part {
@@ -15,18 +13,16 @@ public final class DrillPart implements Part {
   public static final Directive<Boolean> ENABLE_DRILLS =
       Directive.yesNo("enable-drills", false).immutable();
 
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), DrillPart::new);
-
   /** Has this process meet faults later on; to be called before its first connection. */
   public static void prepare() {
     FaultPoints.open(new Blackout(), SlowDisk::delay, SleptClocks.OF_PROCESS);
   }
 
-  private DrillPart(Copy copy) {
+  public DrillPart(Copy copy, Durability disk) {
     DrillCommand.register(
         copy.commands(),
         copy.settings().get(ENABLE_DRILLS),
-        copy.the(Users.class),
-        () -> copy.disk().isEnabled());
+        copy.authenticator().users(),
+        disk::isEnabled);
   }
 }

@@ -21,12 +21,11 @@ public final class KeyspacePart implements Part {
 
   public static final Subsystem SUBSYSTEM =
       new Subsystem(
-          Stream.concat(ValueDirectives.all().stream(), Stream.of(KEEP_EXPIRED_UNTIL)).toList(),
-          KeyspacePart::new);
+          Stream.concat(ValueDirectives.all().stream(), Stream.of(KEEP_EXPIRED_UNTIL)).toList());
 
   private final Keyspace keyspace;
 
-  private KeyspacePart(Copy copy) {
+  public KeyspacePart(Copy copy) {
     this.keyspace = copy.keyspace();
     Types.register(copy.commands());
     copy.commands().later(CommandCategory.KEYSPACE, KeyCommands::register);

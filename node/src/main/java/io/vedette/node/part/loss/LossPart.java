@@ -37,12 +37,13 @@ public final class LossPart implements Part {
       lost_writes_missing_bytes vedette_lost_writes_missing_bytes_total 1 Of the stream, not kept
       """;
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(MAX_BYTES), METRICS, LossPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(MAX_BYTES), METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Copy copy;
+  private final CopyPlace place;
+  private final AofPart aof;
   private final Replication replication;
   private final Moments moments = new Moments();
   private long maxBytes;
@@ -57,9 +58,11 @@ public final class LossPart implements Part {
   private long missingBytes;
   private String lastFile = "";
 
-  private LossPart(Copy copy) {
+  public LossPart(Copy copy, CopyPlace place, Replication replication, AofPart aof) {
     this.copy = copy;
-    this.replication = copy.the(Replication.class);
+    this.place = place;
+    this.aof = aof;
+    this.replication = replication;
     copy.settings().follow(MAX_BYTES, bytes -> maxBytes = bytes);
     replication.onLeavingHistory(this::leaves);
     replication.onMasterChange(_ -> isFollowing = false);
@@ -90,7 +93,7 @@ public final class LossPart implements Part {
     boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
     // Masters may have changed too often for the present one to remember. Of a copy whose master an
     // operator chooses, it is another data set then.
-    boolean isOurs = isShared || copy.the(CopyPlace.class).isMember();
+    boolean isOurs = isShared || place.isMember();
     long from = isShared ? sharedBytes : isFollowing ? log.offset() : othersHaveBytes;
     othersHaveBytes = 0;
     if (maxBytes == 0 || !isOurs || from >= log.offset()) {
@@ -107,12 +110,8 @@ public final class LossPart implements Part {
             0);
     LossActor.start(
         copy.ports(),
-        new LossActor.Loss(
-            head,
-            LostTail.of(log, moments, from, maxBytes),
-            copy.find(AofPart.class).flatMap(AofPart::place)),
-        new LostWritesFolder(
-            copy.the(CopyPlace.class).folder().resolve(LostWritesHead.FOLDER), maxBytes),
+        new LossActor.Loss(head, LostTail.of(log, moments, from, maxBytes), aof.place()),
+        new LostWritesFolder(place.folder().resolve(LostWritesHead.FOLDER), maxBytes),
         this::kept,
         reason -> failed(head, reason));
   }

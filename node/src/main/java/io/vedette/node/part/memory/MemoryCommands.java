@@ -1,6 +1,5 @@
 package io.vedette.node.part.memory;
 
-import io.vedette.node.engine.Copy;
 import io.vedette.node.figures.ProcessFacts;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
@@ -10,6 +9,7 @@ import io.vedette.store.command.HelpText;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** MEMORY: what keys, copy and process need, under Redis's names as far as they mean something. */
 public final class MemoryCommands {
@@ -32,23 +32,22 @@ public final class MemoryCommands {
   private static final int FIRST_OPTION = 3;
   private static final int FIELDS = 27;
 
-  private final Copy copy;
+  private final ProcessFacts process;
+  private final Supplier<MemoryFigures> figures;
 
-  private MemoryCommands(Copy copy) {
-    this.copy = copy;
+  private MemoryCommands(ProcessFacts process, Supplier<MemoryFigures> figures) {
+    this.process = process;
+    this.figures = figures;
   }
 
   /** Adds the handlers. */
-  public static void register(Commands commands, Copy copy) {
-    MemoryCommands own = new MemoryCommands(copy);
+  static void register(Commands commands, ProcessFacts process, Supplier<MemoryFigures> figures) {
+    MemoryCommands own = new MemoryCommands(process, figures);
     commands
         .register("memory|usage", MemoryCommands::usage)
         .register("memory|stats", own::stats)
-        .register(
-            "memory|doctor", x -> x.reply().verbatim(MemoryDoctor.report(MemoryFigures.now(copy))))
-        .register(
-            "memory|malloc-stats",
-            x -> x.reply().verbatim(copy.the(ProcessFacts.class).heapReport()))
+        .register("memory|doctor", x -> x.reply().verbatim(MemoryDoctor.report(figures.get())))
+        .register("memory|malloc-stats", x -> x.reply().verbatim(process.heapReport()))
         .register("memory|purge", own::purge)
         .register("memory|help", HelpText.handler(HELP.toArray(String[]::new)));
   }
@@ -69,12 +68,12 @@ public final class MemoryCommands {
   }
 
   private void purge(Execution x) {
-    copy.the(ProcessFacts.class).collect();
+    process.collect();
     x.reply().ok();
   }
 
   private void stats(Execution x) {
-    MemoryFigures now = MemoryFigures.now(copy);
+    MemoryFigures now = figures.get();
     ReplyBuffer out = x.reply();
     List<Database> databases = x.keyspace().nonEmpty();
     out.map(FIELDS + databases.size());

@@ -1,7 +1,7 @@
 package io.vedette.node.part.memory;
 
 import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.WriteStream;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.figures.ProcessFacts;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.store.command.ClientKind;
@@ -47,9 +47,7 @@ record MemoryFigures(
     long keys,
     long dataset) {
 
-  static MemoryFigures now(Copy copy) {
-    ProcessFacts process = copy.the(ProcessFacts.class);
-    ReplicationLog log = copy.the(WriteStream.class).log();
+  static MemoryFigures now(Copy copy, ProcessFacts process, ReplicationLog log, Durability disk) {
     long replicas = 0;
     long clients = 0;
     long clientCount = 0;
@@ -75,7 +73,7 @@ record MemoryFigures(
         process.memoryLimitBytes(),
         process.residentBytes(),
         log.offset() - log.firstOffset(),
-        copy.disk().unwrittenBytes(),
+        disk.unwrittenBytes(),
         replicas,
         clients,
         clientCount,

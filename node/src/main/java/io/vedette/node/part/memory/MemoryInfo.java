@@ -1,6 +1,5 @@
 package io.vedette.node.part.memory;
 
-import io.vedette.node.engine.Copy;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoText;
 import io.vedette.node.figures.ProcessFacts;
@@ -36,10 +35,8 @@ public final class MemoryInfo {
 
   private MemoryInfo() {}
 
-  static void tell(Figures out, Copy copy) {
-    MemoryFigures now = MemoryFigures.now(copy);
-    MemoryLimit memory = copy.the(MemoryLimit.class);
-    Keyspace keyspace = copy.keyspace();
+  static void tell(
+      Figures out, MemoryFigures now, MemoryLimit memory, Keyspace keyspace, ProcessFacts process) {
     long used = memory.usedBytes();
     out.size("used_memory", used)
         .size("used_memory_rss", now.resident())
@@ -53,7 +50,7 @@ public final class MemoryInfo {
         .count("allocator_allocated", now.used())
         .count("allocator_active", now.committed())
         .count("allocator_resident", now.committed())
-        .size("total_system_memory", copy.the(ProcessFacts.class).systemMemoryBytes())
+        .size("total_system_memory", process.systemMemoryBytes())
         // Lua runs in the Java machine, without a memory of its own.
         .size("used_memory_lua", 0)
         .count("used_memory_vm_eval", 0)

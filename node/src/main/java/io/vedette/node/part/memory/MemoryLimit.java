@@ -68,11 +68,11 @@ public final class MemoryLimit implements Room {
   private long overSinceMs;
   private long totalOverMs;
 
-  MemoryLimit(MemorySettings settings, MemoryShare share, Copy copy) {
+  MemoryLimit(MemorySettings settings, MemoryShare share, Copy copy, WriteStream stream) {
     this.settings = settings;
     this.share = share;
     this.keyspace = copy.keyspace();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.events = copy.events();
     this.clients = copy.clients();
     this.clock = copy.clock();

@@ -2,12 +2,13 @@ package io.vedette.node.part.memory;
 
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.Part;
-import io.vedette.node.engine.Room;
-import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
+import io.vedette.node.figures.ProcessFacts;
 import io.vedette.node.machine.HeapGoal;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.config.Directive;
@@ -15,6 +16,7 @@ import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.LazyFree;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** The limit of a copy's memory, and what goes when it is reached. */
 public final class MemoryPart implements Part {
@@ -55,8 +57,7 @@ public final class MemoryPart implements Part {
               LAZYFREE_LAZY_EVICTION,
               LAZYFREE_LAZY_EXPIRE,
               LAZYFREE_LAZY_SERVER_DEL),
-          MemoryInfo.METRICS,
-          MemoryPart::new);
+          MemoryInfo.METRICS);
 
   /** What the copies of this process have together. */
   public static MemoryShare ofThisProcess() {
@@ -70,17 +71,44 @@ public final class MemoryPart implements Part {
   }
 
   private final Copy copy;
+  private final ProcessFacts process;
+  private final WriteStream stream;
+  private final Durability disk;
+  private final BooleanSupplier scriptPaused;
   private final MemorySettings own = new MemorySettings();
   private final MemoryLimit limit;
 
-  private MemoryPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
+   *     depends on this subsystem through the copy's state
+   */
+  public MemoryPart(
+      Copy copy,
+      MemoryShare share,
+      ProcessFacts process,
+      WriteStream stream,
+      Durability disk,
+      BooleanSupplier scriptPaused) {
     this.copy = copy;
-    MemoryShare share = copy.the(MemoryShare.class);
-    this.limit = new MemoryLimit(own, share, copy);
+    this.process = process;
+    this.stream = stream;
+    this.disk = disk;
+    this.scriptPaused = scriptPaused;
+    this.limit = new MemoryLimit(own, share, copy, stream);
     share.joined();
-    copy.offer(Room.class, limit).offer(MemoryLimit.class, limit);
-    copy.commands().later(CommandCategory.ADMIN, all -> MemoryCommands.register(all, copy));
+    copy.commands()
+        .later(CommandCategory.ADMIN, all -> MemoryCommands.register(all, process, this::figures));
     follow(copy.settings());
+  }
+
+  public MemoryLimit limit() {
+    return limit;
+  }
+
+  private MemoryFigures figures() {
+    return MemoryFigures.now(copy, process, stream.log(), disk);
   }
 
   private void follow(CopySettings settings) {
@@ -117,7 +145,7 @@ public final class MemoryPart implements Part {
 
   @Override
   public void tick() {
-    if (!copy.the(ScriptTurn.class).isPaused()) {
+    if (!scriptPaused.getAsBoolean()) {
       limit.tick();
     }
   }
@@ -125,7 +153,7 @@ public final class MemoryPart implements Part {
   @Override
   public void tell(InfoSection section, Figures out) {
     if (section == InfoSection.MEMORY) {
-      MemoryInfo.tell(out, copy);
+      MemoryInfo.tell(out, figures(), limit, copy.keyspace(), process);
     } else if (section == InfoSection.STATS) {
       MemoryInfo.tellKeys(out, copy.keyspace().stats(), copy.stats().expiryMs(), limit);
     }

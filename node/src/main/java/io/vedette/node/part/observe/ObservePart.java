@@ -1,6 +1,5 @@
 package io.vedette.node.part.observe;
 
-import io.vedette.node.engine.CommandObserver;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.Part;
@@ -14,23 +13,25 @@ import java.util.SplittableRandom;
 /** What the copy does, for who watches: counts, SLOWLOG, LATENCY, MONITOR, events of keys. */
 public final class ObservePart implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(ObserveDirectives.all(), StatsInfo.METRICS, ObservePart::new);
+      new Subsystem(ObserveDirectives.all(), StatsInfo.METRICS);
 
   private final Copy copy;
   private final ObserveSettings own = new ObserveSettings();
   private final Observation observation;
 
-  private ObservePart(Copy copy) {
+  public ObservePart(Copy copy) {
     this.copy = copy;
     // The copy's own generator takes a lock of the whole process, and this one is asked by
     // commands.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
     this.observation = new Observation(own, copy.server(), copy.commands().table(), samples);
-    copy.offer(CommandObserver.class, observation);
-    copy.offer(Observation.class, observation);
     copy.commands().later(CommandCategory.ADMIN, observation::register);
     copy.clients().onLeave(observation.monitors()::remove);
     follow(copy.settings());
+  }
+
+  public Observation observation() {
+    return observation;
   }
 
   private void follow(CopySettings settings) {

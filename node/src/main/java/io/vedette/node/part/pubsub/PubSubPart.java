@@ -1,7 +1,6 @@
 package io.vedette.node.part.pubsub;
 
 import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.HeldMessages;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
@@ -19,16 +18,19 @@ public final class PubSubPart implements Part {
       pubsubshard_channels redis_pubsubshard_channels 1 Shard channels with listeners
       """;
 
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS, PubSubPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS);
 
   private final PubSub pubSub;
 
-  private PubSubPart(Copy copy) {
+  public PubSubPart(Copy copy) {
     this.pubSub = new PubSub(copy.server());
-    copy.offer(PubSub.class, pubSub).offer(HeldMessages.class, pubSub);
     copy.commands().later(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
     copy.clients().onLeave(pubSub::leave);
     copy.events().publisher(pubSub);
+  }
+
+  public PubSub pubSub() {
+    return pubSub;
   }
 
   @Override

@@ -22,21 +22,30 @@ public final class RecoveryPart implements Part, CopyStart, Loading.Listener {
   static final Directive<Integer> KEY_LOAD_DELAY =
       Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(KEY_LOAD_DELAY), RecoveryPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(KEY_LOAD_DELAY));
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Copy copy;
+  private final CopyPlace place;
   private final CopyHost host;
   private final Loading loading;
   private long begunMs;
 
-  private RecoveryPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param loader replaces the actor that reads the files, if present
+   */
+  public RecoveryPart(Copy copy, CopyPlace place, CopyHost host, Optional<Loading.Port> loader) {
     this.copy = copy;
-    this.host = copy.the(CopyHost.class);
-    this.loading = new Loading(copy.find(Loading.Port.class).orElse(this::load));
-    copy.offer(Loading.class, loading).offer(CopyStart.class, this);
+    this.place = place;
+    this.host = host;
+    this.loading = new Loading(loader.orElse(this::load));
+  }
+
+  public Loading loading() {
+    return loading;
   }
 
   private void load(LoadRequest request) {
@@ -46,7 +55,6 @@ public final class RecoveryPart implements Part, CopyStart, Loading.Listener {
   @Override
   public void begin() {
     begunMs = copy.clock().monotonicMs();
-    CopyPlace place = copy.the(CopyPlace.class);
     CopyRecovery.files(place.folder(), copy.settings().config(), place.isMember())
         .ifPresentOrElse(
             files -> loading.begin(files, this, copy.clock().wallMs()),

@@ -9,7 +9,6 @@ import io.vedette.node.engine.Recovered;
 import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.engine.Subsystem;
-import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.node.log.ReplicationHistory;
@@ -25,26 +24,38 @@ import java.util.Optional;
 /** The stream of writes: from a master, to replicas, and the snapshots that it follows on. */
 public final class ReplicationPart implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(ReplicationDirectives.all(), ReplicationInfo.METRICS, ReplicationPart::new);
+      new Subsystem(ReplicationDirectives.all(), ReplicationInfo.METRICS);
 
   private static final long SECOND_MS = 1000;
 
   private final Copy copy;
+  private final CopyPlace place;
   private final ReplicationSettings own = new ReplicationSettings();
   private final KeyspaceSnapshots snapshots;
   private final Replication replication;
   private Runnable synced = () -> {};
 
-  private ReplicationPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param port replaces the adapter to actors and sockets, if present
+   */
+  public ReplicationPart(
+      Copy copy,
+      CopyPlace place,
+      CommandObserver observer,
+      MasterLink.Sockets sockets,
+      Optional<ReplicationPort> port) {
     this.copy = copy;
-    own.listeningPort = copy.the(CopyPlace.class).port();
+    this.place = place;
+    own.listeningPort = place.port();
     follow(copy.settings());
     this.snapshots =
         new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
     StreamExecutor stream =
         new StreamExecutor(copy.keyspace(), copy.commands(), copy.server(), copy.clock());
     stream.events(copy.events());
-    stream.observe(copy.stats(), copy.the(CommandObserver.class));
+    stream.observe(copy.stats(), observer);
     stream.onMaster(copy.clients()::follows);
     this.replication =
         new Replication(
@@ -53,18 +64,15 @@ public final class ReplicationPart implements Part {
             copy.keyspace(),
             snapshots,
             stream,
-            copy.find(ReplicationPort.class).orElseGet(this::port),
+            port.orElseGet(() -> adapter(sockets)),
             copy.random());
-    copy.offer(KeyspaceSnapshots.class, snapshots)
-        .offer(WriteStream.class, replication)
-        .offer(Replication.class, replication);
     replication.onInput(copy.stats().traffic()::fromMaster);
     replication.onMasterChange(master -> copy.parts().forEach(part -> part.follows(master)));
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
     copy.clients().onWritable(session -> replication.writable(session.id()));
     copy.settings()
         .follow(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
-    boolean managed = copy.the(CopyPlace.class).isMember();
+    boolean managed = place.isMember();
     copy.commands()
         .later(
             CommandCategory.ADMIN,
@@ -72,9 +80,17 @@ public final class ReplicationPart implements Part {
                 ReplicationCommands.register(all, replication, managed, copy.clock()::monotonicMs));
   }
 
-  private ReplicationPort port() {
+  public Replication replication() {
+    return replication;
+  }
+
+  public KeyspaceSnapshots snapshots() {
+    return snapshots;
+  }
+
+  private ReplicationPort adapter(MasterLink.Sockets sockets) {
     return new ReplicationPortAdapter(
-        copy, this::onLink, this::onBacklog, this::tick, this::synced);
+        copy, sockets, this::onLink, this::onBacklog, this::tick, this::synced);
   }
 
   private void follow(CopySettings settings) {
@@ -122,14 +138,17 @@ public final class ReplicationPart implements Part {
 
   // ---- as part of a copy
 
-  @Override
-  public void joined() {
-    snapshots.holdWhile(copy.the(ScriptTurn.class)::isPaused);
-    replication.durableWaits().disk(copy.disk());
-    if (copy.the(CopyPlace.class).isMember()) {
-      copy.find(Saves.class).ifPresent(replication.persistence()::attach);
+  /**
+   * Connects the components that themselves depend on the replication stream. Called once, before
+   * the copy starts.
+   */
+  public void connect(ScriptTurn turn, Saves saves, AofPart aof) {
+    snapshots.holdWhile(turn::isPaused);
+    replication.durableWaits().disk(aof.appendOnly());
+    if (place.isMember()) {
+      replication.persistence().attach(saves);
     }
-    copy.find(AofPart.class).ifPresent(aof -> replication.replicas().backlogFiles(aof::place));
+    replication.replicas().backlogFiles(aof::place);
   }
 
   @Override

@@ -38,12 +38,13 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    */
   ReplicationPortAdapter(
       Copy copy,
+      MasterLink.Sockets sockets,
       Consumer<LinkEvent> link,
       Consumer<BacklogEvent> backlog,
       Runnable tick,
       Runnable synced) {
     this.ports = copy.ports();
-    this.links = links(copy, link);
+    this.links = links(copy, sockets, link);
     this.backlog = event -> ports.shard().execute(() -> backlog.accept(event));
     this.tick = () -> ports.shard().execute(tick);
     this.synced = synced;
@@ -54,9 +55,10 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    *
    * @param listener hears of them, on the copy's thread
    */
-  public static MasterLink.Environment links(Copy copy, Consumer<LinkEvent> listener) {
+  public static MasterLink.Environment links(
+      Copy copy, MasterLink.Sockets sockets, Consumer<LinkEvent> listener) {
     return new MasterLink.Environment(
-        copy.the(MasterLink.Sockets.class),
+        sockets,
         event ->
             copy.ports()
                 .inbox()

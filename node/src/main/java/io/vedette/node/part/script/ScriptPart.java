@@ -1,11 +1,14 @@
 package io.vedette.node.part.script;
 
+import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.KeyAccessGuard;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.RunningScripts;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -17,10 +20,18 @@ public final class ScriptPart implements Part {
   private static final Directive<Long> BUSY_REPLY_THRESHOLD =
       Directive.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE).alias("lua-time-limit");
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(BUSY_REPLY_THRESHOLD), ScriptPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(BUSY_REPLY_THRESHOLD));
 
-  private ScriptPart(Copy copy) {
+  private final Scripts scripts;
+
+  public ScriptPart(
+      Copy copy,
+      WriteStream stream,
+      AccessGuard access,
+      CommandCalls calls,
+      Speculation speculation,
+      KeyAccessGuard guard,
+      ShardClock clock) {
     Execution execution =
         new Execution(
             copy.keyspace(),
@@ -30,16 +41,19 @@ public final class ScriptPart implements Part {
               throw new IllegalStateException("a script has no transactions of its own");
             });
     execution.events(copy.events());
-    Scripts scripts =
+    this.scripts =
         Scripts.register(
             copy.commands(),
             copy.state(),
-            copy.the(AccessGuard.class),
-            new ScriptTransaction(copy),
-            copy.the(Speculation.class),
+            access,
+            new ScriptTransaction(copy, stream, calls, speculation, guard),
+            speculation,
             execution,
-            copy.the(ShardClock.class)::monotonicMs);
-    copy.offer(RunningScripts.class, scripts);
+            clock::monotonicMs);
     copy.settings().follow(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
+  }
+
+  public RunningScripts scripts() {
+    return scripts;
   }
 }

@@ -29,12 +29,17 @@ public final class ScriptTransaction implements ScriptPort {
   /** Where the present script began. */
   private Speculation.Mark before;
 
-  public ScriptTransaction(Copy of) {
-    this.speculation = of.the(Speculation.class);
-    this.guard = of.the(KeyAccessGuard.class);
-    this.calls = of.the(CommandCalls.class);
+  public ScriptTransaction(
+      Copy of,
+      WriteStream stream,
+      CommandCalls calls,
+      Speculation speculation,
+      KeyAccessGuard guard) {
+    this.speculation = speculation;
+    this.guard = guard;
+    this.calls = calls;
     this.copy = of.state();
-    this.stream = of.the(WriteStream.class);
+    this.stream = stream;
     this.stats = of.stats();
   }
 

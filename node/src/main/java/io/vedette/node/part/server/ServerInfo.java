@@ -40,9 +40,12 @@ final class ServerInfo {
 
   private ServerInfo() {}
 
-  static void server(Figures out, Copy copy) {
-    ProcessFacts.Identity process = copy.the(ProcessFacts.class).identity();
-    Replication replication = copy.the(Replication.class);
+  static void server(
+      Figures out,
+      Copy copy,
+      ProcessFacts.Identity process,
+      Replication replication,
+      SlotGuard slots) {
     int port = replication.settings().listeningPort;
     long nowMs = copy.clock().wallMs();
     long uptimeSeconds = Math.max(0, nowMs - process.startedAtMs()) / 1000;
@@ -50,7 +53,7 @@ final class ServerInfo {
         .text("redis_git_sha1", "00000000")
         .count("redis_git_dirty", 0)
         .text("redis_build_id", process.version())
-        .text("redis_mode", SlotGuard.of(copy).mode())
+        .text("redis_mode", slots.mode())
         .text("vedette_version", process.version())
         .text("java_version", process.javaVersion())
         .text("os", process.os())

@@ -8,6 +8,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.shutdown.ProcessCommands;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.config.ConfigFile;
@@ -23,15 +24,26 @@ import org.slf4j.LoggerFactory;
 /** What is asked and told about the process: INFO, CONFIG, SHUTDOWN and their like. */
 public final class ServerPart implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(
-          List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS), ServerInfo.METRICS, ServerPart::new);
+      new Subsystem(List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS), ServerInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final Copy copy;
+  private final ProcessFacts process;
+  private final Replication replication;
+  private final SlotGuard slots;
 
-  private ServerPart(Copy copy) {
+  public ServerPart(
+      Copy copy,
+      ProcessFacts process,
+      Replication replication,
+      SlotGuard slots,
+      Optional<ConfigFile> file,
+      ProcessCommands.Shutdowns shutdowns) {
     this.copy = copy;
+    this.process = process;
+    this.replication = replication;
+    this.slots = slots;
     ConfigSet config = copy.settings().config();
     copy.commands()
         .later(CommandCategory.DANGEROUS, all -> InfoCommand.register(all, copy))
@@ -42,10 +54,9 @@ public final class ServerPart implements Part {
                   all,
                   config,
                   config.get(DebugAccess.ENABLE_PROTECTED_CONFIGS),
-                  () -> rewrite(config, copy.find(ConfigFile.class)),
+                  () -> rewrite(config, file),
                   copy.stats());
-              ProcessCommands.register(
-                  all, ServerPart::microseconds, copy.the(ProcessCommands.Shutdowns.class));
+              ProcessCommands.register(all, ServerPart::microseconds, shutdowns);
               LolwutCommand.register(all);
             })
         .later(CommandCategory.CONNECTION, CommandCommands::register);
@@ -72,10 +83,10 @@ public final class ServerPart implements Part {
   @Override
   public void tell(InfoSection section, Figures out) {
     switch (section) {
-      case SERVER -> ServerInfo.server(out, copy);
-      case CPU -> ServerInfo.cpu(out, copy.the(ProcessFacts.class));
+      case SERVER -> ServerInfo.server(out, copy, process.identity(), replication, slots);
+      case CPU -> ServerInfo.cpu(out, process);
       case STATS -> ServerInfo.rest(out, copy.stats());
-      case CLUSTER -> out.count("cluster_enabled", SlotGuard.of(copy).guidesClients() ? 1 : 0);
+      case CLUSTER -> out.count("cluster_enabled", slots.guidesClients() ? 1 : 0);
       default -> {}
     }
   }

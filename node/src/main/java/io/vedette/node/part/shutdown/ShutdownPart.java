@@ -2,7 +2,6 @@ package io.vedette.node.part.shutdown;
 
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
-import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.aof.AppendOnly;
@@ -11,34 +10,52 @@ import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.snapshot.FileSnapshots;
 import io.vedette.node.part.snapshot.Saves;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** How the copy makes ready for the end of its process. */
 public final class ShutdownPart implements Part {
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(ShutdownDirectives.all(), ShutdownPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(ShutdownDirectives.all());
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long SECOND_MS = 1000;
 
   private final Copy copy;
+  private final BooleanSupplier scriptPaused;
   private final CopyShutdown shutdown;
 
-  private ShutdownPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
+   *     depends on this subsystem through the copy's state
+   */
+  public ShutdownPart(
+      Copy copy,
+      Replication replication,
+      AppendOnly aof,
+      FileSnapshots snapshots,
+      Saves saves,
+      Loading loading,
+      BooleanSupplier scriptPaused) {
     this.copy = copy;
+    this.scriptPaused = scriptPaused;
     this.shutdown =
         new CopyShutdown(
-            copy.the(Replication.class),
-            copy.the(AppendOnly.class),
-            copy.the(FileSnapshots.class),
-            copy.the(Saves.class),
-            copy.the(Loading.class),
+            replication,
+            aof,
+            snapshots,
+            saves,
+            loading,
             () -> copy.settings().get(ShutdownDirectives.SHUTDOWN_TIMEOUT) * SECOND_MS,
             copy.clock(),
             text -> LOG.info("{}", text));
-    copy.offer(CopyShutdown.class, shutdown);
+  }
+
+  public CopyShutdown shutdown() {
+    return shutdown;
   }
 
   /**
@@ -47,7 +64,7 @@ public final class ShutdownPart implements Part {
    * @param done gets the reason if it cannot; on the shard's thread
    */
   public void prepare(ShutdownRequest request, Consumer<Optional<String>> done) {
-    if (!request.noSave() && copy.the(ScriptTurn.class).isPaused()) {
+    if (!request.noSave() && scriptPaused.getAsBoolean()) {
       copy.ports().inbox().tell(new ShardMessage.DataTask(0, () -> shutdown.begin(request, done)));
     } else {
       shutdown.begin(request, done);

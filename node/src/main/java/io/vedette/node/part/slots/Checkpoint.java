@@ -25,8 +25,7 @@ final class Checkpoint {
   private boolean isSnapshotRequired;
 
   /** Creates a checkpoint at the master's last write. */
-  Checkpoint(Copy copy, MovingSlots moving) {
-    Replication replication = copy.the(Replication.class);
+  Checkpoint(Copy copy, MovingSlots moving, Replication replication) {
     this.copy = copy;
     this.moving = moving;
     this.persistence = replication.persistence();

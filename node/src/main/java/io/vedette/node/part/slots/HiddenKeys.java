@@ -12,6 +12,7 @@ import io.vedette.protocol.topology.Version;
 import io.vedette.store.keyspace.MovingKeys;
 import io.vedette.store.keyspace.MovingKeys.Fate;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keys here of slots that move: they are counted, hidden from clients while they are another
@@ -22,6 +23,7 @@ final class HiddenKeys {
   private static final long PAUSE_MS = 1;
 
   private final Copy copy;
+  private final BooleanSupplier scriptPaused;
   private final Replication replication;
   private final MovingSlots moving;
   private final SlotCleaning cleaning;
@@ -51,11 +53,12 @@ final class HiddenKeys {
   /** Where the last deletion stands in the stream; -1 before it is known. */
   private long cleanOffset;
 
-  HiddenKeys(Copy copy, MovingSlots moving) {
+  HiddenKeys(Copy copy, MovingSlots moving, Replication replication, BooleanSupplier scriptPaused) {
     this.copy = copy;
-    this.replication = copy.the(Replication.class);
+    this.scriptPaused = scriptPaused;
+    this.replication = replication;
     this.moving = moving;
-    this.cleaning = new SlotCleaning(copy);
+    this.cleaning = new SlotCleaning(copy, replication, scriptPaused);
   }
 
   /** Another topology holds, or another role. */
@@ -90,7 +93,7 @@ final class HiddenKeys {
       rest = null;
     }
     if (isMaster && (begins || rest != null)) {
-      rest = rest == null ? new SlotCleaning(copy) : rest;
+      rest = rest == null ? new SlotCleaning(copy, replication, scriptPaused) : rest;
       rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
     }
   }
@@ -185,7 +188,7 @@ final class HiddenKeys {
       // Until slots have moved, a restart cannot tell imported keys from those of direct clients.
       boolean hasSlots = moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
       if (hasSlots && !moving.topology().hasMoved()) {
-        deletion = new Checkpoint(copy, moving);
+        deletion = new Checkpoint(copy, moving, replication);
       }
     }
     return replication.replicas().allHave(cleanOffset)

@@ -56,10 +56,10 @@ final class ImportDurability {
   /** Null unless the second checkpoint is running. */
   private Checkpoint afterHandover;
 
-  ImportDurability(Copy copy, MovingSlots moving) {
+  ImportDurability(Copy copy, MovingSlots moving, Replication replication) {
     this.copy = copy;
     this.moving = moving;
-    this.replication = copy.the(Replication.class);
+    this.replication = replication;
   }
 
   /**
@@ -74,7 +74,8 @@ final class ImportDurability {
       resetImport();
     } else if (source != SourcePersistence.UNKNOWN
         || nowMs - copyingAtMs >= ANNOUNCEMENT_TIMEOUT_MS) {
-      beforeHandover = beforeHandover == null ? new Checkpoint(copy, moving) : beforeHandover;
+      beforeHandover =
+          beforeHandover == null ? new Checkpoint(copy, moving, replication) : beforeHandover;
       onSource(source);
       beforeHandover.tick();
     }
@@ -151,7 +152,7 @@ final class ImportDurability {
     if (move == null) {
       afterHandover = null;
     } else if (!move.equals(received)) {
-      afterHandover = new Checkpoint(copy, moving);
+      afterHandover = new Checkpoint(copy, moving, replication);
     }
     received = move;
   }

@@ -12,6 +12,7 @@ import io.vedette.node.part.replication.ReplicationPortAdapter;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -26,6 +27,8 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
 
   private final Copy copy;
   private final Replication replication;
+  private final MasterLink.Sockets sockets;
+  private final Optional<MasterConnector> connector;
   private final MovingSlots moving;
   private final Supplier<SlotImport> present;
   private final Runnable gotOn;
@@ -38,11 +41,15 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   ImportLinkAdapter(
       Copy copy,
       Replication replication,
+      MasterLink.Sockets sockets,
+      Optional<MasterConnector> connector,
       MovingSlots moving,
       Supplier<SlotImport> present,
       Runnable gotOn) {
     this.copy = copy;
     this.replication = replication;
+    this.sockets = sockets;
+    this.connector = connector;
     this.moving = moving;
     this.present = present;
     this.gotOn = gotOn;
@@ -72,13 +79,13 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
             false,
             replication.settings().timeoutMs);
     link =
-        copy.find(MasterConnector.class)
-            .map(connector -> connector.connect(target, this::onLink))
+        connector
+            .map(replacement -> replacement.connect(target, this::onLink))
             .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
   }
 
   private ChildrenAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
-    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, this::onLink);
+    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, this::onLink);
     return copy.ports()
         .children()
         .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());

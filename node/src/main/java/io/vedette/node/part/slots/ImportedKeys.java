@@ -35,10 +35,10 @@ final class ImportedKeys {
   /** Imported writes count as changes, so that save points apply to them. */
   private final CopyStats stats;
 
-  ImportedKeys(Copy copy) {
+  ImportedKeys(Copy copy, WriteStream stream) {
     this.keyspace = copy.keyspace();
     this.stats = copy.stats();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.executor = new StreamExecutor(keyspace, copy.commands(), copy.server(), copy.clock());
   }
 

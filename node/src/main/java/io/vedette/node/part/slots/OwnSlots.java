@@ -1,6 +1,5 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.BlockedServing;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.part.pubsub.PubSub;
@@ -12,6 +11,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
+import java.util.function.Consumer;
 
 /**
  * Whose keys are whose: clients that speak to this copy directly are told where to ask for another
@@ -19,6 +19,8 @@ import io.vedette.store.command.Transaction;
  */
 final class OwnSlots implements SlotGuard {
   private final Copy copy;
+  private final PubSub pubSub;
+  private final Consumer<SlotGuard> slotsLeft;
   private final MovingSlots moving;
   private SlotSet own = SlotSet.NONE;
 
@@ -28,8 +30,10 @@ final class OwnSlots implements SlotGuard {
   /** What clients of Redis Cluster are told; null: there are none. */
   private Redirection redirection;
 
-  OwnSlots(Copy copy, MovingSlots moving) {
+  OwnSlots(Copy copy, MovingSlots moving, PubSub pubSub, Consumer<SlotGuard> slotsLeft) {
     this.copy = copy;
+    this.pubSub = pubSub;
+    this.slotsLeft = slotsLeft;
     this.moving = moving;
   }
 
@@ -46,10 +50,10 @@ final class OwnSlots implements SlotGuard {
     isOn = moving.isGuarded() || redirection != null;
     SlotSet left = before.without(own);
     if (!left.isEmpty() || redirection != null) {
-      copy.the(BlockedServing.class).slotsLeft(this);
+      slotsLeft.accept(this);
     }
     if (!left.isEmpty() && redirection != null) {
-      copy.the(PubSub.class).endShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
+      pubSub.endShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
     }
     if (!left.isEmpty()) {
       copy.keyspace().leave(left);

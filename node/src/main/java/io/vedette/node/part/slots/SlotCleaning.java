@@ -1,12 +1,12 @@
 package io.vedette.node.part.slots;
 
 import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.ScriptTurn;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.SlotSweep;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Deletes the keys of slots that are another shard's, at a master, so that its replicas and files
@@ -24,14 +24,16 @@ public final class SlotCleaning {
   private static final long AGAIN_MS = 20;
 
   private final Copy copy;
+  private final BooleanSupplier scriptPaused;
   private final WriteStream stream;
 
   /** Null before the first, and after {@link #end}. */
   private SlotSweep sweep;
 
-  public SlotCleaning(Copy copy) {
+  public SlotCleaning(Copy copy, WriteStream stream, BooleanSupplier scriptPaused) {
     this.copy = copy;
-    this.stream = copy.the(WriteStream.class);
+    this.scriptPaused = scriptPaused;
+    this.stream = stream;
   }
 
   /** Begins to delete all keys of these slots, in place of what it did before. */
@@ -77,7 +79,7 @@ public final class SlotCleaning {
   private boolean mayDelete() {
     return stream.isMaster()
         && copy.keyspace().expiryPolicy().mayDelete()
-        && copy.find(ScriptTurn.class).filter(ScriptTurn::isPaused).isEmpty();
+        && !scriptPaused.getAsBoolean();
   }
 
   private void deleted(int database, List<byte[]> keys) {

@@ -17,12 +17,16 @@ final class SlotWeighing {
   private static final long PAUSE_MS = 10_000;
 
   private final Copy copy;
+  private final Observation observation;
+  private final MemoryLimit memory;
   private final SlotBytes bytes;
   private final SlotLoad load;
   private long walksAtMs;
 
-  SlotWeighing(Copy copy) {
+  SlotWeighing(Copy copy, Observation observation, MemoryLimit memory) {
     this.copy = copy;
+    this.observation = observation;
+    this.memory = memory;
     this.bytes = new SlotBytes(copy.keyspace());
     this.load = new SlotLoad(copy.clock().monotonicMs());
   }
@@ -30,7 +34,7 @@ final class SlotWeighing {
   void tick() {
     long nowMs = copy.clock().monotonicMs();
     load.tick(nowMs);
-    copy.the(Observation.class).sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
+    observation.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
     if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, SLICE_NS)) {
       walksAtMs = nowMs + PAUSE_MS;
     }
@@ -42,7 +46,6 @@ final class SlotWeighing {
    * @param slots whose weights are to be told
    */
   CopyWeight weight(SlotSet slots) {
-    MemoryLimit memory = copy.the(MemoryLimit.class);
     // There may be keys of other slots, too, which arrive or have left.
     double seen = 0;
     for (int slot = 0; slot < SlotRange.SLOTS; slot++) {

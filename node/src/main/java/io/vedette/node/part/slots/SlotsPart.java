@@ -1,6 +1,5 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.SlotGuard;
@@ -8,13 +7,16 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.node.part.control.ControlPart;
-import io.vedette.node.part.control.CopyControl;
 import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.control.NodeIdentity;
 import io.vedette.node.part.control.SlotDuties;
+import io.vedette.node.part.memory.MemoryLimit;
+import io.vedette.node.part.observe.Observation;
+import io.vedette.node.part.pubsub.PubSub;
+import io.vedette.node.part.replication.MasterConnector;
+import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.SourcePersistence;
-import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CaughtUp;
@@ -46,12 +48,16 @@ public final class SlotsPart implements Part, SlotDuties {
   public static final Directive<Boolean> CLUSTER_CLIENTS =
       Directive.yesNo("cluster-clients", false);
 
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS, SlotsPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS);
 
   /** What replicas may lack of the copied keys when these are said to be here. */
   private static final long MOST_BEHIND_BYTES = 4L << 20;
 
   private final Copy copy;
+  private final ControlPart control;
+  private final MasterLink.Sockets sockets;
+  private final Optional<MasterConnector> connector;
+  private final CommandPath commandPath;
   private final Membership membership;
   private final MovingSlots moving;
   private final Replication replication;
@@ -70,26 +76,54 @@ public final class SlotsPart implements Part, SlotDuties {
   /** How often databases had been flushed or exchanged when that was last looked at. */
   private long exchanges;
 
-  private SlotsPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param connector replaces the link to the source shard of a slot migration, if present
+   */
+  public SlotsPart(
+      Copy copy,
+      Membership membership,
+      Replication replication,
+      ControlPart control,
+      PubSub pubSub,
+      Observation observation,
+      MemoryLimit memory,
+      MasterLink.Sockets sockets,
+      Optional<MasterConnector> connector,
+      CommandPath commandPath) {
     this.copy = copy;
-    this.membership = copy.the(Membership.class);
+    this.control = control;
+    this.sockets = sockets;
+    this.connector = connector;
+    this.commandPath = commandPath;
+    this.membership = membership;
     this.moving = new MovingSlots(membership.shard());
-    this.replication = copy.the(Replication.class);
-    this.own = new OwnSlots(copy, moving);
-    this.hidden = new HiddenKeys(copy, moving);
-    this.weighing = new SlotWeighing(copy);
-    this.durability = new ImportDurability(copy, moving);
-    copy.offer(MovingSlots.class, moving);
-    copy.offer(SlotGuard.class, own);
+    this.replication = replication;
+    this.own = new OwnSlots(copy, moving, pubSub, commandPath::onSlotsLeft);
+    this.hidden = new HiddenKeys(copy, moving, replication, commandPath::isScriptPaused);
+    this.weighing = new SlotWeighing(copy, observation, memory);
+    this.durability = new ImportDurability(copy, moving, replication);
     replication.gives(moving::leaving);
-    copy.the(ControlPart.class).slots(this);
+    control.slots(this);
+  }
+
+  public MovingSlots moving() {
+    return moving;
+  }
+
+  public SlotGuard guard() {
+    return own;
   }
 
   // ---- as part of a copy
 
-  @Override
-  public void joined() {
-    Redirection redirection = new Redirection(copy, copy.the(CopyControl.class), moving);
+  /**
+   * Starts to follow {@code cluster-clients}. Called once, after the copy's state is bound: the
+   * state depends on this subsystem, and redirections depend on the state.
+   */
+  public void connect() {
+    Redirection redirection = new Redirection(copy, control.control(), moving);
     copy.settings()
         .follow(
             CLUSTER_CLIENTS,
@@ -169,7 +203,7 @@ public final class SlotsPart implements Part, SlotDuties {
     own.onTopology();
     hidden.onTopology();
     durability.onTopology();
-    copy.the(CommandCalls.class).leaving(moving.leaving());
+    commandPath.setLeaving(moving.leaving());
     boolean isHere =
         moving.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
     Optional<SlotMove> wanted =
@@ -195,7 +229,7 @@ public final class SlotsPart implements Part, SlotDuties {
       CommandBatch last = new CommandBatch();
       last.addCommand(List.of(ascii("FLUSHALL")));
       last.addCommand(List.of(ascii("FUNCTION"), ascii("FLUSH")));
-      ImportedKeys keys = new ImportedKeys(copy);
+      ImportedKeys keys = new ImportedKeys(copy, replication);
       keys.execute(last, 0, 0);
       keys.execute(last, 1, 0);
     }
@@ -211,9 +245,10 @@ public final class SlotsPart implements Part, SlotDuties {
     return new SlotImport(
         move,
         master,
-        new ImportLinkAdapter(copy, replication, moving, () -> arriving, this::answer),
-        new SlotCleaning(copy),
-        new ImportedKeys(copy),
+        new ImportLinkAdapter(
+            copy, replication, sockets, connector, moving, () -> arriving, this::answer),
+        new SlotCleaning(copy, replication, commandPath::isScriptPaused),
+        new ImportedKeys(copy, replication),
         copy.commands(),
         copy.clock()::monotonicNs);
   }
@@ -257,8 +292,7 @@ public final class SlotsPart implements Part, SlotDuties {
             request.replicationId(),
             arriving.reachedOffset());
     durability.onSource(arriving.sourcePersistence());
-    durability.confirm(
-        request.epoch(), () -> copy.the(ControlPart.class).send(request.from(), reply));
+    durability.confirm(request.epoch(), () -> control.send(request.from(), reply));
   }
 
   /** Slots change hands only when a majority has their keys: until then writes would wait. */
@@ -270,7 +304,7 @@ public final class SlotsPart implements Part, SlotDuties {
 
   @Override
   public boolean mayHandOver() {
-    return copy.the(TransactionPart.class).drain(moving.leaving());
+    return commandPath.drainTransactions(moving.leaving());
   }
 
   @Override

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Snapshots of the data in files: SAVE, BGSAVE, and by itself at save points. */
 public final class SnapshotPart implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(SnapshotDirectives.all(), SnapshotInfo.METRICS, SnapshotPart::new);
+      new Subsystem(SnapshotDirectives.all(), SnapshotInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -27,13 +27,23 @@ public final class SnapshotPart implements Part {
   private final FileSnapshots snapshots;
   private final Saves saves;
 
-  private SnapshotPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param files replaces the actors that write snapshot files, if present
+   */
+  public SnapshotPart(
+      Copy copy,
+      CopyPlace place,
+      WriteStream stream,
+      KeyspaceSnapshots source,
+      Optional<SnapshotPorts> files) {
     this.copy = copy;
-    own.folder = copy.the(CopyPlace.class).folder();
+    own.folder = place.folder();
     this.snapshots =
         new FileSnapshots(
-            copy.the(KeyspaceSnapshots.class),
-            new SnapshotFileAdapter(copy.ports(), this::onFile, this::slice),
+            source,
+            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), this::onFile, this::slice)),
             () -> own.file,
             copy.clock()::monotonicNs);
     this.saves =
@@ -41,16 +51,23 @@ public final class SnapshotPart implements Part {
             snapshots,
             own,
             new Saves.Copy(
-                copy.the(WriteStream.class)::identity,
+                stream::identity,
                 copy.stats()::changes,
                 copy.clock()::monotonicMs,
                 copy.clock()::wallMs,
                 text -> LOG.info("{}", text)));
-    copy.offer(FileSnapshots.class, snapshots).offer(Saves.class, saves);
     copy.commands()
         .later(CommandCategory.ADMIN, all -> SaveCommands.register(all, saves))
         .after("flushall", saves::flushed);
     follow(copy.settings());
+  }
+
+  public FileSnapshots snapshots() {
+    return snapshots;
+  }
+
+  public Saves saves() {
+    return saves;
   }
 
   private void follow(CopySettings settings) {

@@ -3,7 +3,6 @@ package io.vedette.node.part.standalone;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Recovered;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.snapshot.Saves;
 import io.vedette.protocol.config.ConfigSet;
@@ -15,21 +14,17 @@ import java.util.Optional;
 
 /** What a server decides by its own configuration, and a cluster's sentinels for its copies. */
 public final class StandalonePart implements Part {
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(ServerDirectives.all(), StandalonePart::new);
-
   private final Copy copy;
   private final ConfigSet config;
   private final Replication replication;
   private boolean hasRole;
 
-  private StandalonePart(Copy copy) {
+  public StandalonePart(Copy copy, Replication replication, Saves saves) {
     this.copy = copy;
     this.config = copy.settings().config();
-    this.replication = copy.the(Replication.class);
+    this.replication = replication;
     copy.commands().rename(config.get(ServerDirectives.RENAME_COMMAND));
-    copy.settings()
-        .follow(ServerDirectives.DIR, path -> copy.the(Saves.class).settings().folder = path);
+    copy.settings().follow(ServerDirectives.DIR, path -> saves.settings().folder = path);
     for (Directive<?> said :
         List.of(ServerDirectives.PORT, TlsDirectives.PORT, TlsDirectives.REPLICATION)) {
       copy.settings()

@@ -15,21 +15,23 @@ public final class TrackingPart implements Part {
   private static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
       Directive.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(TRACKING_TABLE_MAX_KEYS), TrackingPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(TRACKING_TABLE_MAX_KEYS));
 
   private final Tracking tracking;
 
-  private TrackingPart(Copy copy) {
+  public TrackingPart(Copy copy, CopyPlace place) {
     this.tracking = new Tracking(copy.keyspace(), copy.server(), copy.ports().shard()::execute);
-    copy.offer(Tracking.class, tracking);
     copy.commands()
         .later(CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
     copy.clients().onLeave(tracking::end);
     copy.settings().follow(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
-    if (copy.the(CopyPlace.class).isMember()) {
+    if (place.isMember()) {
       ProxiedTracking.register(copy.commands(), tracking);
     }
+  }
+
+  public Tracking tracking() {
+    return tracking;
   }
 
   @Override

@@ -237,7 +237,7 @@ final class CoordinatedTransaction {
     session.protocol(call.protocol());
     session.account(steps.actor());
     session.confirmedBy(call.policy());
-    WriteStream stream = context.copy.the(WriteStream.class);
+    WriteStream stream = context.stream;
     long offsetBefore = stream.offset();
     context.commands.run(
         session,

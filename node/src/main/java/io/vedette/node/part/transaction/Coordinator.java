@@ -26,6 +26,7 @@ final class Coordinator {
   final CommitDelivery delivery;
   final OperationRunner runner;
   final ProxyResults results;
+  private final Confirmation confirmation;
 
   private final Map<String, CoordinatedTransaction> running = new LinkedHashMap<>();
 
@@ -38,11 +39,13 @@ final class Coordinator {
       TransactionContext context,
       CommitDelivery delivery,
       OperationRunner runner,
-      ProxyResults results) {
+      ProxyResults results,
+      Confirmation confirmation) {
     this.context = context;
     this.delivery = delivery;
     this.runner = runner;
     this.results = results;
+    this.confirmation = confirmation;
     this.idPrefix =
         Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
   }
@@ -69,7 +72,6 @@ final class Coordinator {
             x.keyspace().databases(),
             context.copy.commands(),
             context.topology());
-    Confirmation confirmation = context.copy.the(Confirmation.class);
     ClientCall call =
         new ClientCall(
             proxy,

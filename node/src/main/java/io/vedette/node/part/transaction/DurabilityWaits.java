@@ -54,10 +54,10 @@ final class DurabilityWaits {
   private boolean mustAsk;
   private int copies = 1;
 
-  DurabilityWaits(Copy copy) {
+  DurabilityWaits(Copy copy, Replication replication, Durability disk) {
     this.copy = copy;
-    this.replication = copy.the(Replication.class);
-    this.disk = copy.disk();
+    this.replication = replication;
+    this.disk = disk;
   }
 
   /** Sets the number of the shard's copies, the master included. */

@@ -2,9 +2,7 @@ package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.ShippedKeys;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WholeKey;
-import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.Words;
@@ -149,7 +147,7 @@ final class EffectRouter implements ShippedKeys {
     if (bytes > Refusals.MAX_SHIPPED_BYTES) {
       fail(Refusals.TOO_LARGE);
     } else if (shard.equals(context.shard())) {
-      context.copy.the(WriteStream.class).append(database, commands, 0, commands.length);
+      context.stream.append(database, commands, 0, commands.length);
     } else {
       operations
           .computeIfAbsent(shard, _ -> new ArrayList<>())
@@ -158,6 +156,6 @@ final class EffectRouter implements ShippedKeys {
   }
 
   private void fail(String error) {
-    context.copy.the(Speculation.class).fail(error);
+    context.speculation.fail(error);
   }
 }

@@ -32,7 +32,7 @@ record LocalExecution(
       TransactionPlan plan,
       Map<DatabaseKey, KeyValue> shipped,
       Set<String> fullShards) {
-    Speculation speculation = context.copy.the(Speculation.class);
+    Speculation speculation = context.speculation;
     EffectRouter router = new EffectRouter(context, steps, shipped.keySet(), fullShards);
     speculation.beginCoordinated(shipped.isEmpty() ? null : router);
     shipped.values().forEach(value -> install(context, speculation, value));

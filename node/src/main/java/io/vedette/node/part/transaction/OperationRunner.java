@@ -22,10 +22,10 @@ final class OperationRunner {
   private final Room room;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
-  OperationRunner(TransactionContext context) {
+  OperationRunner(TransactionContext context, Room room) {
     this.context = context;
     this.commands = context.copy.commands();
-    this.room = context.copy.the(Room.class);
+    this.room = room;
   }
 
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */

@@ -1,9 +1,12 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.confirm.ConfirmDirectives;
+import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.slot.Slots;
@@ -24,15 +27,16 @@ final class TransactionContext {
   private static final long STEP_TIMEOUT_MS = 5_000;
 
   final Copy copy;
+  final WriteStream stream;
   final LockTable locks;
   final LockQueue queue;
+  final Speculation speculation;
   final InternalCommands commands;
   final DurabilityWaits durability;
   final WatchTokens watches = new WatchTokens();
   final PeerLinks peers;
 
   private final String shard;
-  private final WriteStream stream;
   private final Runnable wake;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
@@ -48,16 +52,26 @@ final class TransactionContext {
    *
    * @param wake asks for the posted tasks to be run
    */
-  TransactionContext(Copy copy, String shard, PeerLinks peers, Runnable wake) {
+  TransactionContext(
+      Copy copy,
+      String shard,
+      Replication replication,
+      Durability disk,
+      LockQueue queue,
+      Speculation speculation,
+      InternalCommands commands,
+      PeerLinks peers,
+      Runnable wake) {
     this.copy = copy;
     this.shard = shard;
     this.peers = peers;
     this.wake = wake;
-    this.stream = copy.the(WriteStream.class);
+    this.stream = replication;
     this.locks = copy.keyspace().locks();
-    this.queue = copy.the(LockQueue.class);
-    this.commands = copy.the(InternalCommands.class);
-    this.durability = new DurabilityWaits(copy);
+    this.queue = queue;
+    this.speculation = speculation;
+    this.commands = commands;
+    this.durability = new DurabilityWaits(copy, replication, disk);
     copy.settings()
         .follow(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }

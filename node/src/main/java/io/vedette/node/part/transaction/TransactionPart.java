@@ -1,18 +1,19 @@
 package io.vedette.node.part.transaction;
 
+import io.vedette.node.engine.Confirmation;
 import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.Part;
+import io.vedette.node.engine.Room;
+import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
-import io.vedette.node.part.control.ControlPart;
-import io.vedette.node.part.control.CopyControl;
-import io.vedette.node.part.control.Membership;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.ReplicationDirectives;
 import io.vedette.node.part.transaction.CoordinatedTransaction.Event;
-import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.resp.Words;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
@@ -20,8 +21,10 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Lock;
+import io.vedette.store.transaction.LockQueue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Connects cross-shard transactions to a shard copy. Commands, messages and timers only queue work;
@@ -39,7 +42,7 @@ public final class TransactionPart implements Part {
       lent_keys_orphans vedette_loan_orphans_total 1 Inquiries about in-doubt transactions
       """;
 
-  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS, TransactionPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(), METRICS);
 
   /** The longest that transactions keep the shard from its sockets. */
   private static final long SLICE_NS = 5_000_000;
@@ -51,40 +54,54 @@ public final class TransactionPart implements Part {
   private static final long MAX_DRAIN_WAIT_MS = 400;
 
   private final Copy copy;
+  private final BooleanSupplier isAppointed;
   private final ProxyResults results = new ProxyResults();
   private final Runnable process = this::process;
-  private TransactionContext context;
-  private Participant participant;
-  private Coordinator coordinator;
-  private CommitDelivery delivery;
-  private KeyReservations reservations;
+  private final TransactionContext context;
+  private final Participant participant;
+  private final Coordinator coordinator;
+  private final CommitDelivery delivery;
+  private final KeyReservations reservations;
   private boolean isScheduled;
   private boolean isTickPosted;
   private boolean isDraining;
   private long drainSinceMs;
   private long drainUntilMs;
 
-  private TransactionPart(Copy copy) {
+  /**
+   * Creates the subsystem.
+   *
+   * @param isAppointed whether the sentinels have made this copy the master
+   */
+  public TransactionPart(
+      Copy copy,
+      String shard,
+      Replication replication,
+      Durability disk,
+      Confirmation confirmation,
+      Room room,
+      LockQueue queue,
+      Speculation speculation,
+      InternalCommands commands,
+      PeerConnector connector,
+      BooleanSupplier isAppointed) {
     this.copy = copy;
-  }
-
-  @Override
-  public void joined() {
-    String shard = copy.the(Membership.class).shard();
-    PeerConnector connector = copy.find(PeerConnector.class).orElseGet(this::sockets);
+    this.isAppointed = isAppointed;
     PeerLinks peers =
         new PeerLinks(
             shard,
             connector,
-            this::login,
+            () -> login(replication),
             copy.clock()::monotonicMs,
             this::schedule,
             this::onUnreachable);
-    context = new TransactionContext(copy, shard, peers, this::schedule);
-    OperationRunner runner = new OperationRunner(context);
+    context =
+        new TransactionContext(
+            copy, shard, replication, disk, queue, speculation, commands, peers, this::schedule);
+    OperationRunner runner = new OperationRunner(context, room);
     participant = new Participant(context, runner);
     delivery = new CommitDelivery(context);
-    coordinator = new Coordinator(context, delivery, runner, results);
+    coordinator = new Coordinator(context, delivery, runner, results, confirmation);
     reservations = new KeyReservations(context, results);
     PeerInput input = new PeerInput(context, this::onMessage, this::onUnreachable);
     copy.commands()
@@ -98,18 +115,19 @@ public final class TransactionPart implements Part {
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
     copy.clients().onLeave(reservations::onClosed);
-    copy.find(ControlPart.class).ifPresent(control -> control.onTopology(this::onTopology));
   }
 
-  private PeerConnector sockets() {
+  /** Returns the connector that reaches the masters of other shards over the network. */
+  public static PeerConnector connector(
+      Copy copy, MasterLink.Sockets sockets, Replication replication) {
     return new PeerConnectorAdapter(
-        copy.the(MasterLink.Sockets.class),
-        this::login,
+        sockets,
+        () -> login(replication),
         () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
   }
 
-  private byte[] login() {
-    return copy.the(Replication.class).handshake(0, SlotSet.NONE, "").login();
+  private static byte[] login(Replication replication) {
+    return replication.handshake(0, SlotSet.NONE, "").login();
   }
 
   @Override
@@ -155,9 +173,7 @@ public final class TransactionPart implements Part {
       return;
     }
     context.onTopology(topology);
-    if (copy.find(CopyControl.class)
-        .filter(control -> control.role() != CopyRole.MASTER)
-        .isPresent()) {
+    if (!isAppointed.getAsBoolean()) {
       reset();
     } else {
       context.post(this::recover);

@@ -77,7 +77,7 @@ class ConfirmPartTest {
   void whatANewMasterHasIsShownWhenOthersHaveIt() throws Exception {
     client.send("SET k a");
     confirm("replica");
-    rig.copy.the(ConfirmPart.class).appointed();
+    rig.confirm.appointed();
     assertThat(client.send("GET k")).isEmpty();
     first.has(rig.log.offset());
     assertThat(client.take()).isEqualTo("$1 a");
@@ -119,7 +119,7 @@ class ConfirmPartTest {
   @Test
   void aWriteThatNobodyWouldConfirmIsNotExecuted() throws Exception {
     confirm("majority");
-    ConfirmPart part = rig.copy.the(ConfirmPart.class);
+    ConfirmPart part = rig.confirm;
     rig.state.writeRefusal = part.writeRefusal(null);
     assertThat(client.send("SET k a")).startsWith("-MISCONF confirm-writes is 'majority', but");
     part.copies(5);
@@ -134,7 +134,7 @@ class ConfirmPartTest {
   @Test
   void aMajorityIsMoreThanHalfOfAllCopies() throws Exception {
     confirm("majority");
-    rig.copy.the(ConfirmPart.class).copies(5);
+    rig.confirm.copies(5);
     client.send("SET k a");
     first.has(rig.log.offset());
     assertThat(client.take()).isEmpty();
@@ -247,7 +247,7 @@ class ConfirmPartTest {
   void whoNeedsNoReplicasWritesWithoutThem() throws Exception {
     confirm("replica");
     client.send("CLIENT CONFIRM no");
-    ConfirmPart part = rig.copy.the(ConfirmPart.class);
+    ConfirmPart part = rig.confirm;
     first.leave();
     second.leave();
     after(1_100);
@@ -257,7 +257,7 @@ class ConfirmPartTest {
 
   @Test
   void oneAnswerIsHeardByAllWhomItConcerns() throws Exception {
-    rig.copy.the(ConfirmPart.class).copies(5);
+    rig.confirm.copies(5);
     client.send("CLIENT CONFIRM majority");
     other.send("CLIENT CONFIRM replica");
     client.send("SET k a");
@@ -271,7 +271,7 @@ class ConfirmPartTest {
 
   @Test
   void lessIsConfirmedWhereThatIsPreferredToErrors() throws Exception {
-    rig.copy.the(ConfirmPart.class).copies(5);
+    rig.confirm.copies(5);
     rig.config.change(List.of("confirm-fallback", "replica"), false);
     confirm("majority");
     client.send("SET k a");
@@ -294,7 +294,7 @@ class ConfirmPartTest {
 
   private boolean fallbackIsActive() {
     CopyFigures figures = new CopyFigures("");
-    rig.copy.the(ConfirmPart.class).tell(InfoSection.CLIENTS, figures);
+    rig.confirm.tell(InfoSection.CLIENTS, figures);
     return figures.number("confirm_fallback_active") == 1;
   }
 

@@ -98,7 +98,7 @@ class MemoryCommandsTest {
 
   @BeforeEach
   void register() {
-    rig.copy.offer(ProcessFacts.class, machine);
+    rig.process = machine;
     client = rig.connect();
   }
 

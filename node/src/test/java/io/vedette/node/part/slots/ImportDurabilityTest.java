@@ -18,7 +18,8 @@ class ImportDurabilityTest {
   private final MovingKeysRig rig = new MovingKeysRig();
   private final Connection client = rig.shard.connect();
   private final FakeSnapshotSaver saver = new FakeSnapshotSaver();
-  private final ImportDurability durability = new ImportDurability(rig.shard.copy, rig.moving);
+  private final ImportDurability durability =
+      new ImportDurability(rig.shard.copy, rig.moving, rig.shard.replication);
   private long fsyncRequestedOffset;
   private long fsyncedOffset = Durability.NOTHING;
   private int replies;

@@ -28,8 +28,9 @@ final class MovingKeysRig {
 
   final ShardRig shard = new ShardRig(DebugAccess.YES);
   final MovingSlots moving = new MovingSlots("shard-0");
-  final OwnSlots own = new OwnSlots(shard.copy, moving);
-  final HiddenKeys hidden = new HiddenKeys(shard.copy, moving);
+  final OwnSlots own = new OwnSlots(shard.copy, moving, shard.pubSub, shard.blocking::slotsLeft);
+  final HiddenKeys hidden =
+      new HiddenKeys(shard.copy, moving, shard.replication, shard::isScriptPaused);
   private final CopyControl control =
       new CopyControl(
           new Endpoint("127.0.0.1", 17000),

@@ -85,8 +85,8 @@ class SlotImportTest {
             new SlotMove(new Version(1, 1), MOVING, "shard-1", "shard-0", Phase.COPYING),
             new Endpoint("127.0.0.1", 7001),
             surroundings,
-            new SlotCleaning(rig.shard.copy),
-            new ImportedKeys(rig.shard.copy),
+            new SlotCleaning(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
+            new ImportedKeys(rig.shard.copy, rig.shard.replication),
             rig.shard.commands,
             () -> 0);
     load();

@@ -16,7 +16,7 @@ class SlotWeighingTest {
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final ShardRig.Connection client = rig.connect();
-  private final SlotWeighing weighing = new SlotWeighing(rig.copy);
+  private final SlotWeighing weighing = new SlotWeighing(rig.copy, rig.observation, rig.memory);
 
   private void passSeconds(int seconds) {
     for (int i = 0; i < seconds * 10; i++) {

@@ -1,0 +1,38 @@
+package io.vedette.node.copy;
+
+import io.vedette.node.part.aof.AofDisk;
+import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.replication.MasterConnector;
+import io.vedette.node.part.replication.ReplicationPort;
+import io.vedette.node.part.snapshot.SnapshotPorts;
+import io.vedette.node.part.transaction.PeerConnector;
+import java.util.Optional;
+
+/**
+ * Replaces the adapters through which a shard copy uses the network and the disk, so that a
+ * simulation can run the real subsystems on one thread. An empty value selects the real adapter.
+ *
+ * @param replication the links to the master and to replicas
+ * @param imports the link to the source shard of a slot migration
+ * @param peers the links to other masters for cross-shard transactions
+ * @param snapshotFiles writes snapshot files
+ * @param aofFiles writes the append-only file
+ * @param loader reads the data files
+ */
+public record CopyAdapters(
+    Optional<ReplicationPort> replication,
+    Optional<MasterConnector> imports,
+    Optional<PeerConnector> peers,
+    Optional<SnapshotPorts> snapshotFiles,
+    Optional<AofDisk> aofFiles,
+    Optional<Loading.Port> loader) {
+  /** Replaces nothing. */
+  public static final CopyAdapters REAL =
+      new CopyAdapters(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+}

@@ -1,0 +1,40 @@
+package io.vedette.node.copy;
+
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.part.control.Membership;
+import io.vedette.node.part.memory.MemoryShare;
+import io.vedette.node.part.replication.MasterLink;
+import io.vedette.node.part.shutdown.ProcessCommands;
+import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.config.ConfigFile;
+import java.util.Optional;
+
+/**
+ * What the hosting process provides to a shard copy.
+ *
+ * @param place the copy's directory and port
+ * @param host is told when the copy starts to serve or fails
+ * @param port the settings of the client port
+ * @param sockets opens connections to other copies; may be null if {@link CopyAdapters} replaces
+ *     all of them
+ * @param accounts shares changes to users with the other copies
+ * @param memory the memory budget of all copies in the process
+ * @param process statistics of the process
+ * @param shutdowns stops the process
+ * @param configFile the file that CONFIG REWRITE writes
+ * @param membership present if the copy belongs to a cluster
+ */
+public record CopyEnvironment(
+    CopyPlace place,
+    CopyHost host,
+    PortSettings port,
+    MasterLink.Sockets sockets,
+    SharedAccounts accounts,
+    MemoryShare memory,
+    ProcessFacts process,
+    ProcessCommands.Shutdowns shutdowns,
+    Optional<ConfigFile> configFile,
+    Optional<Membership> membership) {}
