@@ -45,8 +45,10 @@ import io.vedette.node.part.snapshot.Saves;
 import io.vedette.node.part.snapshot.SnapshotPart;
 import io.vedette.node.part.standalone.StandalonePart;
 import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.node.part.transaction.PeerConnector;
 import io.vedette.node.part.transaction.TransactionPart;
+import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.ArrayList;
@@ -180,20 +182,14 @@ public final class CopyAssembly {
                 shutdown.shutdown(),
                 memory));
     copy.bindState(state);
+    KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
+    AccessGuard acl = access.guard();
     serving =
         add(
             new Serving(
-                copy, replication, access.guard(), slotGuard, observation, confirm, pubSub));
+                copy, replication, acl, slotGuard, observation, confirm, isolation.hooks()));
     ScriptPart script =
-        add(
-            new ScriptPart(
-                copy,
-                replication,
-                access.guard(),
-                serving.calls(),
-                serving.speculation(),
-                serving.guard(),
-                copy.clock()));
+        add(new ScriptPart(copy, replication, acl, serving.calls(), isolation, copy.clock()));
     add(
         new ServerPart(
             copy,
@@ -223,8 +219,7 @@ public final class CopyAssembly {
               appendOnly,
               confirm,
               memory,
-              serving.lockQueue(),
-              serving.speculation(),
+              isolation,
               new InternalCommands(copy, core, serving, replication, pause, turn),
               adapters.peers().orElseGet(this::peerConnector),
               () -> control.control().role() == CopyRole.MASTER);

@@ -50,7 +50,7 @@ public final class BlockedServing {
   private final Timer timer;
   private final BlockedClients blocked;
   private final ProxiedWaits proxied;
-  private final LockAdmission locks;
+  private final TransactionHooks.Admission locks;
 
   /** Clients that were passed over because a key of their command was locked. */
   private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
@@ -66,7 +66,11 @@ public final class BlockedServing {
   private boolean serving;
 
   BlockedServing(
-      Copy copy, WriteStream stream, CommandGate gate, CommandCalls calls, LockAdmission locks) {
+      Copy copy,
+      WriteStream stream,
+      CommandGate gate,
+      CommandCalls calls,
+      TransactionHooks.Admission locks) {
     this.keyspace = copy.keyspace();
     this.calls = calls;
     this.gate = gate;
@@ -166,7 +170,7 @@ public final class BlockedServing {
 
   private boolean attempt(BlockedClient client) {
     Session session = client.session();
-    if (locks.lockedScope(session, client.spec(), client.command(), 0) != null) {
+    if (locks.isLocked(session, client.spec(), client.command(), 0)) {
       lockedOut.add(client);
       return false;
     }

@@ -256,7 +256,7 @@ public final class Clients {
   }
 
   /** The client of a session; null if its connection has closed. */
-  Client of(Session session) {
+  public Client of(Session session) {
     return byId.get(session.id());
   }
 

@@ -32,8 +32,8 @@ public final class CommandCalls {
   private final LeavingKeys leaving;
   private final Propagation propagation;
   private final ReplicaExpiry replicaExpiry;
-  private final KeyAccessGuard guard;
-  private final Speculation speculation;
+  private final TransactionHooks.Guard guard;
+  private final TransactionHooks.Rollback speculation;
 
   /** Whether the command that runs is a write. */
   private boolean writing;
@@ -48,8 +48,7 @@ public final class CommandCalls {
       WriteStream stream,
       CommandObserver observation,
       Confirmation confirmation,
-      KeyAccessGuard guard,
-      Speculation speculation) {
+      TransactionHooks transactions) {
     this.keyspace = copy.keyspace();
     this.commands = copy.commands();
     this.stream = stream;
@@ -60,8 +59,8 @@ public final class CommandCalls {
     this.leaving = new LeavingKeys(keyspace, commands, stream);
     this.propagation = new Propagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
-    this.guard = guard;
-    this.speculation = speculation;
+    this.guard = transactions.guard();
+    this.speculation = transactions.rollback();
   }
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */
@@ -140,7 +139,7 @@ public final class CommandCalls {
     if (replicates) {
       settle(x);
     } else if (count(x)) {
-      forward(x);
+      speculation.tryForward(x);
     }
   }
 
@@ -201,16 +200,10 @@ public final class CommandCalls {
    */
   boolean settle(Execution x) {
     boolean changed = count(x);
-    if (changed ? !forward(x) : x.isReplicated() && stream.isHeard()) {
+    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.isHeard()) {
       propagation.append(x);
     }
     return changed;
-  }
-
-  /** Hands the effect over if it involves shipped keys; returns whether it did. */
-  private boolean forward(Execution x) {
-    return speculation.shipped() != null
-        && (speculation.isDoomed() || speculation.shipped().forward(x));
   }
 
   /** Counts and logs an effect that was computed on another shard and applied here. */

@@ -1,11 +1,9 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryListener;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.transaction.DatabaseKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +23,13 @@ final class ExpiryPropagation implements ExpiryListener {
   private final Keyspace keyspace;
   private final WriteStream stream;
   private final KeyspaceEvents events;
-  private final Speculation speculation;
+  private final TransactionHooks.Rollback speculation;
 
   ExpiryPropagation(
-      Keyspace keyspace, WriteStream stream, KeyspaceEvents events, Speculation speculation) {
+      Keyspace keyspace,
+      WriteStream stream,
+      KeyspaceEvents events,
+      TransactionHooks.Rollback speculation) {
     this.keyspace = keyspace;
     this.stream = stream;
     this.events = events;
@@ -47,26 +48,12 @@ final class ExpiryPropagation implements ExpiryListener {
   private void tell(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
     toReplicas.run();
     toSubscribers.run();
-    if (shipped(database, key) == null) {
-      speculation.onExpired(toReplicas, toSubscribers);
-    }
-  }
-
-  /** Returns the key if it is another shard's that was shipped here; otherwise null. */
-  private DatabaseKey shipped(int database, byte[] key) {
-    if (speculation.shipped() == null) {
-      return null;
-    }
-    DatabaseKey name = new DatabaseKey(database, key, 0, key.length);
-    return speculation.shipped().contains(name) ? name : null;
+    speculation.onExpired(database, key, toReplicas, toSubscribers);
   }
 
   private void append(int database, byte[] key, byte[]... command) {
-    DatabaseKey shipped = shipped(database, key);
-    if (shipped == null) {
+    if (!speculation.tryForwardExpiry(database, key, command)) {
       stream.appendCommand(database, command);
-    } else {
-      speculation.shipped().forwardExpiry(shipped, CommandText.ofBytes(command));
     }
   }
 

@@ -11,7 +11,11 @@ import io.vedette.store.command.Transaction;
  * a script of another client is paused, during a CLIENT PAUSE, and while their keys are locked.
  */
 record Postponement(
-    CopyState copy, ClientPause pause, ScriptTurn turn, CommandGate gate, LockAdmission locks) {
+    CopyState copy,
+    ClientPause pause,
+    ScriptTurn turn,
+    CommandGate gate,
+    TransactionHooks.Admission locks) {
 
   boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
     if (turn.isPaused()) {

@@ -2,7 +2,6 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.store.transaction.LockQueue;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,10 +14,7 @@ public final class Serving implements Part {
       new Subsystem(List.of(DebugAccess.ENABLE_DEBUG_COMMAND));
 
   private final CommandGate gate;
-  private final Speculation speculation;
-  private final KeyAccessGuard guard;
-  private final LockQueue lockQueue;
-  private final LockAdmission locks;
+  private final TransactionHooks transactions;
   private final CommandCalls calls;
   private final BlockedServing blocking;
   private final SlotGuard slots;
@@ -31,7 +27,7 @@ public final class Serving implements Part {
       SlotGuard slots,
       CommandObserver observer,
       Confirmation confirmation,
-      HeldMessages messages) {
+      TransactionHooks transactions) {
     this.slots = slots;
     this.gate =
         new CommandGate(
@@ -40,24 +36,9 @@ public final class Serving implements Part {
             copy.settings().get(DebugAccess.ENABLE_DEBUG_COMMAND),
             access,
             slots);
-    this.speculation = new Speculation(copy, stream, messages);
-    this.guard = new KeyAccessGuard(copy, stream, speculation);
-    this.lockQueue = new LockQueue(copy.keyspace().locks());
-    this.locks = new LockAdmission(copy, stream, lockQueue);
-    this.calls = new CommandCalls(copy, stream, observer, confirmation, guard, speculation);
-    this.blocking = new BlockedServing(copy, stream, gate, calls, locks);
-  }
-
-  public Speculation speculation() {
-    return speculation;
-  }
-
-  public KeyAccessGuard guard() {
-    return guard;
-  }
-
-  public LockQueue lockQueue() {
-    return lockQueue;
+    this.transactions = transactions;
+    this.calls = new CommandCalls(copy, stream, observer, confirmation, transactions);
+    this.blocking = new BlockedServing(copy, stream, gate, calls, transactions.admission());
   }
 
   public CommandCalls calls() {
@@ -72,8 +53,8 @@ public final class Serving implements Part {
     return gate;
   }
 
-  LockAdmission locks() {
-    return locks;
+  TransactionHooks transactions() {
+    return transactions;
   }
 
   @Override

@@ -57,8 +57,8 @@ public final class ShardCore {
   private final CommandCalls calls;
   private final BlockedServing blocking;
   private final ScriptTurn turn;
-  private final Speculation speculation;
-  private final LockAdmission locks;
+  private final TransactionHooks.Rollback speculation;
+  private final TransactionHooks.Admission locks;
   private final LookAhead ahead = new LookAhead();
   private final Postponement postponement;
   private final ActingUsers acting;
@@ -94,8 +94,8 @@ public final class ShardCore {
     this.blocking = serving.blocking();
     this.clock = of.clock();
     this.calls = serving.calls();
-    this.speculation = serving.speculation();
-    this.locks = serving.locks();
+    this.speculation = serving.transactions().rollback();
+    this.locks = serving.transactions().admission();
     this.turn = turn;
     KeyspaceEvents events = of.events();
     this.postponement = new Postponement(copy, pause, turn, gate, locks);

@@ -26,6 +26,7 @@ import io.vedette.node.part.script.ScriptPart;
 import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.node.part.tracking.Tracking;
 import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.node.part.transaction.PeerConnector;
 import io.vedette.node.part.transaction.TransactionPart;
 import io.vedette.protocol.access.SharedAccounts;
@@ -172,14 +173,13 @@ public final class ShardRig {
     memory = memoryPart.limit();
     pubSub = new PubSubPart(copy).pubSub();
     tracking = new TrackingPart(copy, place).tracking();
+    KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
     Serving serving =
-        new Serving(copy, replication, access, slotGuard, observation, confirm, pubSub);
+        new Serving(copy, replication, access, slotGuard, observation, confirm, isolation.hooks());
     calls = serving.calls();
     blocking = serving.blocking();
     ShardClock hasty = new HastyClock();
-    ScriptPart script =
-        new ScriptPart(
-            copy, replication, access, calls, serving.speculation(), serving.guard(), hasty);
+    ScriptPart script = new ScriptPart(copy, replication, access, calls, isolation, hasty);
     state.lacksMemory = memory::isFull;
     log.keepBacklog();
     turn = new ScriptTurn(script.scripts(), calls, hasty, copy.ports());
@@ -197,8 +197,7 @@ public final class ShardRig {
               Durability.NONE,
               confirm,
               memory,
-              serving.lockQueue(),
-              serving.speculation(),
+              isolation,
               new InternalCommands(copy, core, serving, replication, pause, turn),
               peers,
               () -> true);

@@ -1,6 +1,5 @@
 package io.vedette.node.part.pubsub;
 
-import io.vedette.node.engine.HeldMessages;
 import io.vedette.node.figures.Figures;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.NoSocket;
-import io.vedette.node.engine.Speculation;
+import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.access.AccessLog;
 import io.vedette.protocol.access.Denial;
 import io.vedette.protocol.command.CommandFlag;

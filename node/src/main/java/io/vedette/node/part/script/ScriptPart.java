@@ -2,13 +2,12 @@ package io.vedette.node.part.script;
 
 import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.KeyAccessGuard;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.RunningScripts;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.WriteStream;
+import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -29,8 +28,7 @@ public final class ScriptPart implements Part {
       WriteStream stream,
       AccessGuard access,
       CommandCalls calls,
-      Speculation speculation,
-      KeyAccessGuard guard,
+      KeyIsolation isolation,
       ShardClock clock) {
     Execution execution =
         new Execution(
@@ -46,8 +44,8 @@ public final class ScriptPart implements Part {
             copy.commands(),
             copy.state(),
             access,
-            new ScriptTransaction(copy, stream, calls, speculation, guard),
-            speculation,
+            new ScriptTransaction(copy, stream, calls, isolation.speculation(), isolation.guard()),
+            isolation.speculation(),
             execution,
             clock::monotonicMs);
     copy.settings().follow(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.node.engine.CommandGate;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.Speculation;
+import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.Words;

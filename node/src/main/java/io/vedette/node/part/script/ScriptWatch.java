@@ -1,7 +1,7 @@
 package io.vedette.node.part.script;
 
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.node.engine.Speculation;
+import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

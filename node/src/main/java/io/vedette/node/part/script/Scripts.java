@@ -2,7 +2,7 @@ package io.vedette.node.part.script;
 
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.RunningScripts;
-import io.vedette.node.engine.Speculation;
+import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.login.AccessGuard;

@@ -1,7 +1,6 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.CommandGate;
-import io.vedette.node.engine.ShippedKeys;
 import io.vedette.node.engine.WholeKey;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

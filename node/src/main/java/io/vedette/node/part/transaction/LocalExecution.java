@@ -1,7 +1,6 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Speculation;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;

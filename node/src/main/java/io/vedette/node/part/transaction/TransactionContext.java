@@ -3,7 +3,6 @@ package io.vedette.node.part.transaction;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.confirm.ConfirmDirectives;
 import io.vedette.node.part.replication.Replication;
@@ -57,8 +56,7 @@ final class TransactionContext {
       String shard,
       Replication replication,
       Durability disk,
-      LockQueue queue,
-      Speculation speculation,
+      KeyIsolation isolation,
       InternalCommands commands,
       PeerLinks peers,
       Runnable wake) {
@@ -68,8 +66,8 @@ final class TransactionContext {
     this.wake = wake;
     this.stream = replication;
     this.locks = copy.keyspace().locks();
-    this.queue = queue;
-    this.speculation = speculation;
+    this.queue = isolation.queue();
+    this.speculation = isolation.speculation();
     this.commands = commands;
     this.durability = new DurabilityWaits(copy, replication, disk);
     copy.settings()

@@ -6,7 +6,6 @@ import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.Room;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.figures.Figures;
 import io.vedette.node.figures.InfoSection;
@@ -21,7 +20,6 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Lock;
-import io.vedette.store.transaction.LockQueue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -80,8 +78,7 @@ public final class TransactionPart implements Part {
       Durability disk,
       Confirmation confirmation,
       Room room,
-      LockQueue queue,
-      Speculation speculation,
+      KeyIsolation isolation,
       InternalCommands commands,
       PeerConnector connector,
       BooleanSupplier isAppointed) {
@@ -97,7 +94,7 @@ public final class TransactionPart implements Part {
             this::onUnreachable);
     context =
         new TransactionContext(
-            copy, shard, replication, disk, queue, speculation, commands, peers, this::schedule);
+            copy, shard, replication, disk, isolation, commands, peers, this::schedule);
     OperationRunner runner = new OperationRunner(context, room);
     participant = new Participant(context, runner);
     delivery = new CommitDelivery(context);

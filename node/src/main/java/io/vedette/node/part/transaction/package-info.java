@@ -5,5 +5,8 @@
  * io.vedette.node.part.transaction.Coordinator}. Every other shard with keys of the transaction is
  * a {@link io.vedette.node.part.transaction.Participant}. {@link
  * io.vedette.node.part.transaction.PeerMessage} lists what they send each other.
+ *
+ * <p>{@link io.vedette.node.part.transaction.KeyIsolation} keeps ordinary commands away from locked
+ * keys. The engine calls it through {@link io.vedette.node.engine.TransactionHooks}.
  */
 package io.vedette.node.part.transaction;

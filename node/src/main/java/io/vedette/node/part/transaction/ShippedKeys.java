@@ -1,4 +1,4 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.transaction;
 
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
@@ -7,7 +7,7 @@ import io.vedette.store.transaction.DatabaseKey;
  * Other shards' keys that were shipped here for one transaction. Changes to them go to their owners
  * and never into this shard's replication stream.
  */
-public interface ShippedKeys {
+interface ShippedKeys {
   /** Whether the key was shipped. */
   boolean contains(DatabaseKey key);
 

@@ -1,10 +1,17 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.transaction;
 
+import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.HeldEffects;
+import io.vedette.node.part.pubsub.HeldMessages;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.LackedKeys;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.transaction.DatabaseKey;
@@ -23,7 +30,7 @@ import java.util.SequencedSet;
  * script of a directly connected client fails at the first such key. Confined to the shard's
  * thread.
  */
-public final class Speculation {
+public final class Speculation implements TransactionHooks.Rollback {
   /** The most missing keys that one run looks for. */
   private static final int MAX_MISSING_KEYS = 1_000;
 
@@ -76,7 +83,7 @@ public final class Speculation {
 
   // ---- begin
 
-  /** Begins a client's script or transaction, inside a transaction of the stream. */
+  @Override
   public void begin(Session client) {
     if (!state.ownsAllSlots() || !locks.isEmpty()) {
       begin(client.proxy() != null);
@@ -88,7 +95,7 @@ public final class Speculation {
    *
    * @param keys null if none were shipped
    */
-  public void beginCoordinated(ShippedKeys keys) {
+  void beginCoordinated(ShippedKeys keys) {
     begin(true);
     shipped = keys;
   }
@@ -104,7 +111,7 @@ public final class Speculation {
   }
 
   /** Puts a shipped key in place until the run ends. Subscribers get no event for it. */
-  public void install(Database database, DatabaseKey key, Runnable write) {
+  void install(Database database, DatabaseKey key, Runnable write) {
     undo.save(database, key, KeyUndo.Kind.SHIPPED);
     write.run();
     messages.drop();
@@ -155,12 +162,12 @@ public final class Speculation {
     error = error == null ? reason : error;
   }
 
-  /** Whether everything will be rolled back. */
+  @Override
   public boolean isDoomed() {
     return !missing.isEmpty() || error != null;
   }
 
-  /** Counts a command of a doomed run; returns whether it may still reveal missing keys. */
+  @Override
   public boolean tryContinue(CommandSpec spec) {
     return error == null
         && missing.size() < MAX_MISSING_KEYS
@@ -168,15 +175,38 @@ public final class Speculation {
         && !(spec.isWrite() && spec.keySpecs().isEmpty());
   }
 
-  /** Notes that a key of this shard, or fields of one, expired. */
-  void onExpired(Runnable toReplicas, Runnable toSubscribers) {
-    if (isOn) {
+  @Override
+  public boolean tryForward(Execution executed) {
+    return shipped != null && (isDoomed() || shipped.forward(executed));
+  }
+
+  @Override
+  public boolean tryForwardExpiry(int database, byte[] key, byte[][] command) {
+    DatabaseKey name = shippedKey(database, key);
+    if (name != null) {
+      shipped.forwardExpiry(name, CommandText.ofBytes(command));
+    }
+    return name != null;
+  }
+
+  /** Returns the key if it is another shard's that was shipped here; otherwise null. */
+  private DatabaseKey shippedKey(int database, byte[] key) {
+    if (shipped == null) {
+      return null;
+    }
+    DatabaseKey name = new DatabaseKey(database, key, 0, key.length);
+    return shipped.contains(name) ? name : null;
+  }
+
+  @Override
+  public void onExpired(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
+    if (isOn && shippedKey(database, key) == null) {
       expired.add(new Expiry(toReplicas, toSubscribers));
     }
   }
 
   /** Returns the keys of this shard that the run has written. */
-  public List<DatabaseKey> writtenKeys() {
+  List<DatabaseKey> writtenKeys() {
     return undo.ownKeys();
   }
 
@@ -192,7 +222,7 @@ public final class Speculation {
   }
 
   /** Ends the run, before the transaction of the stream ends. */
-  public Result end() {
+  Result end() {
     if (!isOn) {
       return Result.COMPLETE;
     }
@@ -218,7 +248,7 @@ public final class Speculation {
     return result;
   }
 
-  /** Ends a client's run; returns the error for the client, or null if the run is complete. */
+  @Override
   public CommandError end(Session client) {
     Result result = end();
     if (result.isComplete()) {

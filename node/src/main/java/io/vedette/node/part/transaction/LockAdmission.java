@@ -1,5 +1,10 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.transaction;
 
+import io.vedette.node.engine.Client;
+import io.vedette.node.engine.Clients;
+import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.LackedKeys;
@@ -24,7 +29,7 @@ import java.util.function.Consumer;
  * waiting would block all of them, so the command is refused with {@link ProxyCommands#LOCKED} and
  * the proxy sends it again later. Confined to the shard's thread.
  */
-final class LockAdmission {
+final class LockAdmission implements TransactionHooks.Admission {
   private final LockTable locks;
   private final LockQueue queue;
   private final WriteStream stream;
@@ -41,8 +46,8 @@ final class LockAdmission {
     clients.onLeave(this::stopWaiting);
   }
 
-  /** Whether any key is locked or waited for. Every command asks. */
-  boolean isNeeded() {
+  @Override
+  public boolean isNeeded() {
     return !locks.isEmpty() || !waiting.isEmpty();
   }
 
@@ -54,8 +59,8 @@ final class LockAdmission {
         && !(spec != null && spec.name().equals("watch"));
   }
 
-  /** Queues a command that must wait in place; returns false if it need not. */
-  boolean tryQueue(Session session, CommandSpec spec, CommandBatch batch, int command) {
+  @Override
+  public boolean tryQueue(Session session, CommandSpec spec, CommandBatch batch, int command) {
     LockScope scope = isShared(session, spec) ? null : lockedScope(session, spec, batch, command);
     LockQueue.Request request = waiting.get(session);
     if (request != null && (scope == null || request.isGranted())) {
@@ -81,8 +86,8 @@ final class LockAdmission {
     }
   }
 
-  /** Returns the error for a command on a shared connection, or null if it may run. */
-  String refusal(Session session, CommandSpec spec, CommandBatch batch, int command) {
+  @Override
+  public String refusal(Session session, CommandSpec spec, CommandBatch batch, int command) {
     LockScope scope = isShared(session, spec) ? lockedScope(session, spec, batch, command) : null;
     if (scope == null) {
       return null;
@@ -93,8 +98,14 @@ final class LockAdmission {
         : LackedKeys.error(ProxyCommands.LOCKED, keys);
   }
 
+  @Override
+  public boolean isLocked(Session session, CommandSpec spec, CommandBatch batch, int command) {
+    return lockedScope(session, spec, batch, command) != null;
+  }
+
   /** Returns all keys that a command needs if any of them is locked; otherwise null. */
-  LockScope lockedScope(Session session, CommandSpec spec, CommandBatch batch, int command) {
+  private LockScope lockedScope(
+      Session session, CommandSpec spec, CommandBatch batch, int command) {
     if (spec == null || locks.isEmpty() || !stream.isMaster()) {
       return null;
     }

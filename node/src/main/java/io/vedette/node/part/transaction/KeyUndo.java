@@ -1,4 +1,4 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbException;

@@ -1,5 +1,9 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.transaction;
 
+import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.LackedKeys;
@@ -23,7 +27,7 @@ import java.util.List;
  * names, so only locks are checked again. A command in a {@link Speculation} is checked in full.
  * Confined to the shard's thread.
  */
-public final class KeyAccessGuard implements KeyGuard {
+public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   private static final CommandError FOREIGN = new CommandError("ERR " + ProxyCommands.FOREIGN_KEY);
   private static final CommandError LOCKED =
       new CommandError(
@@ -46,12 +50,13 @@ public final class KeyAccessGuard implements KeyGuard {
   }
 
   /** Whether a command must be guarded. A script or EXEC is guarded command by command. */
-  boolean isNeeded(CommandSpec spec) {
+  @Override
+  public boolean isNeeded(CommandSpec spec) {
     return (speculation.isOn() || !locks.isEmpty()) && !spec.runsScript() && !spec.isInternal();
   }
 
-  /** Guards a client's command until {@link #exit}. */
-  void enter(Session client) {
+  @Override
+  public void enter(Session client) {
     caller = client;
     if (speculation.shipped() != null) {
       speculation.shipped().beginCommand();
@@ -59,7 +64,8 @@ public final class KeyAccessGuard implements KeyGuard {
     keyspace.guard(this);
   }
 
-  void exit() {
+  @Override
+  public void exit() {
     keyspace.guard(null);
     caller = null;
   }

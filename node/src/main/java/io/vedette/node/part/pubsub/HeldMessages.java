@@ -1,4 +1,4 @@
-package io.vedette.node.engine;
+package io.vedette.node.part.pubsub;
 
 /** Has messages to subscribers wait until it is certain that they are to be sent. */
 public interface HeldMessages {
