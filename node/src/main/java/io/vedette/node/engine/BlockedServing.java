@@ -50,7 +50,7 @@ public final class BlockedServing {
   private final Timer timer;
   private final BlockedClients blocked;
   private final ProxiedWaits proxied;
-  private final LockAdmission locks;
+  private final TransactionHooks.Admission locks;
 
   /** Clients that were passed over because a key of their command was locked. */
   private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
@@ -65,20 +65,24 @@ public final class BlockedServing {
 
   private boolean serving;
 
-  /** Serves a copy whose gate and calls are there. */
-  BlockedServing(Copy copy) {
+  BlockedServing(
+      Copy copy,
+      WriteStream stream,
+      CommandGate gate,
+      CommandCalls calls,
+      TransactionHooks.Admission locks) {
     this.keyspace = copy.keyspace();
-    this.calls = copy.the(CommandCalls.class);
-    this.gate = copy.the(CommandGate.class);
+    this.calls = calls;
+    this.gate = gate;
     this.copy = copy.state();
     this.server = copy.server();
     this.clients = copy.clients();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.stats = copy.stats();
     this.held = copy.held();
     this.clock = copy.clock();
     this.timer = copy.ports().timer();
-    this.locks = copy.the(LockAdmission.class);
+    this.locks = locks;
     this.blocked = new BlockedClients(keyspace);
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());
@@ -166,7 +170,7 @@ public final class BlockedServing {
 
   private boolean attempt(BlockedClient client) {
     Session session = client.session();
-    if (locks.lockedScope(session, client.spec(), client.command(), 0) != null) {
+    if (locks.isLocked(session, client.spec(), client.command(), 0)) {
       lockedOut.add(client);
       return false;
     }

@@ -32,8 +32,8 @@ public final class CommandCalls {
   private final LeavingKeys leaving;
   private final Propagation propagation;
   private final ReplicaExpiry replicaExpiry;
-  private final KeyAccessGuard guard;
-  private final Speculation speculation;
+  private final TransactionHooks.Guard guard;
+  private final TransactionHooks.Rollback speculation;
 
   /** Whether the command that runs is a write. */
   private boolean writing;
@@ -43,19 +43,24 @@ public final class CommandCalls {
   /** Up to where in the stream replies show changes that are not confirmed. */
   private long shown = Durability.NOTHING;
 
-  CommandCalls(Copy copy) {
+  CommandCalls(
+      Copy copy,
+      WriteStream stream,
+      CommandObserver observation,
+      Confirmation confirmation,
+      TransactionHooks transactions) {
     this.keyspace = copy.keyspace();
     this.commands = copy.commands();
-    this.stream = copy.the(WriteStream.class);
+    this.stream = stream;
     this.stats = copy.stats();
-    this.observation = copy.the(CommandObserver.class);
+    this.observation = observation;
     this.clock = copy.clock();
-    this.confirmation = copy.find(Confirmation.class).orElse(Confirmation.NONE);
+    this.confirmation = confirmation;
     this.leaving = new LeavingKeys(keyspace, commands, stream);
     this.propagation = new Propagation(stream, commands, leaving);
     this.replicaExpiry = new ReplicaExpiry(keyspace);
-    this.guard = copy.the(KeyAccessGuard.class);
-    this.speculation = copy.the(Speculation.class);
+    this.guard = transactions.guard();
+    this.speculation = transactions.rollback();
   }
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */
@@ -134,7 +139,7 @@ public final class CommandCalls {
     if (replicates) {
       settle(x);
     } else if (count(x)) {
-      forward(x);
+      speculation.tryForward(x);
     }
   }
 
@@ -195,16 +200,10 @@ public final class CommandCalls {
    */
   boolean settle(Execution x) {
     boolean changed = count(x);
-    if (changed ? !forward(x) : x.isReplicated() && stream.isHeard()) {
+    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.isHeard()) {
       propagation.append(x);
     }
     return changed;
-  }
-
-  /** Hands the effect over if it involves shipped keys; returns whether it did. */
-  private boolean forward(Execution x) {
-    return speculation.shipped() != null
-        && (speculation.isDoomed() || speculation.shipped().forward(x));
   }
 
   /** Counts and logs an effect that was computed on another shard and applied here. */

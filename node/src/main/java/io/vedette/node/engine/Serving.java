@@ -2,7 +2,6 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.store.transaction.LockQueue;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,28 +11,50 @@ import java.util.Optional;
  */
 public final class Serving implements Part {
   public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(DebugAccess.ENABLE_DEBUG_COMMAND), Serving::new);
+      new Subsystem(List.of(DebugAccess.ENABLE_DEBUG_COMMAND));
 
+  private final CommandGate gate;
+  private final TransactionHooks transactions;
+  private final CommandCalls calls;
   private final BlockedServing blocking;
   private final SlotGuard slots;
 
-  private Serving(Copy copy) {
-    this.slots = SlotGuard.of(copy);
-    copy.offer(
-        CommandGate.class,
+  /** The copy's state must be bound. */
+  public Serving(
+      Copy copy,
+      WriteStream stream,
+      AccessGuard access,
+      SlotGuard slots,
+      CommandObserver observer,
+      Confirmation confirmation,
+      TransactionHooks transactions) {
+    this.slots = slots;
+    this.gate =
         new CommandGate(
             copy.commands(),
             copy.state(),
             copy.settings().get(DebugAccess.ENABLE_DEBUG_COMMAND),
-            copy.the(AccessGuard.class),
-            slots));
-    copy.offer(Speculation.class, new Speculation(copy));
-    copy.offer(KeyAccessGuard.class, new KeyAccessGuard(copy));
-    copy.offer(LockQueue.class, new LockQueue(copy.keyspace().locks()));
-    copy.offer(LockAdmission.class, new LockAdmission(copy));
-    copy.offer(CommandCalls.class, new CommandCalls(copy));
-    this.blocking = new BlockedServing(copy);
-    copy.offer(BlockedServing.class, blocking);
+            access,
+            slots);
+    this.transactions = transactions;
+    this.calls = new CommandCalls(copy, stream, observer, confirmation, transactions);
+    this.blocking = new BlockedServing(copy, stream, gate, calls, transactions.admission());
+  }
+
+  public CommandCalls calls() {
+    return calls;
+  }
+
+  public BlockedServing blocking() {
+    return blocking;
+  }
+
+  CommandGate gate() {
+    return gate;
+  }
+
+  TransactionHooks transactions() {
+    return transactions;
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.vedette.node.part.script;
 
+import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.Part;
 import io.vedette.node.engine.RunningScripts;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -17,10 +19,17 @@ public final class ScriptPart implements Part {
   private static final Directive<Long> BUSY_REPLY_THRESHOLD =
       Directive.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE).alias("lua-time-limit");
 
-  public static final Subsystem SUBSYSTEM =
-      new Subsystem(List.of(BUSY_REPLY_THRESHOLD), ScriptPart::new);
+  public static final Subsystem SUBSYSTEM = new Subsystem(List.of(BUSY_REPLY_THRESHOLD));
 
-  private ScriptPart(Copy copy) {
+  private final Scripts scripts;
+
+  public ScriptPart(
+      Copy copy,
+      WriteStream stream,
+      AccessGuard access,
+      CommandCalls calls,
+      KeyIsolation isolation,
+      ShardClock clock) {
     Execution execution =
         new Execution(
             copy.keyspace(),
@@ -30,16 +39,19 @@ public final class ScriptPart implements Part {
               throw new IllegalStateException("a script cannot start a transaction");
             });
     execution.events(copy.events());
-    Scripts scripts =
+    this.scripts =
         Scripts.register(
             copy.commands(),
             copy.state(),
-            copy.the(AccessGuard.class),
-            new ScriptTransaction(copy),
-            copy.the(Speculation.class),
+            access,
+            new ScriptTransaction(copy, stream, calls, isolation.speculation(), isolation.guard()),
+            isolation.speculation(),
             execution,
-            copy.the(ShardClock.class)::monotonicMs);
-    copy.offer(RunningScripts.class, scripts);
+            clock::monotonicMs);
     copy.settings().follow(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
+  }
+
+  public RunningScripts scripts() {
+    return scripts;
   }
 }

@@ -4,10 +4,10 @@ import io.vedette.node.engine.CommandCalls;
 import io.vedette.node.engine.Copy;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.HalfDoneError;
-import io.vedette.node.engine.KeyAccessGuard;
-import io.vedette.node.engine.Speculation;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.CopyStats;
+import io.vedette.node.part.transaction.KeyAccessGuard;
+import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.CommandError;
@@ -29,12 +29,17 @@ public final class ScriptTransaction implements ScriptPort {
   /** Where the present script began. */
   private Speculation.Mark before;
 
-  public ScriptTransaction(Copy of) {
-    this.speculation = of.the(Speculation.class);
-    this.guard = of.the(KeyAccessGuard.class);
-    this.calls = of.the(CommandCalls.class);
+  public ScriptTransaction(
+      Copy of,
+      WriteStream stream,
+      CommandCalls calls,
+      Speculation speculation,
+      KeyAccessGuard guard) {
+    this.speculation = speculation;
+    this.guard = guard;
+    this.calls = calls;
     this.copy = of.state();
-    this.stream = of.the(WriteStream.class);
+    this.stream = stream;
     this.stats = of.stats();
   }
 

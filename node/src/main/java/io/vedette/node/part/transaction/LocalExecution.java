@@ -1,7 +1,6 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Speculation;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
@@ -32,7 +31,7 @@ record LocalExecution(
       TransactionPlan plan,
       Map<DatabaseKey, KeyValue> shipped,
       Set<String> fullShards) {
-    Speculation speculation = context.copy.the(Speculation.class);
+    Speculation speculation = context.speculation;
     EffectRouter router = new EffectRouter(context, steps, shipped.keySet(), fullShards);
     speculation.beginCoordinated(shipped.isEmpty() ? null : router);
     shipped.values().forEach(value -> install(context, speculation, value));
