@@ -124,11 +124,11 @@ final class LocalCommands {
       case "select" -> select(call);
       case "auth" -> {
         login.auth(call.request(), client, core.nowMs());
-        call.session().policyChanged();
+        call.session().onPolicyChanged();
       }
       case "hello" -> {
         login.hello(call.request(), client, core.nowMs());
-        call.session().policyChanged();
+        call.session().onPolicyChanged();
       }
       case "time" -> time(call);
       case "role" -> role(call);

@@ -181,7 +181,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       reading(false);
     }
     if (violated) {
-      session.violated(violation);
+      session.onProtocolError(violation);
     } else if (awaitsLogin && done) {
       take(batch);
       return;
@@ -245,7 +245,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         return;
       }
       loop.clock();
-      session.onEnded();
+      session.onInputEnded();
       endIfDone();
     }
   }
@@ -315,7 +315,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         || session.info().lastActiveMs() >= loop.core().nowMs() - QUIET_MS) {
       return false;
     }
-    session.onEnded();
+    session.onInputEnded();
     closeIfAnswered();
     return true;
   }
@@ -331,7 +331,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         && !ended
         && !takesNothing
         && !closeAfterOutput
-        && session.isMovable()
+        && session.supportsHandoff()
         && channel instanceof UnixChannel
         && channel.pipeline().get(SslHandler.class) == null;
   }
@@ -343,13 +343,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   void move(SocketPassage way) throws IOException {
     loop.core().maintenance().close();
     long nowMs = loop.core().nowMs();
-    if (batch != null || !session.isAtRest()) {
+    if (batch != null || !session.isQuiescent()) {
       readAgain();
     } else if (stoppedMs == 0 || channel.config().isAutoRead()) {
       channel.config().setAutoRead(false);
       stoppedMs = nowMs;
     } else if (nowMs - stoppedMs >= STILL_MS && !session.hasUnanswered() && queuedBytes() == 0) {
-      way.send(((UnixChannel) channel).fd().intValue(), session.pack().toBytes());
+      way.send(((UnixChannel) channel).fd().intValue(), Belongings.capture(session).toBytes());
       channel.close();
     }
   }

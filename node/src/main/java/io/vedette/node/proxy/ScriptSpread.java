@@ -65,7 +65,7 @@ final class ScriptSpread {
     byte[] bytes = request.toByteArray();
     for (int i = 0; i < core.routing().shards(); i++) {
       if (i != shard) {
-        session.sharedLane(core.shard(i)).ask(Kind.SCRIPT, bytes);
+        session.sharedLane(core.shard(i)).addInternal(Kind.SCRIPT, bytes);
       }
     }
   }

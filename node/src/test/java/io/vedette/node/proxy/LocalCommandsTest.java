@@ -231,10 +231,10 @@ class LocalCommandsTest {
     client.send(many);
     assertThat(client.reading).isFalse();
     ShardLane lane = (ShardLane) proxy.link(0).lane;
-    assertThat(lane.awaited()).isEqualTo(first + 1);
+    assertThat(lane.inFlightCount()).isEqualTo(first + 1);
     proxy.link(0).reply("$-1");
     assertThat(client.reading).isFalse();
-    assertThat(lane.awaited() + lane.unsent()).isEqualTo(first + 2);
+    assertThat(lane.inFlightCount() + lane.unsentCount()).isEqualTo(first + 2);
     proxy.link(0).reply("$-1", "$-1");
     assertThat(client.reading).isTrue();
   }

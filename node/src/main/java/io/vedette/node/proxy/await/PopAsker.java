@@ -89,7 +89,7 @@ final class PopAsker extends StandIn implements MultiShardPop.World {
     command.writeLook(request, id, keys);
     lane.add(part, null, request.bytes(), 0, request.size());
     return () ->
-        lane.ask(
+        lane.addInternal(
             Kind.UNBLOCK,
             CommandText.of(
                 ProxyCommands.VEDETTE,

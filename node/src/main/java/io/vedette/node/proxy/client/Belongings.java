@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.lane.UnconfirmedWrites;
 import io.vedette.protocol.access.Account;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.message.WireReader;
@@ -31,6 +33,28 @@ public record Belongings(
     long ageMs,
     ConfirmPolicy confirmedBy,
     boolean hearsOfMaintenance) {
+  /** Captures the state that another process needs to continue a session. */
+  public static Belongings capture(ProxySession session) {
+    ProxyCore core = session.core();
+    ProxyClientInfo info = session.info();
+    UnconfirmedWrites writes = session.written();
+    return new Belongings(
+        info.id(),
+        info.account().user().name(),
+        info.authenticated(),
+        info.protocol(),
+        session.db(),
+        info.name(),
+        info.libraryName(),
+        info.libraryVersion(),
+        info.isEvictable(),
+        core.shards().all().filter(writes::hasUnconfirmed).map(ShardState::name).toList(),
+        core.shards().all().filter(writes::hasLost).map(ShardState::name).toList(),
+        core.nowMs() - info.connectedAtMs(),
+        info.confirmedBy(),
+        info.hearsOfMaintenance());
+  }
+
   /** Reads what {@link #toBytes} has written. */
   public static Belongings of(byte[] bytes) {
     WireReader in = new WireReader(bytes);
@@ -88,6 +112,11 @@ public record Belongings(
     info.confirmedBy(confirmedBy);
     info.hearsOfMaintenance(hearsOfMaintenance);
     session.select(db);
-    session.wroteBefore(shards, lost);
+    session
+        .core()
+        .shards()
+        .all()
+        .filter(shard -> shards.contains(shard.name()))
+        .forEach(shard -> session.written().inherit(shard, lost.contains(shard.name())));
   }
 }

@@ -57,7 +57,7 @@ public final class LoopTrackers {
         part.part = i;
         part.db = session.db();
         ShardLane lane = session.sharedLane(core.shard(i));
-        lane.tracks();
+        lane.markTracking();
         lane.add(part, request, 0, request.length);
       }
     }
@@ -129,8 +129,8 @@ public final class LoopTrackers {
   void lent(ProxySession session, ShardLane lane) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
-      lane.tracks();
-      lane.ask(Kind.PROBE, tracking.registration(true));
+      lane.markTracking();
+      lane.addInternal(Kind.PROBE, tracking.registration(true));
     }
   }
 
@@ -138,7 +138,7 @@ public final class LoopTrackers {
   void returned(ProxySession session, ShardLane lane) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
-      lane.tell(farewell(session));
+      lane.addInternalIfConnected(farewell(session));
     }
   }
 
@@ -205,7 +205,7 @@ public final class LoopTrackers {
         frame.integer(tracking.redirect);
         reader.pushBehindReplies(frame);
       }
-    } else if (target.session.isOf(core)) {
+    } else if (target.session.runsOn(core)) {
       hear(target.session, keys, from, to, true);
     } else {
       byte[] copy = Arrays.copyOfRange(keys, from, to);

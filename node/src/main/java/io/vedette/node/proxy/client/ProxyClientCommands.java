@@ -56,7 +56,7 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
               me,
               policy -> {
                 me.confirmedBy(policy);
-                call.session().policyChanged();
+                call.session().onPolicyChanged();
               });
       case "unblock" -> unblock(call);
       case "reply" -> reply(call);

@@ -92,7 +92,7 @@ public final class ProxyClientInfo extends ClientState {
     if (version != before) {
       session.transaction.breakWatch();
       super.protocol(version);
-      session.moved(before);
+      session.onProtocolChanged(before);
     }
   }
 

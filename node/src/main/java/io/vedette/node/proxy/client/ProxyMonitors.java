@@ -52,7 +52,7 @@ public final class ProxyMonitors {
     }
     byte[] line = MonitorLine.of(spec, db, by.remoteAddress(), batch, command, core.wallMicros());
     for (ProxyClientInfo client : watching) {
-      if (client.session.isOf(core)) {
+      if (client.session.runsOn(core)) {
         client.session.push(line, 0, line.length);
       } else {
         client.loop.execute(() -> client.session.push(line, 0, line.length));

@@ -19,17 +19,21 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * One client of the proxy: what it chose, and the order of its replies. Pure; confined to its event
- * loop, except that other loops may read what CLIENT LIST shows.
+ * The proxy's state for one client connection. It starts the client's commands, returns the replies
+ * in order, and holds settings such as the selected database. {@link SessionState} describes the
+ * lifecycle. The class does no I/O itself and is confined to its event loop, except that other
+ * loops may read the fields shown by CLIENT LIST.
  *
- * <p>A session pauses before a command when too much of it is in flight, when the client does not
- * take its replies, or when the command must see all earlier ones answered; the rest of the batch
- * then waits and reading stops.
+ * <p>The session applies backpressure by pausing before a command: when too many commands are in
+ * flight, when the client does not read its replies, or when the command must wait for earlier
+ * replies or for a publish permit. The rest of the batch then waits, and the proxy stops reading
+ * from the client. Pausing is independent of the lifecycle, and several reasons can apply at once.
  */
 public final class ProxySession implements Asker {
   /**
-   * Most bytes of replies that are ready but have to wait for earlier ones, or for the client; well
-   * above what {@link io.vedette.protocol.transport.UntakenReplies} gives to one client.
+   * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
+   * them. It is well above the share of one client in {@link
+   * io.vedette.protocol.transport.UntakenReplies}.
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 
@@ -39,53 +43,60 @@ public final class ProxySession implements Asker {
   private final ProxyClientInfo info;
 
   private final ReplyOrder replies;
-  private final UnconfirmedWrites written = new UnconfirmedWrites();
+  private final UnconfirmedWrites unconfirmedWrites = new UnconfirmedWrites();
 
   private int db;
   private ReplyMode replyMode = ReplyMode.ON;
-  private boolean closing;
-  private boolean closingAfterThis;
 
-  /** Whether the client sends nothing more. */
-  private boolean ended;
+  /** Changed only by {@link #transitionTo}. */
+  private SessionState state = SessionState.OPEN;
 
-  /** Whether nothing more is done for the client. */
-  private boolean forgotten;
+  /** Whether the client will send no more input (half-close). This can happen in any state. */
+  private boolean inputEnded;
 
-  /** Commands of it that wait at shards. */
-  private int waiting;
+  /** Whether a command, such as QUIT, has asked to close the session after its reply. */
+  private boolean closeAfterCommand;
 
-  /** Where its newest command that may wait for keys went. */
-  private WaitPlace waitsAt;
+  /** The number of commands that shards have reported as blocked. */
+  private int blockedCommands;
 
-  private String violation;
+  /** Where the most recent command that may block on keys was sent. */
+  private WaitPlace lastWaitPlace;
 
+  /** The protocol error to report after the commands that preceded it, or null. */
+  private String protocolError;
+
+  /** The batch that is running or paused, or null. */
   private CommandBatch batch;
-  private int nextCommand;
-  private boolean waitsForAnswers;
-  private boolean resuming;
 
-  /** The {@link ProxyCore#policies} by which its lanes were chosen. */
-  private int policies;
+  private int nextCommand;
+
+  /** Whether the next command must wait until all earlier commands are answered. */
+  private boolean awaitsReplies;
+
+  private boolean resumeScheduled;
+
+  /** The value of {@link ProxyCore#policies} when the upstream connections were chosen. */
+  private int policyVersion;
 
   public final ProxyTransaction transaction;
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
   private Collector capture;
 
-  /** The rest of an EXEC, to run at the end of this loop iteration; null if there is none. */
+  /** The rest of an EXEC, to run at the end of this loop iteration, or null. */
   private Runnable continuation;
 
-  /** Whether it waits until it may publish. */
-  private boolean awaitsTurn;
+  /** Whether the next command must wait for {@link #grantPublishPermit}. */
+  private boolean awaitsPublishPermit;
 
-  /** The shards where it may publish what it has sent so far; null while it was not asked. */
-  private BitSet turns;
+  /** The shards on which the current batch may publish; null until the first permit. */
+  private BitSet publishPermits;
 
-  /** What it is subscribed to. */
+  /** The client's Pub/Sub subscriptions. */
   final Subscriptions subscriptions = new Subscriptions();
 
-  /** The subscription that is being confirmed, or null. */
+  /** The subscription that is waiting for confirmation from the shards, or null. */
   Subscribing subscribing;
 
   public ProxySession(
@@ -95,9 +106,30 @@ public final class ProxySession implements Asker {
     this.output = output;
     this.info = info;
     this.replies = new ReplyOrder(core.pool(), output);
-    this.policies = core.policies();
+    this.policyVersion = core.policies();
     info.session = this;
     this.transaction = new ProxyTransaction(core, this);
+  }
+
+  /**
+   * Changes the state, and discards buffered replies if the new state delivers none. It runs no
+   * callbacks.
+   *
+   * @throws IllegalStateException if {@link SessionState} does not allow the transition
+   */
+  private void transitionTo(SessionState next) {
+    if (!state.canTransitionTo(next)) {
+      throw new IllegalStateException(
+          "illegal transition of client " + info.id() + ": " + state + " -> " + next);
+    }
+    if (state.deliversReplies() && !next.deliversReplies()) {
+      replies.close();
+    }
+    state = next;
+  }
+
+  ProxyCore core() {
+    return core;
   }
 
   public ProxyClientInfo info() {
@@ -113,25 +145,25 @@ public final class ProxySession implements Asker {
     return info.protocol();
   }
 
-  /** It speaks another version from now on. */
-  void moved(int oldProtocol) {
+  /** Moves key tracking to the upstream connections for the new RESP version. */
+  void onProtocolChanged(int oldProtocol) {
     core.trackers().moved(this, oldProtocol);
   }
 
-  /** What confirms its writes at a shard; null: what confirms those of most. */
+  /** Returns the client's write confirmation policy on a shard, or null for the default. */
   public ConfirmPolicy policyAt(ShardState shard) {
     ConfirmPolicy own = info.confirmedBy();
     return own != null || !shard.hasPolicies() ? own : shard.policyOf(info.account().user().name());
   }
 
-  /** The way to a shard that it shares with others. */
+  /** Returns the shared upstream connection for the client's RESP version and policy. */
   public ShardLane sharedLane(ShardState to) {
     return to.lane(protocol(), policyAt(to));
   }
 
-  /** Its writes may be confirmed by another policy from now on. Nothing of it is unanswered. */
-  public void policyChanged() {
-    policies = core.policies();
+  /** Handles a possible change of the write confirmation policy. No command may be in flight. */
+  public void onPolicyChanged() {
+    policyVersion = core.policies();
     transaction.breakWatchOfOthers();
     core.trackers().moved(this);
   }
@@ -149,21 +181,21 @@ public final class ProxySession implements Asker {
     replyMode = mode;
   }
 
-  /** The next command's reply is left out, unless none is sent anyway. */
+  /** Suppresses the reply to the next command, unless replies are already off. */
   void skipNextReply() {
     if (replyMode != ReplyMode.OFF) {
       replyMode = ReplyMode.SKIP_NEXT;
     }
   }
 
-  /** The command being run is the last one. */
+  /** Closes the session after the reply to the running command. */
   public void closeAfterThisReply() {
-    closingAfterThis = true;
+    closeAfterCommand = true;
   }
 
-  /** Whether the client sends nothing more, or is gone. */
+  /** Returns whether the input has ended or the session is closed. */
   public boolean hasLeft() {
-    return ended || forgotten;
+    return inputEnded || state == SessionState.CLOSED;
   }
 
   @Override
@@ -171,12 +203,12 @@ public final class ProxySession implements Asker {
     return hasLeft() && pending.mayWaitForKeys();
   }
 
-  /** Whether a command has to wait because earlier ones are not answered. */
+  /** Returns whether any command is still waiting for its reply. */
   public boolean hasUnanswered() {
     return !replies.isEmpty();
   }
 
-  /** Whether everything before a command of it is answered. */
+  /** Returns whether all commands before this one are answered, or replies are discarded. */
   public boolean isNext(Pending pending) {
     return replies.isNext(pending);
   }
@@ -188,12 +220,12 @@ public final class ProxySession implements Asker {
 
   @Override
   public void waitForAnswers() {
-    waitsForAnswers = !replies.isEmpty();
+    awaitsReplies = !replies.isEmpty();
   }
 
   @Override
   public void mayWaitAt(WaitPlace at) {
-    waitsAt = at;
+    lastWaitPlace = at;
     waitForAnswers();
   }
 
@@ -202,38 +234,38 @@ public final class ProxySession implements Asker {
   /**
    * Runs the commands of a batch.
    *
-   * @return false if commands are left; the batch stays with the session until they have run
+   * @return false if the session paused; it keeps the batch until the remaining commands have run
    */
-  public boolean run(CommandBatch of) {
-    batch = of;
-    if (turns != null) {
-      turns.clear();
+  public boolean run(CommandBatch input) {
+    batch = input;
+    if (publishPermits != null) {
+      publishPermits.clear();
     }
-    int commands = of.size();
-    boolean all = runOn();
+    int commands = input.size();
+    boolean finished = runBatch();
     core.replyTimes().began(commands, replies.last(), info.lastCommand, core.nowNs());
-    return all;
+    return finished;
   }
 
-  /** Whether commands of a batch are left that have to wait. */
+  /** Returns whether a batch has commands that have not started yet. */
   public boolean isPaused() {
     return batch != null;
   }
 
-  private boolean runOn() {
-    CommandBatch of = batch;
-    int size = of.size();
-    if (policies != core.policies() && !closing) {
+  private boolean runBatch() {
+    CommandBatch input = batch;
+    int size = input.size();
+    if (policyVersion != core.policies() && state.startsCommands()) {
       if (!replies.isEmpty()) {
-        // On another lane its next commands could overtake these.
-        waitsForAnswers = true;
+        // The new policy may select another connection, where later commands could overtake.
+        awaitsReplies = true;
         return false;
       }
-      policyChanged();
+      onPolicyChanged();
     }
-    while (nextCommand < size && !closing && !mustPause()) {
-      if (!router.start(this, of, nextCommand)) {
-        waitsForAnswers = !awaitsTurn;
+    while (nextCommand < size && state.startsCommands() && !mustPause()) {
+      if (!router.start(this, input, nextCommand)) {
+        awaitsReplies = !awaitsPublishPermit;
         break;
       }
       nextCommand++;
@@ -245,11 +277,11 @@ public final class ProxySession implements Asker {
       } else if (replyMode == ReplyMode.SKIP_NEXT) {
         replyMode = ReplyMode.SKIP;
       }
-      if (closingAfterThis) {
+      if (closeAfterCommand) {
         closeAfterReplies();
       }
     }
-    if (nextCommand < size && !closing) {
+    if (nextCommand < size && state.startsCommands()) {
       return false;
     }
     batch = null;
@@ -258,64 +290,65 @@ public final class ProxySession implements Asker {
   }
 
   private boolean mustPause() {
-    return waitsForAnswers || awaitsTurn || replies.isFull() || !output.hasRoom();
+    return awaitsReplies || awaitsPublishPermit || replies.isFull() || !output.hasRoom();
   }
 
-  /** See {@link PublishOrder}. */
-  boolean isInTurnAt(int shard) {
-    return turns != null && turns.get(shard);
+  /** Returns whether the current batch may publish on a shard; see {@link PublishOrder}. */
+  boolean hasPublishPermit(int shard) {
+    return publishPermits != null && publishPermits.get(shard);
   }
 
-  /** The command that could not start waits until the client {@link #isInTurn}. */
-  void awaitTurn() {
-    awaitsTurn = true;
+  /** Pauses the session until {@link #grantPublishPermit} is called. */
+  void awaitPublishPermit() {
+    awaitsPublishPermit = true;
   }
 
-  void isInTurn(int shard) {
-    if (turns == null) {
-      turns = new BitSet();
+  /** Allows the current batch to publish on a shard, and resumes the session. */
+  void grantPublishPermit(int shard) {
+    if (publishPermits == null) {
+      publishPermits = new BitSet();
     }
-    turns.set(shard);
-    awaitsTurn = false;
-    wake();
+    publishPermits.set(shard);
+    awaitsPublishPermit = false;
+    scheduleResume();
   }
 
-  /** The client takes replies again. */
+  /** Resumes the session when the connection has room for replies again. */
   public void onWritable() {
-    wake();
+    scheduleResume();
   }
 
-  private void wake() {
-    if (batch != null && !resuming && !forgotten) {
-      resuming = true;
+  private void scheduleResume() {
+    if (batch != null && !resumeScheduled && state != SessionState.CLOSED) {
+      resumeScheduled = true;
       core.resumeLater(this);
     }
   }
 
-  /** Goes on where it paused; called by the core. */
+  /** Continues an EXEC or a paused batch. Called at the end of a loop iteration. */
   void resume() {
-    resuming = false;
+    resumeScheduled = false;
     if (continuation != null) {
       Runnable task = continuation;
       continuation = null;
       task.run();
     }
-    if (batch != null && !mustPause() && runOn()) {
-      if (violation != null) {
-        endAfterViolation();
+    if (batch != null && !mustPause() && runBatch()) {
+      if (protocolError != null) {
+        closeWithProtocolError();
       } else {
         output.reading(true);
       }
     }
   }
 
-  /** Runs the rest of an EXEC at the end of this loop iteration, even if the client has left. */
+  /** Runs the rest of an EXEC at the end of this loop iteration, even if the session closes. */
   void continueLater(Runnable task) {
     continuation = task;
     core.resumeLater(this);
   }
 
-  /** Starts a command whose reply goes to a collector, in any reply mode, and not to the client. */
+  /** Starts a command whose reply goes to a collector instead of the client, in any reply mode. */
   void runCaptured(Runnable command, Collector collector) {
     capture = collector;
     try {
@@ -323,19 +356,19 @@ public final class ProxySession implements Asker {
     } finally {
       capture = null;
     }
-    if (closingAfterThis) {
+    if (closeAfterCommand) {
       closeAfterReplies();
     }
   }
 
-  // ---- commands on their way
+  // ---- commands in flight
 
-  /** A new command of this client that goes to one shard; the next in the order of replies. */
+  /** Registers a new command and reserves the next position in the reply order for it. */
   public Pending begin(Kind kind, int requestBytes) {
     return begin(core.pool().take(this, kind), requestBytes);
   }
 
-  /** The same of a command that has a long value. */
+  /** Registers a new command with a large value, which is shared instead of copied. */
   public Pending begin(Kind kind, int requestBytes, PagedBytes pages, int pagesAt) {
     Pending pending = core.pool().take(this, kind);
     pending.share(pages, pagesAt);
@@ -361,7 +394,7 @@ public final class ProxySession implements Asker {
 
   @Override
   public UnconfirmedWrites written() {
-    return written;
+    return unconfirmedWrites;
   }
 
   @Override
@@ -371,7 +404,7 @@ public final class ProxySession implements Asker {
 
   // ---- replies
 
-  /** A reply of the proxy's own, in its place; the buffer is cleared. */
+  /** Sends a reply generated by the proxy, after all earlier replies. Clears the buffer. */
   public void reply(ReplyBuffer reply) {
     if (capture != null) {
       capture.onPart(0, reply.bytes(), 0, reply.size());
@@ -380,15 +413,15 @@ public final class ProxySession implements Asker {
         replies.append(reply.bytes(), 0, reply.size());
       }
     } else {
-      Pending place = begin(Kind.READ, 0);
-      replies.hold(place, reply.bytes(), 0, reply.size());
-      checkOutput();
+      Pending placeholder = begin(Kind.READ, 0);
+      replies.hold(placeholder, reply.bytes(), 0, reply.size());
+      enforceOutputLimit();
     }
     reply.clear();
   }
 
-  /** Whether it lives on the event loop of that core. */
-  boolean isOf(ProxyCore loop) {
+  /** Returns whether the session belongs to the given event loop. */
+  boolean runsOn(ProxyCore loop) {
     return core == loop;
   }
 
@@ -396,9 +429,9 @@ public final class ProxySession implements Asker {
     return !subscriptions.isEmpty();
   }
 
-  /** A message, or another frame that answers nothing; at once and in any reply mode. */
+  /** Sends a push message immediately, in any reply mode. */
   public void push(byte[] bytes, int from, int to) {
-    if (!replies.isClosed()) {
+    if (state.deliversReplies()) {
       output.append(bytes, from, to);
       if (output.queuedBytes() > LoopSubscribers.MAX_UNTAKEN_BYTES) {
         output.close();
@@ -406,21 +439,21 @@ public final class ProxySession implements Asker {
     }
   }
 
-  /** A push frame that must not overtake replies to what was asked before. */
+  /** Sends a push message after the replies to all earlier commands. Clears the buffer. */
   void pushBehindReplies(ReplyBuffer frame) {
     if (replies.isEmpty()) {
       push(frame.bytes(), 0, frame.size());
     } else {
-      Pending place = core.pool().take(this, Kind.READ);
-      place.length = 0;
-      replies.expect(place);
-      replies.hold(place, frame.bytes(), 0, frame.size());
-      checkOutput();
+      Pending placeholder = core.pool().take(this, Kind.READ);
+      placeholder.length = 0;
+      replies.expect(placeholder);
+      replies.hold(placeholder, frame.bytes(), 0, frame.size());
+      enforceOutputLimit();
     }
     frame.clear();
   }
 
-  /** An error, code word first, in its place. */
+  /** Sends an error reply after all earlier replies. The text starts with the error prefix. */
   public void error(String codeAndText) {
     ReplyBuffer reply = core.scratch();
     reply.clear();
@@ -434,7 +467,7 @@ public final class ProxySession implements Asker {
       core.replyTimes().answered(pending, core.nowNs());
     }
     replies.answer(pending, bytes, from, to);
-    answered();
+    afterReply();
   }
 
   @Override
@@ -443,134 +476,109 @@ public final class ProxySession implements Asker {
       core.replyTimes().answered(pending, core.nowNs());
     }
     replies.answer(pending, reply);
-    answered();
+    afterReply();
   }
 
-  private void answered() {
+  private void afterReply() {
     if (replies.isEmpty()) {
-      waitsForAnswers = false;
+      awaitsReplies = false;
       transaction.onAllAnswered();
-      if (closing) {
-        endOutput();
+      if (!state.startsCommands()) {
+        finishClosing();
       }
     }
     if (batch != null && !mustPause()) {
-      wake();
+      scheduleResume();
     }
-    checkOutput();
+    enforceOutputLimit();
   }
 
-  private void checkOutput() {
-    if (replies.heldBytes() + output.queuedBytes() > MAX_OUTPUT_BYTES && !replies.isClosed()) {
+  private void enforceOutputLimit() {
+    if (replies.heldBytes() + output.queuedBytes() > MAX_OUTPUT_BYTES && state.deliversReplies()) {
       output.close();
     }
   }
 
-  // ---- to another process
+  // ---- handoff to another process
 
-  /** Whether another process can be told all that matters of it, once it is at rest. */
-  public boolean isMovable() {
+  /** Returns whether {@link Belongings} can describe the session once it is quiescent. */
+  public boolean supportsHandoff() {
     return !isSubscriber()
         && subscribing == null
         && !info.isMonitor()
         && !info.tracks()
-        && !closing
-        && !closingAfterThis
-        && violation == null
+        && state.startsCommands()
+        && !closeAfterCommand
+        && protocolError == null
         && replyMode == ReplyMode.ON;
   }
 
-  /** Whether it is neither amid a transaction nor waits for keys. */
-  public boolean isAtRest() {
-    return waiting == 0 && transaction.isAtRest();
+  /** Returns whether the client has no open transaction, watched keys or blocked command. */
+  public boolean isQuiescent() {
+    return blockedCommands == 0 && transaction.isAtRest();
   }
 
-  /** What another process must know to go on in this one's place. */
-  public Belongings pack() {
-    return new Belongings(
-        info.id(),
-        info.account().user().name(),
-        info.authenticated(),
-        info.protocol(),
-        db,
-        info.name(),
-        info.libraryName(),
-        info.libraryVersion(),
-        info.isEvictable(),
-        core.shards().all().filter(written::hasUnconfirmed).map(ShardState::name).toList(),
-        core.shards().all().filter(written::hasLost).map(ShardState::name).toList(),
-        core.nowMs() - info.connectedAtMs(),
-        info.confirmedBy(),
-        info.hearsOfMaintenance());
-  }
+  // ---- closing
 
-  /**
-   * It wrote to these shards through another process, and no WAIT has confirmed that.
-   *
-   * @param lost those of them where none can any more
-   */
-  void wroteBefore(List<String> shards, List<String> lost) {
-    core.shards()
-        .all()
-        .filter(shard -> shards.contains(shard.name()))
-        .forEach(shard -> written.inherit(shard, lost.contains(shard.name())));
-  }
-
-  // ---- end
-
-  /** The client broke the protocol: it is told, after what it asked before, and left. */
-  public void violated(String message) {
-    violation = message;
+  /** Reports a protocol error after the replies to earlier commands, then closes the session. */
+  public void onProtocolError(String message) {
+    protocolError = message;
     if (batch == null) {
-      endAfterViolation();
+      closeWithProtocolError();
     }
   }
 
-  private void endAfterViolation() {
-    error("ERR " + violation);
+  private void closeWithProtocolError() {
+    error("ERR " + protocolError);
     closeAfterReplies();
   }
 
-  /** Takes no more commands; the connection closes when all replies have left. */
+  /** Starts no more commands, and closes the connection after all replies have been sent. */
   public void closeAfterReplies() {
-    closing = true;
+    stopStartingCommands();
     if (replies.isEmpty()) {
-      endOutput();
+      finishClosing();
     }
   }
 
-  private void endOutput() {
-    if (!replies.isClosed()) {
-      output.closeAfterOutput();
-    } else if (!forgotten) {
-      forget();
-    }
-  }
-
-  /** Closes the connection at once. */
+  /** Closes the connection immediately. */
   public void closeNow() {
-    closing = true;
+    stopStartingCommands();
     output.close();
   }
 
-  /**
-   * The client sends nothing more. What it sent before is executed, but as in Redis nobody waits
-   * for the sake of a client that may be gone. A shard is told so before it can say that a command
-   * waits: it would give away what comes meanwhile.
-   */
-  public void onEnded() {
-    ended = true;
-    Pending last = replies.last();
-    if (waiting > 0) {
-      leaveWaiting();
-    } else if (last != null && last.mayWaitForKeys()) {
-      waitsAt.endWait(last.waitId);
+  private void stopStartingCommands() {
+    if (state.startsCommands()) {
+      transitionTo(state.deliversReplies() ? SessionState.CLOSING : SessionState.DRAINING);
     }
   }
 
-  private void leaveWaiting() {
-    replies.close();
-    forget();
+  /** Completes the close after the last reply. */
+  private void finishClosing() {
+    if (state == SessionState.CLOSING) {
+      output.closeAfterOutput();
+    } else if (state == SessionState.DRAINING) {
+      releaseResources();
+    }
+  }
+
+  /**
+   * Handles the end of the client's input. Commands already received are executed, but as in Redis
+   * they do not block for a client that may be gone. A command that may block is canceled before
+   * the shard reports it as blocked; otherwise it could consume an element that arrives in between.
+   */
+  public void onInputEnded() {
+    inputEnded = true;
+    Pending last = replies.last();
+    if (blockedCommands > 0) {
+      closeBlockedClient();
+    } else if (last != null && last.mayWaitForKeys()) {
+      lastWaitPlace.endWait(last.waitId);
+    }
+  }
+
+  private void closeBlockedClient() {
+    releaseResources();
     output.closeAfterOutput();
   }
 
@@ -579,40 +587,42 @@ public final class ProxySession implements Asker {
     if (wait.mayWaitForKeys()) {
       info.wait.begins(at, wait.waitId);
     }
-    waiting++;
-    if (forgotten) {
+    blockedCommands++;
+    if (state == SessionState.CLOSED) {
       core.forgetWaits(this);
-    } else if (ended) {
-      leaveWaiting();
+    } else if (inputEnded) {
+      closeBlockedClient();
     }
   }
 
   @Override
   public void waitEnded(Pending wait) {
-    waiting--;
+    blockedCommands--;
     if (wait.mayWaitForKeys()) {
       info.wait.ended();
     }
   }
 
   /**
-   * The connection is gone: replies on their way are dropped when they come. What the client sent
-   * before it left is executed all the same; if we closed the connection, what has not begun is
-   * not.
+   * Handles the closed connection. Outstanding replies are discarded when they arrive. If the input
+   * had ended, the commands already received are still executed. Otherwise, for example when the
+   * proxy closed the connection, commands that have not started are dropped.
    */
   public void onClosed() {
     info.gone = true;
-    replies.close();
-    if (!ended || batch == null && replies.isEmpty()) {
-      forget();
-    } else {
-      wake();
+    if (!inputEnded || batch == null && replies.isEmpty()) {
+      releaseResources();
+      return;
     }
+    if (state.deliversReplies()) {
+      transitionTo(state.startsCommands() ? SessionState.DISCONNECTED : SessionState.DRAINING);
+    }
+    scheduleResume();
   }
 
-  private void forget() {
-    forgotten = true;
-    closing = true;
+  /** Enters CLOSED and releases everything held for the client. It may run more than once. */
+  private void releaseResources() {
+    transitionTo(SessionState.CLOSED);
     batch = null;
     core.forgetWaits(this);
     core.subscribers().leave(this);

@@ -26,14 +26,14 @@ public final class PublishOrder {
    * again; the answer holds for all that was read from it together.
    */
   public boolean mayPublish(ProxySession session, int shard) {
-    if (session.isInTurnAt(shard)) {
+    if (session.hasPublishPermit(shard)) {
       return true;
     }
     List<? extends Neighbour> others = shell.neighbours();
     if (others.isEmpty() && core.shard(shard).subscriptions().isSettled()) {
       return true;
     }
-    session.awaitTurn();
+    session.awaitPublishPermit();
     roundOf(shard).clients.add(session);
     shell.scheduleFlush();
     return false;
@@ -92,7 +92,7 @@ public final class PublishOrder {
 
     private void settled() {
       if (--missing == 0) {
-        clients.forEach(client -> client.isInTurn(shard));
+        clients.forEach(client -> client.grantPublishPermit(shard));
         tasks.forEach(Runnable::run);
       }
     }

@@ -52,7 +52,7 @@ final class StrayRoutes {
   }
 
   private void pass(ShardLane lane, Pending stray, int home) {
-    lane.pass(stray, core.shard(home).lane(lane.protocol(), lane.policy()));
+    lane.transfer(stray, core.shard(home).lane(lane.protocol(), lane.policy()));
   }
 
   private void fail(ShardLane lane, Pending stray, String error) {

@@ -190,7 +190,7 @@ public final class WatchLanes {
     for (ShardLane lane : given) {
       core.trackers().returned(session, lane);
       if (forgets) {
-        lane.tell(UNWATCH);
+        lane.addInternalIfConnected(UNWATCH);
       }
       lane.shard().giveWatchLane(lane);
     }

@@ -101,7 +101,7 @@ final class LaneStrays {
   void send() {
     if (left) {
       left = false;
-      lane.forgetReads();
+      lane.invalidateClientCaches();
     }
     List<Pending> all = taken;
     taken = List.of();
@@ -126,7 +126,7 @@ final class LaneStrays {
         pending.behind = () -> send(later);
         lacking.add(pending);
       } else if (pending.isOwn() || !isVoid && core.isAtHome(lane, pending.commands())) {
-        lane.takeBack(pending);
+        lane.requeue(pending);
       } else if (pending.kind == Kind.WAIT) {
         lane.release(pending);
         core.answer(pending, LaneWaits.NONE);

@@ -92,7 +92,7 @@ public final class LaneWaits {
     MovableWait wait = movable.get(id);
     if (wait != null) {
       wait.end(byError);
-      lane.ask(Kind.UNBLOCK, interruption(id, byError));
+      lane.addInternal(Kind.UNBLOCK, interruption(id, byError));
     }
   }
 
@@ -103,7 +103,7 @@ public final class LaneWaits {
           byte[] request = wait.request;
           if (!core.isAtHome(lane, KeptRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
-            lane.ask(Kind.UNBLOCK, interruption(id, true));
+            lane.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
         });
   }
@@ -128,7 +128,7 @@ public final class LaneWaits {
       wait.client.waitEnded(wait);
     }
     if (forKeys != null && forKeys.isToGoOn(bytes, countFrom, to)) {
-      lane.askAgain(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
+      lane.retryBlockedCommand(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;

@@ -76,7 +76,7 @@ final class LockedCommand {
     }
     resend.accept(behind);
     if (isReserved) {
-      lane.ask(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.RELEASE, reservation));
+      lane.addInternal(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.RELEASE, reservation));
     }
   }
 }

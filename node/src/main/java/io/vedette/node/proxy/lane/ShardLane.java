@@ -8,96 +8,91 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 
 /**
- * One order of commands towards the master of one shard, and the fate of each of them. Pure;
- * confined to its event loop.
+ * An ordered pipeline of commands from one proxy event loop to the master of one shard. It outlives
+ * its sockets: it reconnects after a failure and follows the shard to a new master. {@link
+ * UpstreamState} describes the lifecycle. The class does no I/O itself and is confined to its event
+ * loop.
  *
- * <pre>
- * state       when                                      commands
- * DOWN        no connection; retried with a delay       parked
- * CONNECTING  connecting or shaking hands               parked
- * READY       handshake accepted                        sent at the end of a loop iteration, or
- *                                                       when an earlier batch is answered
- * REFUSED     a reply said "not now" (READONLY ...)     parked; shakes hands when all is answered
- * LEAVING     another master was appointed              parked; those in flight may be answered yet
- * </pre>
+ * <p>Commands are sent in batches, at the end of a loop iteration or when the previous batch is
+ * answered. While the master is unavailable they are parked, that is, queued within the size and
+ * time limits of {@link Parking}. Queued commands whose slots have moved are rerouted by {@link
+ * LaneStrays}.
  *
- * <p>A master that is appointed anew must be greeted anew: the lane is REFUSED until then, whatever
- * the master says. Where slots have left the shard, the commands that wait then {@linkplain
- * LaneStrays follow their keys}.
+ * <p>When the socket is lost, unsent commands, refused commands and reads in flight are retried.
+ * Writes in flight have an unknown outcome and fail as soon as a master is known again; see {@link
+ * LaneFates}.
  *
- * <p>When a connection is lost, commands that were never sent or were refused stay, reads in flight
- * are asked again, and writes in flight are <em>unknown</em>: they get an error as soon as a master
- * is known again. A connection that has not answered anything for {@link #STALL_MS} gets no more
- * commands until it does, so that few writes are in flight if it turns out to be dead.
+ * <p>Answering a command runs client code, which may add commands or {@link #close} this
+ * connection. A method that has answered a command must therefore read the state again before it
+ * makes a transition.
  */
 public final class ShardLane implements SocketOwner, WaitPlace {
-  enum State {
-    DOWN,
-    CONNECTING,
-    READY,
-    REFUSED,
-    LEAVING
-  }
-
-  /** How long a connection may owe a reply before it gets no more commands. */
+  /** How long the master may be silent with commands in flight before sending is suspended. */
   static final long STALL_MS = 200;
 
-  /** How long a former master that was heard a moment ago has for its last answers. */
-  static final long LAST_ANSWERS_MS = 200;
+  /** How long a replaced master has to answer the commands in flight. */
+  static final long DRAIN_TIMEOUT_MS = 200;
 
-  /** How long connecting and shaking hands may take. */
+  /** Timeout for connecting and completing the handshake. */
   public static final long CONNECT_TIMEOUT_MS = 1000;
 
   private final LaneHost core;
   private final ShardState shard;
   private final int protocol;
 
-  /** What confirms its clients' writes; null: whatever the shard has for all. */
+  /** The write confirmation policy, or null for the default policy of the shard. */
   private final ConfirmPolicy policy;
 
   private final PolicyGreeting greeting;
-  private final SendLog log = new SendLog();
+  private final SendLog sendLog = new SendLog();
   private final LaneWaits waits;
-  private final LaneFates fates;
+  private final LaneFates recovery;
   private final LaneParking parking;
-  private final LaneStrays strays;
+  private final LaneStrays misrouted;
 
-  /** Sent and awaited first, then {@code unsent}. */
+  /** The commands that await a reply, followed by the unsent commands. */
   private PendingQueue queue = new PendingQueue();
 
-  private int sent;
+  /** The number of commands at the head of {@link #queue} that have been sent. */
+  private int sentCount;
 
-  private State state = State.DOWN;
+  /** Changed only by {@link #transitionTo}. */
+  private UpstreamState state = UpstreamState.DISCONNECTED;
+
+  private long stateSinceMs;
+
+  /** Null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
   private ShardSocket socket;
 
-  /** Whether the socket's first handshake was accepted: writes and waits may depend on it. */
-  private boolean established;
+  /** The master and epoch of the last handshake, or null before the first one. */
+  private ShardTarget handshakeTarget;
 
-  private int db;
-  private boolean stalled;
-
-  /** Whether something must not wait until what is in flight is answered. */
-  private boolean urgent;
-
-  private long progressMs;
-  private long usedMs;
-  private long connectingSinceMs;
-  private long leavingSinceMs;
   private final LaneRetry retry = new LaneRetry();
 
-  /** Whom the last handshake was with; null before the first. */
-  private ShardTarget greeted;
+  /** The database selected on the socket. */
+  private int db;
 
-  /** The error of what cannot be sent any more, since the shard is gone; null while it is not. */
-  private String farewell;
+  private long lastProgressMs;
+  private long lastUsedMs;
 
-  /** Whether this lane is in the list of those to flush; the core's business. */
+  /** Whether the next batch must be sent without waiting for the replies to the previous one. */
+  private boolean hasUrgentRequest;
+
+  /**
+   * The error for unsent commands once the shard has been removed; null until then. It is not a
+   * state, because the connection still drains and disconnects as usual.
+   */
+  private String shardRemovedError;
+
+  /** Whether a flush is scheduled. Maintained by the {@link LaneHost}. */
   public boolean dirty;
 
-  /** Whether the shard may remember, for this connection, what clients keep. */
-  private boolean tracks;
+  /** Whether the master may be tracking keys on this connection for client-side caching. */
+  private boolean hasTrackedKeys;
 
-  private boolean watchAnswered;
+  /** Whether the master has accepted a WATCH from the client that holds this connection. */
+  private boolean watchAcknowledged;
+
   private boolean watchBroken;
 
   ShardLane(LaneHost core, ShardState shard, int protocol, ConfirmPolicy policy) {
@@ -107,9 +102,9 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     this.policy = policy;
     this.greeting = new PolicyGreeting(shard, policy);
     this.waits = new LaneWaits(core, this);
-    this.fates = new LaneFates(core, this, log);
+    this.recovery = new LaneFates(core, this, sendLog);
     this.parking = new LaneParking(core.parking());
-    this.strays = new LaneStrays(core, this);
+    this.misrouted = new LaneStrays(core, this);
   }
 
   @Override
@@ -127,7 +122,7 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     return protocol;
   }
 
-  /** What confirms its clients' writes; null: whatever the shard has for all. */
+  /** Returns the write confirmation policy, or null for the default policy of the shard. */
   public ConfirmPolicy policy() {
     return policy;
   }
@@ -142,37 +137,57 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     return greeting.onReply(bytes, from, to);
   }
 
-  State state() {
-    return state;
+  /**
+   * Changes the state. It runs no callbacks.
+   *
+   * @throws IllegalStateException if {@link UpstreamState} does not allow the transition
+   */
+  private void transitionTo(UpstreamState next) {
+    if (!state.canTransitionTo(next)) {
+      throw new IllegalStateException(
+          "illegal transition of the connection to " + shard.name() + ": " + state + " -> " + next);
+    }
+    state = next;
+    stateSinceMs = core.nowMs();
+    if (next == UpstreamState.DISCONNECTED) {
+      socket = null;
+    }
   }
 
-  /** Commands sent and not answered. */
-  public int awaited() {
-    return sent + waits.size();
+  /** Returns whether commands are waiting because no master accepts them. */
+  boolean isWaitingForMaster() {
+    return !state.hasValidHandshake() && needsTick();
   }
 
-  /** Commands that wait to be sent. */
-  public int unsent() {
-    return queue.size() - sent;
+  /** Returns the number of commands sent and not yet answered, including blocked commands. */
+  public int inFlightCount() {
+    return sentCount + waits.size();
   }
 
-  private boolean blocked() {
-    return state != State.READY || stalled;
+  /** Returns the number of commands waiting to be sent. */
+  public int unsentCount() {
+    return queue.size() - sentCount;
   }
 
-  /** Appends a command; it is sent at the end of the loop iteration, or parked. */
+  private boolean isParking() {
+    return state != UpstreamState.READY;
+  }
+
+  /**
+   * Queues a client's command, or fails it if it must be parked and the parking limit is reached.
+   */
   public void add(Pending pending, byte[] bytes, int offset, int length) {
     add(pending, pending.client.preface(), bytes, offset, length);
   }
 
   /**
-   * The same of one that is already known to need a preface.
+   * Queues a client's command with an explicit preface.
    *
-   * @param preface what the shard must hear right before it; null for nothing
+   * @param preface the key tracking request to send directly before the command, or null
    */
   public void add(Pending pending, byte[] preface, byte[] bytes, int offset, int length) {
-    int all = preface == null ? length : preface.length + length;
-    if (blocked() && !parking.tryEnter(all + pending.longBytes)) {
+    int totalBytes = preface == null ? length : preface.length + length;
+    if (isParking() && !parking.tryEnter(totalBytes + pending.longBytes)) {
       core.fail(pending, LaneErrors.parkingFull(shard.name(), core.parking().bytes()));
       return;
     }
@@ -180,138 +195,143 @@ public final class ShardLane implements SocketOwner, WaitPlace {
       pending.client.written().add(shard);
     }
     if (preface == null) {
-      log.store(pending, bytes, offset, length);
+      sendLog.store(pending, bytes, offset, length);
     } else {
-      log.store(pending, preface, bytes, offset, length);
-      tracks = true;
+      sendLog.store(pending, preface, bytes, offset, length);
+      hasTrackedKeys = true;
     }
-    usedMs = core.nowMs();
-    pending.sinceMs = usedMs;
+    lastUsedMs = core.nowMs();
+    pending.sinceMs = lastUsedMs;
     queue.addLast(pending);
     core.dirty(this);
   }
 
-  /** Hands a command on that waited here. */
-  public void pass(Pending pending, ShardLane to) {
-    log.move(pending, to.log);
-    to.take(pending, tracks);
+  /** Moves a command that was taken out of this queue to another connection. */
+  public void transfer(Pending pending, ShardLane to) {
+    sendLog.move(pending, to.sendLog);
+    to.acceptTransfer(pending, hasTrackedKeys);
   }
 
-  private void take(Pending pending, boolean isTracked) {
+  private void acceptTransfer(Pending pending, boolean isTracked) {
     if (pending.isWrite()) {
       pending.client.written().add(shard);
     }
     if (pending.mayWaitForKeys()) {
       pending.client.mayWaitAt(this);
     }
-    tracks |= isTracked;
-    takeBack(pending);
+    hasTrackedKeys |= isTracked;
+    requeue(pending);
   }
 
-  /** Goes on with a command that has waited here. */
-  void takeBack(Pending pending) {
-    if (blocked()) {
+  /** Queues a command that was accepted earlier. The parking size limit does not apply. */
+  void requeue(Pending pending) {
+    if (isParking()) {
       parking.enter(pending.requestBytes());
     }
     queue.addLast(pending);
     core.dirty(this);
   }
 
-  /** A command that waited for keys here is to go on, here or elsewhere. */
-  void askAgain(Pending waited, byte[] request, int blockReplies) {
-    Pending again = core.pool().take(waited.client, waited.kind);
-    again.gather = (part, bytes, from, to) -> core.answer(waited, bytes, from, to);
-    again.whole = waited;
-    again.waitId = waited.waitId;
-    again.db = waited.db;
-    again.sinceMs = core.nowMs();
-    log.store(again, request, 0, request.length);
-    again.blockReplies = blockReplies;
-    if (core.isAtHome(this, again.commands())) {
-      takeBack(again);
+  /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
+  void retryBlockedCommand(Pending blocked, byte[] request, int blockReplies) {
+    Pending resent = core.pool().take(blocked.client, blocked.kind);
+    resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
+    resent.whole = blocked;
+    resent.waitId = blocked.waitId;
+    resent.db = blocked.db;
+    resent.sinceMs = core.nowMs();
+    sendLog.store(resent, request, 0, request.length);
+    resent.blockReplies = blockReplies;
+    if (core.isAtHome(this, resent.commands())) {
+      requeue(resent);
     } else {
-      core.sendHome(this, again);
+      core.sendHome(this, resent);
     }
   }
 
-  /** Forgets a command that waited here, to be answered otherwise. */
+  /** Frees the stored request of a command that will not be sent from this connection again. */
   public void release(Pending pending) {
-    log.release(pending);
+    sendLog.release(pending);
   }
 
-  /** Sends what may be sent. Writes of unknown fate want a connection, too: it ends their wait. */
+  /**
+   * Sends queued commands if the state allows it, or starts a handshake. Writes with an unknown
+   * outcome also trigger a reconnect, because their errors are held until a master is known.
+   */
   public void flush() {
-    if (queue.size() == sent && (state != State.DOWN || fates.isEmpty())) {
+    if (queue.size() == sentCount && (state != UpstreamState.DISCONNECTED || recovery.isEmpty())) {
       return;
     }
-    if (state == State.DOWN || state == State.REFUSED && sent == 0) {
+    if (state.needsHandshake() && sentCount == 0) {
       connectIfDue();
-    } else if (state == State.READY) {
-      if (sent == 0) {
-        progressMs = core.nowMs();
+    } else if (state.hasValidHandshake()) {
+      if (sentCount == 0) {
+        lastProgressMs = core.nowMs();
       }
-      if (core.nowMs() - progressMs > STALL_MS) {
+      if (core.nowMs() - lastProgressMs > STALL_MS) {
         stall();
-      } else if (urgent || LanePace.maySend(sent, unsent())) {
+      } else if (hasUrgentRequest || LanePace.maySend(sentCount, unsentCount())) {
         sendAll();
         parking.clear();
       }
     }
-    if (queue.size() > sent) {
+    if (queue.size() > sentCount) {
       core.scheduleTick();
     }
   }
 
   private void sendAll() {
-    db = LaneRequests.write(queue, sent, db, socket, shard);
-    sent = queue.size();
-    urgent = false;
+    db = LaneRequests.write(queue, sentCount, db, socket, shard);
+    sentCount = queue.size();
+    hasUrgentRequest = false;
     socket.flush();
   }
 
   /**
-   * Asks a connection that is idle for a sign of life, see {@link LaneProbe}; returns after how
-   * long to call again.
+   * Sends a heartbeat if the connection is idle; see {@link LaneProbe}.
+   *
+   * @return the delay in milliseconds until the next call
    */
   long probe() {
-    long pauseMs = LaneProbe.pauseMs(core.nowMs() - usedMs);
-    if (state == State.READY && queue.size() == 0 && core.nowMs() - progressMs >= pauseMs) {
-      ask(Kind.PROBE, LaneProbe.PING);
+    long pauseMs = LaneProbe.pauseMs(core.nowMs() - lastUsedMs);
+    long silentMs = core.nowMs() - lastProgressMs;
+    if (state.hasValidHandshake() && queue.size() == 0 && silentMs >= pauseMs) {
+      addInternal(Kind.PROBE, LaneProbe.PING);
     }
     return pauseMs;
   }
 
-  /** Connects before there is a command; answers whether the connection stands. */
+  /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
   boolean connect() {
-    if ((state == State.DOWN || state == State.REFUSED) && queue.size() == 0) {
-      ask(Kind.PROBE, LaneProbe.PING);
+    if (state.needsHandshake() && queue.size() == 0) {
+      addInternal(Kind.PROBE, LaneProbe.PING);
     }
-    return state == State.READY;
+    return state.hasValidHandshake();
   }
 
-  /** Appends a request of the proxy's own. */
-  public void ask(Kind kind, byte[] request) {
-    if (kind == Kind.SCRIPT && blocked() && !parking.tryEnter(request.length)) {
+  /** Queues a request from the proxy itself. Its reply is discarded. */
+  public void addInternal(Kind kind, byte[] request) {
+    if (kind == Kind.SCRIPT && isParking() && !parking.tryEnter(request.length)) {
       return;
     }
-    Pending own = core.pool().take(null, kind);
-    log.store(own, request, 0, request.length);
-    own.db = db;
-    own.sinceMs = core.nowMs();
-    queue.addLast(own);
-    urgent |= kind == Kind.UNBLOCK;
+    Pending internal = core.pool().take(null, kind);
+    sendLog.store(internal, request, 0, request.length);
+    internal.db = db;
+    internal.sinceMs = core.nowMs();
+    queue.addLast(internal);
+    hasUrgentRequest |= kind == Kind.UNBLOCK;
     core.dirty(this);
   }
 
-  /** The shard is to remember something for this connection. */
-  public void tracks() {
-    tracks = true;
+  /** Records that the master will track keys on this connection for client-side caching. */
+  public void markTracking() {
+    hasTrackedKeys = true;
   }
 
-  /** Appends such a request if there is a connection; without one the shard need not hear it. */
-  public void tell(byte[] request) {
-    if (state == State.READY) {
-      ask(Kind.PROBE, request);
+  /** Queues a request from the proxy itself, or drops it if there is no valid handshake. */
+  public void addInternalIfConnected(byte[] request) {
+    if (state.hasValidHandshake()) {
+      addInternal(Kind.PROBE, request);
     }
   }
 
@@ -322,26 +342,28 @@ public final class ShardLane implements SocketOwner, WaitPlace {
 
   @Override
   public void endWait(long id) {
-    ask(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.UNBLOCK, id));
+    addInternal(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.UNBLOCK, id));
   }
 
-  /** A client is gone. */
-  void forgetWaits(Asker gone) {
-    waits.forget(gone);
+  /** Cancels the blocked commands of a client that has disconnected. */
+  void cancelWaits(Asker client) {
+    waits.forget(client);
   }
 
   private void stall() {
-    if (!stalled) {
-      stalled = true;
+    if (state == UpstreamState.READY) {
+      transitionTo(UpstreamState.STALLED);
       recountParking();
     }
   }
 
   @Override
   public void onProgress() {
-    progressMs = core.nowMs();
-    stalled = false;
-    if (queue.size() > sent) {
+    lastProgressMs = core.nowMs();
+    if (state == UpstreamState.STALLED) {
+      transitionTo(UpstreamState.READY);
+    }
+    if (queue.size() > sentCount) {
       core.dirty(this);
     }
   }
@@ -355,7 +377,7 @@ public final class ShardLane implements SocketOwner, WaitPlace {
       }
       return true;
     }
-    if (sent == 0) {
+    if (sentCount == 0) {
       return false;
     }
     Pending pending = queue.get(0);
@@ -365,49 +387,51 @@ public final class ShardLane implements SocketOwner, WaitPlace {
       return true;
     }
     queue.removeFirst();
-    sent--;
+    sentCount--;
     if (type == '-'
         && (LaneErrors.isRefusal(bytes, from, to)
             || pending.refused && LaneErrors.isExecAbort(bytes, from, to))) {
-      refused(pending);
+      onRefused(pending);
     } else if (type == '-' && LaneErrors.isElsewhere(bytes, from, to)) {
-      strays.lacks(pending, LackedKeys.in(bytes, from, to));
-      refused(pending);
+      misrouted.lacks(pending, LackedKeys.in(bytes, from, to));
+      onRefused(pending);
     } else if (type == '-' && LaneErrors.isLocked(bytes, from, to)) {
-      strays.locked(pending, LaneErrors.lockedKeys(bytes, from, to));
-      refused(pending);
+      misrouted.locked(pending, LaneErrors.lockedKeys(bytes, from, to));
+      onRefused(pending);
     } else {
       deliver(pending, bytes, from, to);
     }
-    endIfAnswered();
+    advanceIfAllAnswered();
     return true;
   }
 
-  private void refused(Pending pending) {
-    fates.refused(pending);
-    state = state == State.LEAVING ? state : State.REFUSED;
+  private void onRefused(Pending pending) {
+    recovery.refused(pending);
+    if (state != UpstreamState.REFUSED && state != UpstreamState.DRAINING) {
+      transitionTo(UpstreamState.REFUSED);
+    }
   }
 
-  /** What was in flight when the lane was refused, or its master replaced, has its answers. */
-  private void endIfAnswered() {
-    if (sent == 0 && state == State.REFUSED) {
-      holdRefused();
-    } else if (sent == 0 && state == State.LEAVING) {
-      leave();
+  /** Continues from REFUSED or DRAINING once no sent command awaits a reply. */
+  private void advanceIfAllAnswered() {
+    if (sentCount == 0 && state == UpstreamState.REFUSED) {
+      requeueRefused();
+    } else if (sentCount == 0 && state == UpstreamState.DRAINING) {
+      abandonSocket();
     }
   }
 
   @Override
   public boolean onReply(PagedBytes reply) {
-    Pending pending = sent == 0 ? null : queue.get(0);
+    Pending pending = sentCount == 0 ? null : queue.get(0);
     if (pending == null || !pending.isPlain()) {
       return SocketOwner.super.onReply(reply);
     }
     queue.removeFirst();
-    sent--;
-    log.release(pending);
+    sentCount--;
+    sendLog.release(pending);
     pending.client.onReply(pending, reply);
-    endIfAnswered();
+    advanceIfAllAnswered();
     return true;
   }
 
@@ -418,21 +442,22 @@ public final class ShardLane implements SocketOwner, WaitPlace {
           return;
         }
       }
-      case WATCH -> watchAnswered |= bytes[from] != '-';
+      case WATCH -> watchAcknowledged |= bytes[from] != '-';
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
-    log.release(pending);
+    sendLog.release(pending);
     core.answer(pending, bytes, from, to);
   }
 
   /**
-   * All replies of a connection that refused commands are there. It stays: a master without a lease
-   * for a moment still has what was written to it, so a later WAIT can confirm that.
+   * Puts refused commands back at the head of the queue and schedules a new handshake. The socket
+   * stays open: a master that briefly lost its lease still has the earlier writes, so a later WAIT
+   * can confirm them.
    */
-  private void holdRefused() {
-    boolean isSoundMaster = strays.areFromHealthyMaster();
-    queue = strays.takeOut(fates.again(queue));
-    if (shard.target().equals(greeted) && !isSoundMaster) {
+  private void requeueRefused() {
+    boolean isMasterHealthy = misrouted.areFromHealthyMaster();
+    queue = misrouted.takeOut(recovery.again(queue));
+    if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
       retry.refused(core.nowMs());
     } else {
       retry.atOnce();
@@ -440,13 +465,13 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     }
     recountParking();
     core.scheduleTick();
-    fates.answerEnded();
-    strays.send();
+    recovery.answerEnded();
+    misrouted.send();
   }
 
   @Override
   public void onStillRefused(ShardSocket which) {
-    if (which != socket || state != State.CONNECTING) {
+    if (which != socket || !state.isHandshaking()) {
       return;
     }
     if (!retry.stillRefused(core.nowMs())) {
@@ -454,8 +479,8 @@ public final class ShardLane implements SocketOwner, WaitPlace {
       which.close();
       return;
     }
-    state = State.REFUSED;
-    if (!shard.target().equals(greeted)) {
+    requireNewHandshake();
+    if (!shard.target().equals(handshakeTarget)) {
       retry.atOnce();
       core.dirty(this);
     }
@@ -464,36 +489,38 @@ public final class ShardLane implements SocketOwner, WaitPlace {
 
   @Override
   public void onReady(ShardSocket which) {
-    if (which != socket || state != State.CONNECTING) {
+    if (which != socket || !state.isHandshaking()) {
       which.close();
       return;
     }
-    if (!shard.target().equals(greeted)) {
-      state = State.REFUSED;
+    if (!shard.target().equals(handshakeTarget)) {
+      requireNewHandshake();
       retry.atOnce();
       core.dirty(this);
       return;
     }
-    state = State.READY;
-    established = true;
+    transitionTo(UpstreamState.READY);
     db = 0;
-    stalled = false;
     retry.succeeded();
-    progressMs = core.nowMs();
-    fates.resolveUnknown();
+    lastProgressMs = core.nowMs();
+    recovery.resolveUnknown();
     core.connected(this);
     core.dirty(this);
   }
 
+  /** Ends a handshake that did not make the connection ready. The socket stays open. */
+  private void requireNewHandshake() {
+    transitionTo(state.isEstablished() ? UpstreamState.REFUSED : UpstreamState.CONNECT_RETRY);
+  }
+
   @Override
   public void onConnectFailed(ShardSocket which) {
-    if (which == socket && state == State.CONNECTING) {
-      if (established) {
+    if (which == socket && state.isHandshaking()) {
+      if (state.isEstablished()) {
         shard.generation++;
-        lose();
+        onDisconnected();
       } else {
-        state = State.DOWN;
-        socket = null;
+        transitionTo(UpstreamState.DISCONNECTED);
       }
       if (greeting.refusal() != null) {
         failAll(greeting.refusal());
@@ -507,95 +534,106 @@ public final class ShardLane implements SocketOwner, WaitPlace {
   public void onSocketLost(ShardSocket which) {
     if (which == socket && socket != null) {
       shard.generation++;
-      lose();
+      onDisconnected();
       retry.atOnce();
       core.dirty(this);
       core.scheduleTick();
     }
   }
 
-  /** The master was appointed anew, and answers what is in flight, if only by refusing it. */
+  /**
+   * Handles a new epoch with the same master. An established socket stays open and repeats the
+   * handshake after the master has answered or refused the commands in flight.
+   */
   void onNewEpoch() {
-    // It may not have heard of that yet, and will in a moment.
+    // The master may learn of the epoch after the proxy does, so restart the backoff.
     retry.succeeded();
-    if (state == State.DOWN || state == State.CONNECTING && !established) {
-      leave();
-    } else if (state == State.READY) {
-      state = State.REFUSED;
-      recountParking();
-      endIfAnswered();
-    } else if (state == State.REFUSED) {
-      retry.atOnce();
-      core.dirty(this);
+    switch (state) {
+      case DISCONNECTED, CONNECTING -> abandonSocket();
+      case READY, STALLED -> {
+        transitionTo(UpstreamState.REFUSED);
+        recountParking();
+        advanceIfAllAnswered();
+      }
+      case REFUSED, CONNECT_RETRY -> {
+        retry.atOnce();
+        core.dirty(this);
+      }
+      // onReady detects an outdated handshake, and a draining socket is about to close.
+      case REHANDSHAKING, DRAINING -> {}
     }
   }
 
-  /** What waits here, or is refused yet, may be for keys that another shard has now. */
+  /**
+   * Reroutes waiting commands whose slots have moved to another shard. If commands are in flight,
+   * rerouting waits for their replies, to preserve the order of commands.
+   */
   void onSlotsLeft() {
-    strays.expect();
+    misrouted.expect();
     waits.onSlotsLeft();
-    fates.holdClients();
+    recovery.holdClients();
     for (int i = 0; i < queue.size(); i++) {
       LaneStrays.holdClient(queue.get(i));
     }
-    if (sent == 0) {
-      queue = strays.takeOut(queue);
+    if (sentCount == 0) {
+      queue = misrouted.takeOut(queue);
       recountParking();
-      strays.send();
-    } else if (state == State.READY) {
+      misrouted.send();
+    } else if (state.hasValidHandshake()) {
       onNewEpoch();
     }
   }
 
-  /** The shard is gone: the lane ends when what is in flight is answered. */
+  /** Handles the removal of the shard: drains the socket, then fails the remaining commands. */
   void retire(String error) {
-    farewell = error;
-    onTarget();
+    shardRemovedError = error;
+    onMasterChanged();
   }
 
   /**
-   * Another master was appointed. One that hands over has answered what it executed, but its
-   * answers may still be on their way.
+   * Handles a change of master. If the old master is responsive, the socket drains first, because
+   * after a handover the replies to executed commands may still be in transit.
    */
-  void onTarget() {
-    boolean heard = !stalled && core.nowMs() - progressMs <= STALL_MS;
-    if (sent > 0 && heard && state != State.LEAVING) {
-      state = State.LEAVING;
-      leavingSinceMs = core.nowMs();
+  void onMasterChanged() {
+    boolean responsive =
+        state != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
+    if (sentCount > 0 && responsive && state != UpstreamState.DRAINING) {
+      transitionTo(UpstreamState.DRAINING);
       recountParking();
       core.scheduleTick();
     } else {
-      leave();
+      abandonSocket();
     }
   }
 
-  private void leave() {
-    if (farewell != null) {
-      close(farewell);
+  /** Closes the socket and schedules an immediate reconnect, unless the shard was removed. */
+  private void abandonSocket() {
+    if (shardRemovedError != null) {
+      close(shardRemovedError);
       return;
     }
     ShardSocket old = socket;
-    if (state != State.DOWN) {
-      lose();
+    if (state != UpstreamState.DISCONNECTED) {
+      onDisconnected();
     }
     if (old != null) {
       old.close();
     }
-    fates.resolveUnknown();
+    recovery.resolveUnknown();
     retry.succeeded();
     retry.atOnce();
     core.dirty(this);
     core.scheduleTick();
   }
 
-  /** Everything that waits is refused and the connection closed: nobody will need this lane. */
+  /** Closes the socket and fails all queued commands with the given error. */
   void close(String error) {
     ShardSocket old = socket;
-    lose();
+    onDisconnected();
     if (old != null) {
       old.close();
     }
-    fates.resolveUnknown();
+    recovery.resolveUnknown();
     failAll(error);
   }
 
@@ -606,101 +644,98 @@ public final class ShardLane implements SocketOwner, WaitPlace {
     recountParking();
   }
 
-  /** Decides the fate of every command that was sent; the connection is gone. */
-  private void lose() {
-    queue = strays.takeOut(fates.decide(queue, sent));
-    sent = 0;
-    state = State.DOWN;
-    socket = null;
-    stalled = false;
-    if (established) {
-      established = false;
+  /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
+  private void onDisconnected() {
+    queue = misrouted.takeOut(recovery.decide(queue, sentCount));
+    sentCount = 0;
+    boolean wasEstablished = state.isEstablished();
+    transitionTo(UpstreamState.DISCONNECTED);
+    if (wasEstablished) {
       waits.lost();
-      if (tracks) {
-        tracks = false;
+      if (hasTrackedKeys) {
+        hasTrackedKeys = false;
         core.lost();
       }
-      watchBroken |= watchAnswered;
+      watchBroken |= watchAcknowledged;
     }
     recountParking();
-    fates.answerEnded();
-    strays.send();
+    recovery.answerEnded();
+    misrouted.send();
   }
 
-  /** Time passed: connects, gives up what waited too long. Called while {@link #needsTick}. */
+  /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     long timeoutMs = core.parking().timeoutMs();
-    if (state == State.CONNECTING && core.nowMs() - connectingSinceMs > CONNECT_TIMEOUT_MS) {
+    if (state.isHandshaking() && core.nowMs() - stateSinceMs > CONNECT_TIMEOUT_MS) {
       ShardSocket old = socket;
       onConnectFailed(old);
       old.close();
     }
-    if (state == State.LEAVING && core.nowMs() - leavingSinceMs >= LAST_ANSWERS_MS) {
-      leave();
+    if (state == UpstreamState.DRAINING && core.nowMs() - stateSinceMs >= DRAIN_TIMEOUT_MS) {
+      abandonSocket();
     }
     for (Pending expired = takeExpired(); expired != null; expired = takeExpired()) {
       fail(expired, LaneErrors.parkedTooLong(shard.name(), timeoutMs));
     }
-    fates.expireUnknown(timeoutMs);
+    recovery.expireUnknown(timeoutMs);
     flush();
   }
 
   private Pending takeExpired() {
-    return blocked() ? parking.takeExpired(queue, sent, core.nowMs()) : null;
+    return isParking() ? parking.takeExpired(queue, sentCount, core.nowMs()) : null;
   }
 
   boolean needsTick() {
-    return queue.size() > sent || !fates.isEmpty() || state == State.LEAVING;
+    return queue.size() > sentCount || !recovery.isEmpty() || state == UpstreamState.DRAINING;
   }
 
   private void fail(Pending pending, String error) {
-    log.release(pending);
+    sendLog.release(pending);
     core.fail(pending, error);
   }
 
   private void connectIfDue() {
-    if (farewell != null) {
-      close(farewell);
+    if (shardRemovedError != null) {
+      close(shardRemovedError);
     } else if (shard.target() != null && retry.isDue(core.nowMs())) {
-      connectingSinceMs = core.nowMs();
-      greeted = shard.target();
-      if (state == State.REFUSED) {
-        socket.shakeHands();
-      } else {
+      handshakeTarget = shard.target();
+      if (state == UpstreamState.DISCONNECTED) {
         socket = core.connect(this);
+      } else {
+        socket.shakeHands();
       }
-      state = State.CONNECTING;
+      transitionTo(state.isEstablished() ? UpstreamState.REHANDSHAKING : UpstreamState.CONNECTING);
     }
   }
 
   private void recountParking() {
-    if (blocked()) {
-      parking.recount(queue, sent);
+    if (isParking()) {
+      parking.recount(queue, sentCount);
     } else {
       parking.clear();
     }
   }
 
-  /** The shard may not hear of changes any more to what clients have read over this lane. */
-  void forgetReads() {
-    if (tracks) {
+  /** Invalidates all client-side caches if keys were tracked on this connection. */
+  void invalidateClientCaches() {
+    if (hasTrackedKeys) {
       core.lost();
     }
   }
 
-  /** Whether keys that a client watches over this lane may have changed unseen. */
+  /** Returns whether keys watched on this connection may have changed undetected. */
   public boolean watchBroken() {
     return watchBroken;
   }
 
-  /** Keys that a client watches over this lane may be another shard's now. */
+  /** Records that keys watched on this connection may have moved to another shard. */
   void breakWatch() {
     watchBroken = true;
   }
 
-  /** The client that watched keys is done. */
-  void forgetWatch() {
-    watchAnswered = false;
+  /** Clears the WATCH status when the client returns this connection. */
+  void resetWatch() {
+    watchAcknowledged = false;
     watchBroken = false;
   }
 }

@@ -80,10 +80,10 @@ public final class ShardState {
     }
     generation++;
     for (ShardLane lane : shared) {
-      lane.onTarget();
+      lane.onMasterChanged();
     }
     for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
-      lane.onTarget();
+      lane.onMasterChanged();
     }
     subscriptions.onTarget();
   }
@@ -185,7 +185,7 @@ public final class ShardState {
   /** The client watches nothing any more and all of its commands on this lane are answered. */
   public void giveWatchLane(ShardLane lane) {
     boolean isClean = !lane.watchBroken();
-    lane.forgetWatch();
+    lane.resetWatch();
     if (isClean && idleWatchLanes.size() < MAX_IDLE_WATCH_LANES) {
       idleWatchLanes.add(lane);
     } else {
@@ -203,10 +203,10 @@ public final class ShardState {
   int load() {
     int load = 0;
     for (ShardLane lane : shared) {
-      load += lane.awaited() + lane.unsent();
+      load += lane.inFlightCount() + lane.unsentCount();
     }
     for (ShardLane lane : watchLanes) {
-      load += lane.awaited() + lane.unsent();
+      load += lane.inFlightCount() + lane.unsentCount();
     }
     return load;
   }
@@ -214,31 +214,27 @@ public final class ShardState {
   /** Whether commands wait because no master takes them. */
   public boolean awaitsMaster() {
     for (ShardLane lane : shared) {
-      if (awaitsMaster(lane)) {
+      if (lane.isWaitingForMaster()) {
         return true;
       }
     }
-    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(ShardState::awaitsMaster);
-  }
-
-  private static boolean awaitsMaster(ShardLane lane) {
-    return lane.state() != ShardLane.State.READY && lane.needsTick();
+    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(ShardLane::isWaitingForMaster);
   }
 
   /** Says something on every connection that there is. */
   public void tell(byte[] request) {
     for (ShardLane lane : shared) {
-      lane.tell(request);
+      lane.addInternalIfConnected(request);
     }
     for (ShardLane lane : watchLanes) {
-      lane.tell(request);
+      lane.addInternalIfConnected(request);
     }
   }
 
   /** A client is gone, and waits for nothing any more. */
   public void forgetWaits(Asker gone) {
     for (ShardLane lane : shared) {
-      lane.forgetWaits(gone);
+      lane.cancelWaits(gone);
     }
   }
 

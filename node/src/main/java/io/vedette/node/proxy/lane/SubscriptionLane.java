@@ -21,6 +21,12 @@ import java.util.Set;
  * <p>Messages come as push frames of RESP3, so that they are told from errors.
  */
 public final class SubscriptionLane implements SocketOwner {
+  private enum State {
+    DOWN,
+    CONNECTING,
+    READY
+  }
+
   private record Key(ChannelKind kind, ChannelName name) {}
 
   /** What is known of a name: it is wanted, or its last confirmations are still to come. */
@@ -52,7 +58,7 @@ public final class SubscriptionLane implements SocketOwner {
 
   private final Confirmations confirmations = new Confirmations();
   private final LaneRetry retry = new LaneRetry();
-  private ShardLane.State state = ShardLane.State.DOWN;
+  private State state = State.DOWN;
   private ShardSocket socket;
   private long connectingSinceMs;
 
@@ -134,16 +140,16 @@ public final class SubscriptionLane implements SocketOwner {
 
   /** Whether the shard knows all that is wanted, or cannot be told soon. */
   public boolean isSettled() {
-    return state == ShardLane.State.READY
+    return state == State.READY
         ? confirmations.areAll()
-        : wishes.isEmpty() || state == ShardLane.State.DOWN && !retry.isDue(core.nowMs());
+        : wishes.isEmpty() || state == State.DOWN && !retry.isDue(core.nowMs());
   }
 
   /** Does something as soon as that is so of all that is wanted by now. */
   public void onceSettled(Runnable task) {
     if (isSettled()) {
       task.run();
-    } else if (state == ShardLane.State.READY) {
+    } else if (state == State.READY) {
       confirmations.afterAll(task);
     } else {
       confirmations.afterNext(task);
@@ -186,14 +192,14 @@ public final class SubscriptionLane implements SocketOwner {
 
   /** Ends a loop iteration: connects if there is a reason to, and sends what has gathered. */
   public void flush() {
-    if (state == ShardLane.State.DOWN && wishes.isEmpty()) {
+    if (state == State.DOWN && wishes.isEmpty()) {
       confirmations.end();
-    } else if (state == ShardLane.State.DOWN) {
+    } else if (state == State.DOWN) {
       connectIfDue();
       core.scheduleTick();
-    } else if (state == ShardLane.State.READY && mustGreet) {
+    } else if (state == State.READY && mustGreet) {
       greet();
-    } else if (state == ShardLane.State.READY) {
+    } else if (state == State.READY) {
       tellHearers();
       if (!outgoing.isEmpty()) {
         socket.write(outgoing.bytes(), 0, outgoing.size());
@@ -209,7 +215,7 @@ public final class SubscriptionLane implements SocketOwner {
     boolean isAnswered = countsToCome + confirmations.missing() - refused - unsent == 0;
     if (isAnswered && retry.isDue(core.nowMs())) {
       mustGreet = false;
-      state = ShardLane.State.CONNECTING;
+      state = State.CONNECTING;
       connectingSinceMs = core.nowMs();
       socket.shakeHands();
     }
@@ -218,7 +224,7 @@ public final class SubscriptionLane implements SocketOwner {
 
   private void connectIfDue() {
     if (shard.target() != null && retry.isDue(core.nowMs())) {
-      state = ShardLane.State.CONNECTING;
+      state = State.CONNECTING;
       connectingSinceMs = core.nowMs();
       socket = core.connect(this);
     }
@@ -226,14 +232,14 @@ public final class SubscriptionLane implements SocketOwner {
 
   /** Time passed; answers whether it wants to be told again. */
   boolean tick() {
-    if (state == ShardLane.State.CONNECTING
+    if (state == State.CONNECTING
         && core.nowMs() - connectingSinceMs > ShardLane.CONNECT_TIMEOUT_MS) {
       ShardSocket old = socket;
       onConnectFailed(old);
       old.close();
     }
     flush();
-    return (state != ShardLane.State.READY || mustGreet) && !wishes.isEmpty();
+    return (state != State.READY || mustGreet) && !wishes.isEmpty();
   }
 
   /** The master was appointed anew. */
@@ -270,7 +276,7 @@ public final class SubscriptionLane implements SocketOwner {
   }
 
   private void lose() {
-    state = ShardLane.State.DOWN;
+    state = State.DOWN;
     socket = null;
     outgoing.clear();
     recounted.clear();
@@ -290,11 +296,11 @@ public final class SubscriptionLane implements SocketOwner {
 
   @Override
   public void onReady(ShardSocket which) {
-    if (which != socket || state != ShardLane.State.CONNECTING) {
+    if (which != socket || state != State.CONNECTING) {
       which.close();
       return;
     }
-    state = ShardLane.State.READY;
+    state = State.READY;
     if (!isKnown) {
       isKnown = true;
       wishes.forEach((key, wish) -> subscribe(key.kind, key.name, wish));
@@ -325,10 +331,10 @@ public final class SubscriptionLane implements SocketOwner {
 
   @Override
   public void onStillRefused(ShardSocket which) {
-    if (which != socket || state != ShardLane.State.CONNECTING) {
+    if (which != socket || state != State.CONNECTING) {
       return;
     }
-    state = ShardLane.State.READY;
+    state = State.READY;
     mustGreet = true;
     if (!retry.stillRefused(core.nowMs())) {
       onSocketLost(which);
@@ -339,7 +345,7 @@ public final class SubscriptionLane implements SocketOwner {
 
   @Override
   public void onConnectFailed(ShardSocket which) {
-    if (which == socket && state == ShardLane.State.CONNECTING) {
+    if (which == socket && state == State.CONNECTING) {
       lose();
       retry.failed(core.nowMs());
       core.scheduleTick();

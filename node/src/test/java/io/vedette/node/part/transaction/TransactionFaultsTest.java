@@ -180,7 +180,7 @@ class TransactionFaultsTest {
     prepareOnShardB("MULTI", "INCR a", "RPUSH b job", "EXEC");
     other.send("BLPOP b 0");
     rig.call(rig.proxies.getFirst().client(), "GET {b}x", "GET {b}y");
-    other.session.onEnded();
+    other.session.onInputEnded();
     finish(client);
     finish(other);
 

@@ -158,7 +158,7 @@ class MultiShardWaitsTest {
   void whoSendsNothingMoreGetsWhatIsThereAndDoesNotWait() {
     client.send("BLPOP foo bar 0");
     proxy.accept();
-    client.session.onEnded();
+    client.session.onInputEnded();
     client.session.closeAfterReplies();
     proxy.link(0).reply("+WAITING");
     proxy.link(1).reply(":1");
@@ -166,7 +166,7 @@ class MultiShardWaitsTest {
     assertThat(client.replies()).isEqualTo("*2|$3|foo|$1|a");
     proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
     ProxyHarness.FakeClient late = proxy.client().send("BLPOP foo bar 0");
-    late.session.onEnded();
+    late.session.onInputEnded();
     late.session.closeAfterReplies();
     proxy.link(0).received();
     proxy.link(0).reply("+WAITING");

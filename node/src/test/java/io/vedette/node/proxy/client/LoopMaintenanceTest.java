@@ -82,6 +82,7 @@ class LoopMaintenanceTest {
     pass(50);
     proxy.core.maintenance().close();
     assertThat(client.replies()).isEqualTo(BEGIN + "|" + END);
-    assertThat(Belongings.of(client.session.pack().toBytes()).hearsOfMaintenance()).isTrue();
+    byte[] snapshot = Belongings.capture(client.session).toBytes();
+    assertThat(Belongings.of(snapshot).hearsOfMaintenance()).isTrue();
   }
 }

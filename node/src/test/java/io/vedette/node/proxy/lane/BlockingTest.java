@@ -97,7 +97,7 @@ class BlockingTest {
   void nobodyWaitsForAClientThatSendsNothingMore() {
     client.send("GET foo", "BLPOP foo 0");
     proxy.accept();
-    client.session.onEnded();
+    client.session.onInputEnded();
     client.session.closeAfterReplies();
     proxy.iterate();
     assertThat(proxy.link(1).received()).endsWith("BLPOP foo 0, VEDETTE UNBLOCK 1");
@@ -112,7 +112,7 @@ class BlockingTest {
     client.send("BLPOP foo 0");
     proxy.accept();
     proxy.link(1).received();
-    client.session.onEnded();
+    client.session.onInputEnded();
     client.leave();
     proxy.iterate();
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
@@ -123,7 +123,7 @@ class BlockingTest {
   @Test
   void whoSendsNothingMoreWhileItWaitsIsSentAway() {
     wait("BLPOP foo 0");
-    client.session.onEnded();
+    client.session.onInputEnded();
     proxy.iterate();
     assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 1");
     assertThat(client.replies()).isEmpty();

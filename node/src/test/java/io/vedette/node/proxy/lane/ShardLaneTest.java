@@ -152,7 +152,7 @@ class ShardLaneTest {
     client.send("SET c 3");
     assertThat(proxy.link(0).received()).isEqualTo("SET a 1, SET b 2");
     proxy.topology(topology(1, 2, 2));
-    proxy.advance(ShardLane.LAST_ANSWERS_MS);
+    proxy.advance(ShardLane.DRAIN_TIMEOUT_MS);
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("SET c 3");
     proxy.link(0).reply("+OK");

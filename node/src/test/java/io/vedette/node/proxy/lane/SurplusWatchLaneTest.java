@@ -34,7 +34,7 @@ class SurplusWatchLaneTest {
   void aNewMasterEndsASurplusConnection() {
     transactionOnSurplusConnection("GET a");
     proxy.topology(topology(1, 2, 2));
-    proxy.advance(ShardLane.LAST_ANSWERS_MS);
+    proxy.advance(ShardLane.DRAIN_TIMEOUT_MS);
     assertThat(client.replies()).isEqualTo("*-1");
     client.send("GET a");
     proxy.accept();
