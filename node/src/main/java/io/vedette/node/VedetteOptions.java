@@ -129,8 +129,8 @@ public final class VedetteOptions {
 
   private static String refusal(Directive<?> directive) {
     return "'"
-            + directive.name()
-            + "' affects the whole process and cannot be set on an embedded server; use"
-            + " 'vedette server' instead";
+        + directive.name()
+        + "' affects the whole process and cannot be set on an embedded server; use"
+        + " 'vedette server' instead";
   }
 }

@@ -159,7 +159,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Input input when core != null -> onInput(input, clockMs.getAsLong());
-      case Input early -> getContext().getLog().debug("Ignoring a message received before startup completed: {}", early);
+      case Input early ->
+          getContext()
+              .getLog()
+              .debug("Ignoring a message received before startup completed: {}", early);
       case LedgerActor.Recovered(LedgerState state) -> {
         core = new SentinelCore(config, random, state, clockMs.getAsLong());
         world.recovered(state);

@@ -349,7 +349,8 @@ public final class SentinelCore {
             });
     if (balancing.isDue(isBusy, nowMs)) {
       Optional<String> refusal = requestReshard(Resharding.SAME, nowMs);
-      out.emit(refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("rebalancing started"));
+      out.emit(
+          refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("rebalancing started"));
     }
   }
 

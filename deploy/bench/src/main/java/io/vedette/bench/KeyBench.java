@@ -95,7 +95,8 @@ public final class KeyBench {
         try (Contender vedette = scratch.vedette("keys-" + keys, limit);
             Contender redis = scratch.redis("r-keys-" + keys, limit)) {
           for (Contender server : List.of(vedette, redis)) {
-            progress.accept(String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
+            progress.accept(
+                String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
             KeyLoad.fill(server.at(), keys);
           }
           compare(vedette, redis, keys);

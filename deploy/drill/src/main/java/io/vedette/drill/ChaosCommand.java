@@ -42,8 +42,7 @@ final class ChaosCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       defaultValue = "60",
-      description =
-          "Duration of fault injection in seconds, after a short warm-up (default: 60).")
+      description = "Duration of fault injection in seconds, after a short warm-up (default: 60).")
   private int seconds;
 
   @Option(

@@ -108,8 +108,7 @@ public final class Drill {
     ClusterView before = latest.get();
     if (!before.missing().isEmpty()) {
       throw new ClusterException(
-          "the cluster is not ready for a drill: "
-              + before.missing().getFirst());
+          "the cluster is not ready for a drill: " + before.missing().getFirst());
     }
     if (options.shard() >= before.shards().size()) {
       throw new ClusterException(
@@ -123,8 +122,9 @@ public final class Drill {
         before
             .proxy()
             .orElseThrow(
-                () -> new ClusterException(
-                    "the drill needs a proxy, but the cluster has no known proxy"));
+                () ->
+                    new ClusterException(
+                        "the drill needs a proxy, but the cluster has no known proxy"));
     try {
       return run(before, target, proxy);
     } catch (IOException e) {

@@ -66,8 +66,10 @@ public final class MasterDrillCommand implements Callable<Integer> {
       completionCandidates = Faults.class)
   private String fault;
 
-  @Option(names = "--shard", defaultValue = "0", description =
-      "Number of the shard whose master is affected (default: 0).")
+  @Option(
+      names = "--shard",
+      defaultValue = "0",
+      description = "Number of the shard whose master is affected (default: 0).")
   private int shard;
 
   @Option(
@@ -77,8 +79,10 @@ public final class MasterDrillCommand implements Callable<Integer> {
       description = "Writes per second (default: 1000).")
   private int rate;
 
-  @Option(names = "--seconds", defaultValue = "9", description =
-      "Duration of the load in seconds (default: 9).")
+  @Option(
+      names = "--seconds",
+      defaultValue = "9",
+      description = "Duration of the load in seconds (default: 9).")
   private int seconds;
 
   @Option(

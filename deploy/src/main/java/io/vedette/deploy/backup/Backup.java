@@ -45,8 +45,7 @@ public final class Backup {
     Files.createDirectories(folder);
     if (Files.exists(folder.resolve(BackupManifest.NAME))) {
       throw new BackupException(
-          folder
-              + " already contains a backup; use a separate directory for each backup");
+          folder + " already contains a backup; use a separate directory for each backup");
     }
     List<BackupFile> files = new ArrayList<>();
     for (Source source : sources) {
@@ -127,9 +126,7 @@ public final class Backup {
     }
     if (!Sha256.end(digest).equals(file.sha256())) {
       throw new BackupException(
-          "the SHA-256 checksum of "
-              + file.name()
-              + " does not match the manifest");
+          "the SHA-256 checksum of " + file.name() + " does not match the manifest");
     }
     problem = problem == null && !reader.isComplete() ? "unexpected end of file" : problem;
     if (problem != null) {

@@ -81,8 +81,7 @@ public record BackupManifest(List<BackupFile> files) {
   private static String plainName(String name) throws BackupException {
     if (name.contains("/") || name.startsWith(".")) {
       throw new BackupException(
-          "the manifest refers to a file outside the backup directory: "
-              + name);
+          "the manifest refers to a file outside the backup directory: " + name);
     }
     return name;
   }

@@ -99,8 +99,7 @@ public final class ReplicaConnection implements Closeable {
       }
       if (line.length() > MAX_LINE_BYTES) {
         throw new IOException(
-            master
-                + " sent a reply that is not valid in the replication protocol");
+            master + " sent a reply that is not valid in the replication protocol");
       }
     }
   }

@@ -31,8 +31,9 @@ final class BackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR", description = "Backup directory.")
   private Path folder;
 
-  @Option(names = "--verify", description =
-      "Verify the backup in DIR against its checksums instead of creating one.")
+  @Option(
+      names = "--verify",
+      description = "Verify the backup in DIR against its checksums instead of creating one.")
   private boolean verify;
 
   @Option(

@@ -23,8 +23,10 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class CertificatesCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "DIR", description =
-      "Output directory, which also stores the CA.")
+  @Parameters(
+      index = "0",
+      paramLabel = "DIR",
+      description = "Output directory, which also stores the CA.")
   private Path folder;
 
   @Parameters(
@@ -54,11 +56,10 @@ final class CertificatesCommand implements Callable<Integer> {
     try {
       new HostFolders(folder, installed, Duration.ofDays(days))
           .make(hosts)
-          .forEach(made -> System.out.println(
-              made
-                  + ": copy its contents to "
-                  + installed
-                  + " on that host"));
+          .forEach(
+              made ->
+                  System.out.println(
+                      made + ": copy its contents to " + installed + " on that host"));
       System.out.println(
           "keep "
               + folder.resolve("ca.key")

@@ -60,9 +60,7 @@ public final class ClusterCommands {
     @Option(names = "--sentinels", description = "Number of sentinels (default: 3).")
     private Integer sentinels;
 
-    @Option(
-        names = "--port",
-        description = "Proxy port (default: 6379, or the next free port).")
+    @Option(names = "--port", description = "Proxy port (default: 6379, or the next free port).")
     private Integer port;
 
     @Option(
@@ -82,8 +80,7 @@ public final class ClusterCommands {
     @Option(
         names = "--timeout",
         paramLabel = "SECONDS",
-        description =
-            "Timeout in seconds (default: wait while there is progress).")
+        description = "Timeout in seconds (default: wait while there is progress).")
     private Integer timeoutSeconds;
 
     @Override
@@ -145,9 +142,7 @@ public final class ClusterCommands {
       out.println("  redis-cli -p " + proxy.port() + " set foo bar");
       state
           .members(ProcessRole.PROXY)
-          .forEach(
-              one ->
-                  out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
+          .forEach(one -> out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
       out.println("  sentinels: " + state.sentinels());
       return 0;
     }
@@ -234,7 +229,9 @@ public final class ClusterCommands {
       LocalCluster cluster = folder.cluster();
       int ended = force ? cluster.destroy() : cluster.down(System.out::println);
       System.out.println(
-          ended == 0 ? "no cluster is running in " + cluster.dir() : "stopped " + ended + " processes");
+          ended == 0
+              ? "no cluster is running in " + cluster.dir()
+              : "stopped " + ended + " processes");
       return 0;
     }
   }

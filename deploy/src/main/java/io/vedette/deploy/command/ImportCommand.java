@@ -50,8 +50,9 @@ final class ImportCommand implements Callable<Integer> {
 
   /** At most one of them. */
   private static final class Finish {
-    @Option(names = "--once", description =
-        "Exit as soon as the target is in sync (default: keep replicating).")
+    @Option(
+        names = "--once",
+        description = "Exit as soon as the target is in sync (default: keep replicating).")
     private boolean once;
 
     @Option(
@@ -71,8 +72,9 @@ final class ImportCommand implements Callable<Integer> {
           "Allow a target that is not empty. Imported keys overwrite keys with the same name.")
   private boolean replaces;
 
-  @Option(names = "--scan", description =
-      "Copy key by key with SCAN, even if the source allows replication.")
+  @Option(
+      names = "--scan",
+      description = "Copy key by key with SCAN, even if the source allows replication.")
   private boolean scans;
 
   @Option(
@@ -95,8 +97,10 @@ final class ImportCommand implements Callable<Integer> {
       description = "CA certificates for verifying the source.")
   private Path fromAuthorities;
 
-  @Option(names = "--from-cert", paramLabel = "FILE", description =
-      "Client certificate for the source.")
+  @Option(
+      names = "--from-cert",
+      paramLabel = "FILE",
+      description = "Client certificate for the source.")
   private Path fromCertificate;
 
   @Option(names = "--from-key", paramLabel = "FILE", description = "Private key for --from-cert.")
@@ -123,8 +127,10 @@ final class ImportCommand implements Callable<Integer> {
       target =
           ClusterView.look(roster)
               .proxy()
-              .orElseThrow(() -> new ClusterException(
-                  "the cluster has no known proxy; specify the target with --to HOST:PORT"));
+              .orElseThrow(
+                  () ->
+                      new ClusterException(
+                          "the cluster has no known proxy; specify the target with --to HOST:PORT"));
       access = roster.access();
     } else {
       target = address(to);

@@ -59,8 +59,9 @@ final class JoinCommand implements Callable<Integer> {
       description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
   private String database;
 
-  @Option(names = "--no-start", description =
-      "Write the configuration files, but do not start the processes.")
+  @Option(
+      names = "--no-start",
+      description = "Write the configuration files, but do not start the processes.")
   private boolean noStart;
 
   @Option(names = "--no-wait", description = "Do not wait until the processes are ready.")
@@ -81,8 +82,7 @@ final class JoinCommand implements Callable<Integer> {
     }
     ClusterState state = ClusterFolder.cluster(dir).join(Patience.whileMoving(), JoinCommand::tell);
     System.out.println(
-        state.processes().getLast().member().name()
-            + " joined; the cluster is ready");
+        state.processes().getLast().member().name() + " joined; the cluster is ready");
     return 0;
   }
 
@@ -90,8 +90,7 @@ final class JoinCommand implements Callable<Integer> {
     HostJoin join = new HostJoin(folder, database);
     Joined joined = join.write(member, Optional.ofNullable(host));
     String names = String.join(" and ", joined.names());
-    System.out.println(
-        "configured host " + joined.host() + " with " + names + " in " + folder);
+    System.out.println("configured host " + joined.host() + " with " + names + " in " + folder);
     if (noStart) {
       return 0;
     }

@@ -22,12 +22,14 @@ final class LeaveCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Node name, as shown by 'status'.")
   private String node;
 
-  @Option(names = "--cancel", description =
-      "Cancel the removal. The node keeps its remaining shard copies.")
+  @Option(
+      names = "--cancel",
+      description = "Cancel the removal. The node keeps its remaining shard copies.")
   private boolean cancels;
 
-  @Option(names = "--no-wait", description =
-      "Return immediately; use 'status' to follow the progress.")
+  @Option(
+      names = "--no-wait",
+      description = "Return immediately; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
   @Option(
@@ -55,7 +57,10 @@ final class LeaveCommand implements Callable<Integer> {
       leave.await(node);
       cluster.local().ifPresent(local -> local.remove(node));
       System.out.printf(
-          Locale.ROOT, "%s left the cluster after %.1f s%n", node, (System.nanoTime() - startNs) / 1e9);
+          Locale.ROOT,
+          "%s left the cluster after %.1f s%n",
+          node,
+          (System.nanoTime() - startNs) / 1e9);
     }
     return 0;
   }

@@ -186,8 +186,10 @@ final class LostWritesCommand implements Callable<Integer> {
       ClusterView view = ClusterView.look(roster);
       Address proxy =
           view.proxy()
-              .orElseThrow(() -> new ClusterException(
-                  "the cluster has no known proxy; specify a server with --at HOST:PORT"));
+              .orElseThrow(
+                  () ->
+                      new ClusterException(
+                          "the cluster has no known proxy; specify a server with --at HOST:PORT"));
       Map<String, Address> masters =
           view.shards().stream()
               .collect(Collectors.toMap(ShardView::name, shard -> shard.master().address()));
@@ -347,7 +349,8 @@ final class LostWritesCommand implements Callable<Integer> {
         System.out.println(count(result.played()) + " replayed");
         tell(result.left(), "skipped because the current value may be newer");
         tell(result.failed(), "rejected by the server");
-        tell(result.keyless(),
+        tell(
+            result.keyless(),
             "skipped because the command has no key; run such commands manually if needed");
         return result.left() + result.failed() + result.keyless() == 0 ? 0 : 1;
       }

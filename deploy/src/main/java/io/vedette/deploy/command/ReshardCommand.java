@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code reshard}: a running database gets more shards, or fewer. */
 @Command(
     name = "reshard",
-    description =
-        "Change the number of shards, or rebalance slots, without downtime.",
+    description = "Change the number of shards, or rebalance slots, without downtime.",
     mixinStandardHelpOptions = true)
 final class ReshardCommand implements Callable<Integer> {
   /** One of them. */
@@ -40,8 +39,9 @@ final class ReshardCommand implements Callable<Integer> {
   @ArgGroup(exclusive = true, multiplicity = "1")
   private Wish wish;
 
-  @Option(names = "--no-wait", description =
-      "Return immediately; use 'status' to follow the progress.")
+  @Option(
+      names = "--no-wait",
+      description = "Return immediately; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
   @Mixin private AnyCluster cluster;

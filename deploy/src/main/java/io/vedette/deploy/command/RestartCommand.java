@@ -32,8 +32,7 @@ final class RestartCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME",
-      description =
-          "Processes to restart, as shown by 'status': node-1, sentinel-2, proxy-1, ...")
+      description = "Processes to restart, as shown by 'status': node-1, sentinel-2, proxy-1, ...")
   private List<String> names = new ArrayList<>();
 
   @Option(names = "--all", description = "Restart all processes.")
@@ -50,8 +49,7 @@ final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (all != names.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "specify either process names or --all");
+      throw new ParameterException(spec.commandLine(), "specify either process names or --all");
     }
     LocalCluster cluster = folder.cluster();
     Patience patience =

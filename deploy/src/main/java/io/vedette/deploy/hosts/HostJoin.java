@@ -96,10 +96,7 @@ public final class HostJoin {
               .toList();
       if (alike.isEmpty()) {
         throw new ClusterException(
-            "cannot copy the "
-                + role
-                + " configuration: the cluster has no running "
-                + role);
+            "cannot copy the " + role + " configuration: the cluster has no running " + role);
       }
       String name = role + "-" + number;
       names.add(name);

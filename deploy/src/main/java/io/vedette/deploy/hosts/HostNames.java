@@ -28,15 +28,11 @@ final class HostNames {
       String host = word.strip().replaceFirst("^\\[(.*)]$", "$1");
       if (!isAddress(host) && (!host.matches(NAME) || host.matches(DIGITS))) {
         throw new ClusterException(
-            "--hosts: '"
-                + word
-                + "' is not a valid host name or IP address");
+            "--hosts: '" + word + "' is not a valid host name or IP address");
       }
       if (!known.add(isAddress(host) ? InetAddress.ofLiteral(host) : lowerCase(host))) {
         throw new ClusterException(
-            "--hosts: "
-                + host
-                + " is listed twice; each host runs one node");
+            "--hosts: " + host + " is listed twice; each host runs one node");
       }
       if (said.size() > 1 && isLocal(host)) {
         throw new ClusterException(

@@ -49,8 +49,7 @@ final class HostOverview {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("TCP PORT", "PROCESS", "FROM"));
     rows.add(List.of(text(HostPlan.PROXY_PORT), "proxy", "clients"));
-    rows.add(
-        List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, Sentinel clients"));
+    rows.add(List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, Sentinel clients"));
     rows.add(
         List.of(
             text(HostPlan.COPY_PORT) + (plan.shards() > 1 ? "-" + lastCopy : ""),

@@ -115,7 +115,8 @@ public final class Replay {
       throw new ClusterException(
           "cannot record which writes were replayed; do not run replay again, or they may"
               + " be applied twice: "
-              + e.getMessage(), e);
+              + e.getMessage(),
+          e);
     }
   }
 }

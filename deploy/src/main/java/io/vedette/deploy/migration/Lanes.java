@@ -25,10 +25,7 @@ final class Lanes implements Closeable {
     } catch (IOException e) {
       close();
       throw new ClusterException(
-          "cannot connect to the target at "
-              + database
-              + ": "
-              + e.getMessage(), e);
+          "cannot connect to the target at " + database + ": " + e.getMessage(), e);
     }
   }
 

@@ -408,7 +408,8 @@ public final class Migration implements AutoCloseable {
     long here = targetKeys().values().stream().mapToLong(Long::longValue).sum();
     if (there != here) {
       told.accept(
-          String.format(Locale.ROOT, "the source has %,d keys, but the target has %,d", there, here));
+          String.format(
+              Locale.ROOT, "the source has %,d keys, but the target has %,d", there, here));
     }
     return there == here;
   }

@@ -147,10 +147,7 @@ final class Pipeline implements CommandSink, Closeable {
     return failure != null
         ? failure
         : new ClusterException(
-            "connection to the target at "
-                + database
-                + " failed: "
-                + e.getMessage(), e);
+            "connection to the target at " + database + " failed: " + e.getMessage(), e);
   }
 
   private static ClusterException interrupted(InterruptedException e) {

@@ -59,12 +59,7 @@ final class Source implements AutoCloseable {
         if (master.size() == 2) {
           return new Address(master.get(0).text(), Integer.parseInt(master.get(1).text()));
         }
-        reason =
-            "the sentinel at "
-                + sentinel
-                + " does not monitor a master named '"
-                + name
-                + "'";
+        reason = "the sentinel at " + sentinel + " does not monitor a master named '" + name + "'";
       } catch (IOException e) {
         reason = sentinel + ": " + e.getMessage();
       }

@@ -48,12 +48,7 @@ final class SourceServer implements AutoCloseable {
   private Reply require(String... words) {
     Reply reply = ask(words);
     if (reply instanceof Reply.Failure(String message)) {
-      throw new ClusterException(
-          address
-              + " rejected "
-              + String.join(" ", words)
-              + ": "
-              + message);
+      throw new ClusterException(address + " rejected " + String.join(" ", words) + ": " + message);
     }
     return reply;
   }

@@ -51,10 +51,9 @@ public record SourceUrl(
     String path = slash < 0 ? "" : hosts.substring(slash + 1);
     if (hasSentinels == path.isEmpty()) {
       throw new ClusterException(
-          hasSentinels ? FORMS :
-              "import always copies all databases; remove /"
-                  + path
-                  + " from the URL");
+          hasSentinels
+              ? FORMS
+              : "import always copies all databases; remove /" + path + " from the URL");
     }
     int port = hasSentinels ? SENTINEL_PORT : PORT;
     return new SourceUrl(

@@ -55,10 +55,8 @@ final class Spool implements Closeable {
       write(from);
     } catch (IOException e) {
       throw new IOException(
-          "cannot buffer the replication stream in "
-              + folder
-              + " (see --spool): "
-              + e.getMessage(), e);
+          "cannot buffer the replication stream in " + folder + " (see --spool): " + e.getMessage(),
+          e);
     }
   }
 

@@ -86,7 +86,10 @@ class WebPageIT {
           Browser.contentOf("http://" + LOOPBACK + ":" + port.number() + "/", A_WHILE_MS, folder);
       assertThat(content)
           .contains(
-              "1 problem", "node node-3 is not responding", "<span>master</span>", "4.2&nbsp;kB behind")
+              "1 problem",
+              "node node-3 is not responding",
+              "<span>master</span>",
+              "4.2&nbsp;kB behind")
           .contains("Hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
           .contains("reads 1&nbsp;k/s, peak 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
           .contains("<code>SET &lt;img src=x")

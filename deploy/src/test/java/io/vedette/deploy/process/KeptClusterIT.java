@@ -56,7 +56,8 @@ class KeptClusterIT {
     node.id().signal("KILL");
     Program.Output status = run("status");
     assertThat(status.status()).as(status.text()).isEqualTo(1);
-    assertThat(succeed("up")).contains(node.member().name() + " was not running", "already", "shard-0");
+    assertThat(succeed("up"))
+        .contains(node.member().name() + " was not running", "already", "shard-0");
     assertThat(succeed("status")).doesNotContain("not ready");
   }
 

@@ -262,7 +262,8 @@ class LocalClusterIT {
       ClusterState state = other.state();
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");
       assertThat(state.processes()).noneMatch(one -> one.id().isAlive());
-      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("no cluster is running");
+      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess())
+          .contains("no cluster is running");
     }
     assertThat(Await.answersPing(cluster.proxy())).as("the other cluster stays").isTrue();
   }

@@ -86,9 +86,11 @@ public final class DatabaseSettings {
       config.change(List.of(name, value), false);
     } catch (InvalidValueException e) {
       log.accept(
-          name + " "
-                  + value
-                  + " is set for the database, but could not be applied on this node: " + e.getMessage());
+          name
+              + " "
+              + value
+              + " is set for the database, but could not be applied on this node: "
+              + e.getMessage());
     }
   }
 }

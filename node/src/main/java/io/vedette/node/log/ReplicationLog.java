@@ -347,7 +347,8 @@ public final class ReplicationLog {
    */
   public void restart(long offsetBytes) {
     if (!readers.isEmpty()) {
-      throw new IllegalStateException(readers.size() + " readers are still open; cannot restart the replication log");
+      throw new IllegalStateException(
+          readers.size() + " readers are still open; cannot restart the replication log");
     }
     keepsBacklog = true;
     begin(offsetBytes);

@@ -141,7 +141,9 @@ public final class CopyFigures implements Figures {
     if (isMaster()) {
       return number("has_lease") == 0 ? "is a master without a lease" : "";
     }
-    return text("master_link_status").equals("up") ? "" : "is not a master and has no replication link";
+    return text("master_link_status").equals("up")
+        ? ""
+        : "is not a master and has no replication link";
   }
 
   /** Commands that were called or refused. */

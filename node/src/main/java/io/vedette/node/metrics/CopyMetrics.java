@@ -83,10 +83,13 @@ public final class CopyMetrics {
             "maxmemory_policy",
             copy.text("maxmemory_policy")));
     status("redis_rdb_last_bgsave_status", "Whether the last save succeeded", copy, labels);
-    status("redis_aof_last_write_status",
-        "Whether the last write to the append-only file succeeded", copy, labels);
-    status("redis_aof_last_bgrewrite_status",
-        "Whether the last AOF rewrite succeeded", copy, labels);
+    status(
+        "redis_aof_last_write_status",
+        "Whether the last write to the append-only file succeeded",
+        copy,
+        labels);
+    status(
+        "redis_aof_last_bgrewrite_status", "Whether the last AOF rewrite succeeded", copy, labels);
     if (copy.isMaster()) {
       replicas(copy);
     } else {
@@ -96,15 +99,20 @@ public final class CopyMetrics {
       String[] database = labels(copy, "db", "db" + keys.database());
       out.gauge("redis_db_keys", "Number of keys", keys.keys(), database);
       out.gauge("redis_db_keys_expiring", "Keys with a time to live", keys.expiring(), database);
-      out.gauge("redis_db_avg_ttl_seconds",
-          "Average time to live of keys that have one", keys.averageTtlMs() / MILLIS, database);
+      out.gauge(
+          "redis_db_avg_ttl_seconds",
+          "Average time to live of keys that have one",
+          keys.averageTtlMs() / MILLIS,
+          database);
     }
     copy.errors()
         .forEach(
             (code, count) ->
                 out.counter(
                     "redis_errors_total",
-                        "Error replies, by error prefix", count, labels(copy, "err", code)));
+                    "Error replies, by error prefix",
+                    count,
+                    labels(copy, "err", code)));
     commands(copy);
   }
 
@@ -168,10 +176,16 @@ public final class CopyMetrics {
           "Total execution time, by command",
           use.nanos() / NANOS,
           labels);
-      out.counter("redis_commands_rejected_calls_total",
-          "Calls rejected before execution, by command", use.rejected(), labels);
-      out.counter("redis_commands_failed_calls_total",
-          "Calls that failed during execution, by command", use.failed(), labels);
+      out.counter(
+          "redis_commands_rejected_calls_total",
+          "Calls rejected before execution, by command",
+          use.rejected(),
+          labels);
+      out.counter(
+          "redis_commands_failed_calls_total",
+          "Calls that failed during execution, by command",
+          use.failed(),
+          labels);
     }
     copy.times()
         .tell(

@@ -181,8 +181,8 @@ public final class NodeProcess {
           .toCompletableFuture()
           .get(LEAVE_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LoggerFactory.getLogger("Node").warn(
-          "Could not leave the cluster gracefully: {}", e.toString());
+      LoggerFactory.getLogger("Node")
+          .warn("Could not leave the cluster gracefully: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -199,8 +199,8 @@ public final class NodeProcess {
     try {
       folder.close();
     } catch (IOException e) {
-      LoggerFactory.getLogger("Node").warn(
-          "Could not release the lock on the data directory: {}", e.getMessage());
+      LoggerFactory.getLogger("Node")
+          .warn("Could not release the lock on the data directory: {}", e.getMessage());
     }
   }
 

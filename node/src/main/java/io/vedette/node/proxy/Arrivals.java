@@ -36,7 +36,8 @@ final class Arrivals {
       }
       LOG.info("Received {} client connections from the previous proxy process", count);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("Connection handoff from the previous proxy process failed after {} clients", count, e);
+      LOG.warn(
+          "Connection handoff from the previous proxy process failed after {} clients", count, e);
     }
   }
 

@@ -50,8 +50,10 @@ final class ClientFarewell {
     try {
       client.move(way);
     } catch (IOException e) {
-      LOG.warn("Connection handoff to the new proxy process failed; the remaining clients must"
-              + " reconnect: {}", e.getMessage());
+      LOG.warn(
+          "Connection handoff to the new proxy process failed; the remaining clients must"
+              + " reconnect: {}",
+          e.getMessage());
       way = null;
     }
   }

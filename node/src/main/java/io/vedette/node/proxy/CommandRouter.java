@@ -169,7 +169,8 @@ final class CommandRouter implements CommandStart {
           scatter.all(session, batch, command, spec, local.ownPart(session, batch, command, spec));
         }
       }
-      case TRANSACTION -> throw new IllegalStateException("the command should already have been routed");
+      case TRANSACTION ->
+          throw new IllegalStateException("the command should already have been routed");
     }
     return true;
   }

@@ -99,7 +99,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
     port.onTopology(published);
     getContext()
         .getLog()
-        .info("Received topology {} with {} shards", published.version(), published.shards().size());
+        .info(
+            "Received topology {} with {} shards", published.version(), published.shards().size());
     announce();
   }
 

@@ -99,12 +99,14 @@ final class ProxyConfigCommands {
     } else if (names.size() == 1 && DatabaseSize.NAMES.contains(names.getFirst())) {
       size.set(call, names.getFirst(), pairs.getLast());
     } else if (names.stream().anyMatch(DatabaseSize.NAMES::contains)) {
-      call.error("ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
+      call.error(
+          "ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
               + " parameters: set one at a time");
     } else if (ours == names.size()) {
       change(call, pairs);
     } else if (ours > 0) {
-      call.error("ERR CONFIG SET cannot combine proxy directives with node directives: set them"
+      call.error(
+          "ERR CONFIG SET cannot combine proxy directives with node directives: set them"
               + " in separate commands");
     } else if (names.stream().anyMatch(GUARDED::contains)) {
       call.error("ERR CONFIG SET failed - can't set protected config through the proxy");

@@ -285,7 +285,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     // A reset or a broken pipe is the end of a connection, not an event worth a stack trace. It
     // ends the half that it concerns, which is told as an event.
     if (!(cause instanceof IOException)) {
-      LOG.warn("Closing the connection to client {} after an error", context.channel().remoteAddress(), cause);
+      LOG.warn(
+          "Closing the connection to client {} after an error",
+          context.channel().remoteAddress(),
+          cause);
       context.close();
     }
   }

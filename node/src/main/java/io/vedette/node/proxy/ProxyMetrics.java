@@ -16,19 +16,36 @@ final class ProxyMetrics {
    */
   static void tell(
       MetricSet out, ProxyFacts facts, Topology topology, long parkedBytes, FamilyTimes times) {
-    out.gauge("vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
-    out.gauge("vedette_proxy_max_clients", "Maximum number of clients (maxclients)", facts.clients().maxClients());
+    out.gauge(
+        "vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
+    out.gauge(
+        "vedette_proxy_max_clients",
+        "Maximum number of clients (maxclients)",
+        facts.clients().maxClients());
     out.counter(
         "vedette_proxy_connections_received_total",
         "Total number of client connections accepted",
         facts.clients().accepted());
     out.counter(
-        "vedette_proxy_rejected_connections_total", "Total number of client connections rejected", facts.rejected().sum());
-    out.counter("vedette_proxy_commands_total", "Total number of commands received from clients", facts.commands().sum());
-    out.gauge("vedette_proxy_parked_bytes", "Size in bytes of the commands queued until a master is available", parkedBytes);
-    out.gauge("vedette_proxy_shards", "Number of shards in the proxy's topology", topology.shards().size());
+        "vedette_proxy_rejected_connections_total",
+        "Total number of client connections rejected",
+        facts.rejected().sum());
+    out.counter(
+        "vedette_proxy_commands_total",
+        "Total number of commands received from clients",
+        facts.commands().sum());
     out.gauge(
-        "vedette_proxy_topology_epoch", "Epoch of the proxy's current topology", topology.version().epoch());
+        "vedette_proxy_parked_bytes",
+        "Size in bytes of the commands queued until a master is available",
+        parkedBytes);
+    out.gauge(
+        "vedette_proxy_shards",
+        "Number of shards in the proxy's topology",
+        topology.shards().size());
+    out.gauge(
+        "vedette_proxy_topology_epoch",
+        "Epoch of the proxy's current topology",
+        topology.version().epoch());
     times.tell(
         out,
         "vedette_proxy_command_duration_seconds",

@@ -311,7 +311,9 @@ public final class ProxyPort implements AutoCloseable {
         close(FAREWELL_MS, IDLE_OVER_MS, way);
         return;
       } catch (IOException e) {
-        LOG.warn("Cannot hand connections over to the new proxy process; clients must reconnect: {}", e.getMessage());
+        LOG.warn(
+            "Cannot hand connections over to the new proxy process; clients must reconnect: {}",
+            e.getMessage());
       }
     }
     close(FAREWELL_MS, IDLE_OVER_MS, null);

@@ -22,7 +22,9 @@ final class ProxySettings {
 
   private volatile BiConsumer<String, String> database = (name, value) -> {};
   private volatile BiFunction<String, String, CompletableFuture<String>> sentinel =
-      (subject, text) -> CompletableFuture.failedFuture(new IllegalStateException("the proxy has not joined the cluster yet"));
+      (subject, text) ->
+          CompletableFuture.failedFuture(
+              new IllegalStateException("the proxy has not joined the cluster yet"));
 
   /**
    * @param atStart all of its directives as CONFIG GET shows them

@@ -124,7 +124,8 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       limit += n;
       takeReplies();
     } catch (ProtocolException e) {
-      LOG.warn("Protocol error from {} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
+      LOG.warn(
+          "Protocol error from {} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
       channel.close();
     } finally {
       bytes.release();
@@ -198,7 +199,11 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
       refused = true;
     } else if (!isOfUse) {
       String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);
-      LOG.info("{} at {} rejected this proxy's connection: {}", target.shard(), target.endpoint(), error);
+      LOG.info(
+          "{} at {} rejected this proxy's connection: {}",
+          target.shard(),
+          target.endpoint(),
+          error);
       channel.close();
       return;
     }
@@ -248,7 +253,11 @@ final class ShardConnection extends ChannelInboundHandlerAdapter implements Shar
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof IOException)) {
-      LOG.warn("Closing the upstream connection to {} at {} after an error", target.shard(), target.endpoint(), cause);
+      LOG.warn(
+          "Closing the upstream connection to {} at {} after an error",
+          target.shard(),
+          target.endpoint(),
+          cause);
     }
     context.close();
   }

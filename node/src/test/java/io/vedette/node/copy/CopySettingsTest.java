@@ -147,7 +147,8 @@ class CopySettingsTest {
         .contains("user default on nopass ~* &* +@all\nuser anna on >secret ~a* +get\n");
     refused("user anna on", "Duplicate user");
     load("aclfile users.acl");
-    assertThatThrownBy(() -> CopyDirectives.check(config)).hasMessageContaining("only one of the two");
+    assertThatThrownBy(() -> CopyDirectives.check(config))
+        .hasMessageContaining("only one of the two");
   }
 
   @Test

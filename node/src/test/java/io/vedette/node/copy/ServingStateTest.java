@@ -56,10 +56,7 @@ class ServingStateTest {
   private ServingState state() {
     FileSnapshots snapshots =
         new FileSnapshots(
-            rig.snapshots,
-            nothing(SnapshotPorts.class),
-            () -> SnapshotSettings.DEFAULT,
-            () -> 0);
+            rig.snapshots, nothing(SnapshotPorts.class), () -> SnapshotSettings.DEFAULT, () -> 0);
     Saves saves =
         new Saves(
             snapshots,

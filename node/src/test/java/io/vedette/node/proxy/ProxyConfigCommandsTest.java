@@ -93,8 +93,9 @@ class ProxyConfigCommandsTest {
     answer("b", "-ERR no room");
     answer("c", "+OK");
     assertThat(client.replies())
-        .isEqualTo("-ERR the command succeeded on 2 of 3 nodes; it failed on b at 127.0.0.1:980 (no"
-            + " room)");
+        .isEqualTo(
+            "-ERR the command succeeded on 2 of 3 nodes; it failed on b at 127.0.0.1:980 (no"
+                + " room)");
   }
 
   @Test

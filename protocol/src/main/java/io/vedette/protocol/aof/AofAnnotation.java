@@ -57,7 +57,12 @@ public sealed interface AofAnnotation {
     public History {
       if (!isId(replicationId) || !isId(previousId) || database < 0 || database > 0xFFFF) {
         throw new IllegalArgumentException(
-            "invalid history annotation: " + replicationId + ", " + previousId + ", database " + database);
+            "invalid history annotation: "
+                + replicationId
+                + ", "
+                + previousId
+                + ", database "
+                + database);
       }
     }
 

@@ -247,7 +247,12 @@ public final class AofScanner {
           closedOffset = streamOffset;
         }
         if (history.streamOffset() != streamOffset) {
-          damaged(start, "history annotation has replication offset " + history.streamOffset() + ", expected " + streamOffset);
+          damaged(
+              start,
+              "history annotation has replication offset "
+                  + history.streamOffset()
+                  + ", expected "
+                  + streamOffset);
           return false;
         }
         parts.annotation(start, start + length, streamOffset);
@@ -280,7 +285,12 @@ public final class AofScanner {
       return false;
     }
     if (line.streamOffset() != streamOffset) {
-      damaged(start, "checksum annotation has replication offset " + line.streamOffset() + ", expected " + streamOffset);
+      damaged(
+          start,
+          "checksum annotation has replication offset "
+              + line.streamOffset()
+              + ", expected "
+              + streamOffset);
       return false;
     }
     if (hold != null && hold.position() >= closedAt) {

@@ -84,7 +84,8 @@ public record LostWritesHead(
     }
     String version = lines[0].substring(FORMAT.length());
     if (!version.equals(VERSION)) {
-      throw new AofException("the file has format version " + version + "; this release reads version " + VERSION);
+      throw new AofException(
+          "the file has format version " + version + "; this release reads version " + VERSION);
     }
     for (int i = 1; i < lines.length && lines[i].startsWith("#"); i++) {
       int blank = lines[i].indexOf(' ');

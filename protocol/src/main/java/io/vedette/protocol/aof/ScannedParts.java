@@ -61,7 +61,8 @@ final class ScannedParts {
       switch (AofAnnotation.parse(buffer, at, length)) {
         case AofAnnotation.History history -> visitor.history(history);
         case AofAnnotation.Timestamp time -> visitor.timestamp(time.unixSeconds(), starts[i]);
-        case AofAnnotation.Checksum _ -> throw new IllegalStateException("unexpected entry type in the scanned AOF data");
+        case AofAnnotation.Checksum _ ->
+            throw new IllegalStateException("unexpected entry type in the scanned AOF data");
       }
     }
     System.arraycopy(starts, count, starts, 0, size - count);

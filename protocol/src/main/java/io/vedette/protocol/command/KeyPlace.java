@@ -28,7 +28,8 @@ public sealed interface KeyPlace {
   record Range(int first, int last, int step) implements KeyPlace {
     public Range {
       if (first < 1 || step < 1 || last >= 0 && last < first) {
-        throw new IllegalArgumentException("invalid key positions " + first + ".." + last + "/" + step);
+        throw new IllegalArgumentException(
+            "invalid key positions " + first + ".." + last + "/" + step);
       }
     }
 

@@ -29,7 +29,9 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
             .setup()
             .get(LoopDispatchers.class)
             .orElseThrow(
-                () -> new IllegalStateException("the actor system was created without LoopDispatchers"));
+                () ->
+                    new IllegalStateException(
+                        "the actor system was created without LoopDispatchers"));
     loop = loops.loop(config.getInt(LOOP));
   }
 

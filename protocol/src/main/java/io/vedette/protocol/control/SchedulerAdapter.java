@@ -67,7 +67,8 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
     } catch (RejectedExecutionException e) {
       timer.cancel();
       // By this cause Akka knows that nothing is wrong.
-      throw new IllegalStateException("the scheduler has been shut down", new SchedulerException(e.toString()));
+      throw new IllegalStateException(
+          "the scheduler has been shut down", new SchedulerException(e.toString()));
     }
   }
 

@@ -128,7 +128,8 @@ public final class SentinelSearch {
         return found;
       } catch (IOException e) {
         if (!remembered.isEmpty()) {
-          LOG.info("No cluster member is reachable yet; using the last known sentinels: {}", remembered);
+          LOG.info(
+              "No cluster member is reachable yet; using the last known sentinels: {}", remembered);
           return remembered;
         }
         if (System.nanoTime() > endNs || e instanceof Inquiry.RefusedException) {
@@ -182,7 +183,8 @@ public final class SentinelSearch {
     try {
       return Files.readAllLines(file.get()).stream().map(Endpoint::parse).toList();
     } catch (IllegalArgumentException e) {
-      throw new IOException(file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
+      throw new IOException(
+          file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
     }
   }
 

@@ -126,13 +126,17 @@ public final class MessageCodec {
     int version = in.readByte();
     if (version != VERSION) {
       throw new MalformedMessageException(
-          "unsupported control message version " + version + "; this process uses version " + VERSION);
+          "unsupported control message version "
+              + version
+              + "; this process uses version "
+              + VERSION);
     }
     int type = in.readByte();
     try {
       return decodeLaterFields(decodeBody(type, TopologyCodec.readEndpoint(in), in), in);
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("malformed control message of type " + type + ": " + e, e);
+      throw new MalformedMessageException(
+          "malformed control message of type " + type + ": " + e, e);
     }
   }
 

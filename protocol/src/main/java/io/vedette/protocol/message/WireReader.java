@@ -112,7 +112,8 @@ public final class WireReader {
   /** Checks that nothing is left. */
   public void expectEnd() {
     if (position != bytes.length) {
-      throw new MalformedMessageException((bytes.length - position) + " unexpected bytes after the end of the message");
+      throw new MalformedMessageException(
+          (bytes.length - position) + " unexpected bytes after the end of the message");
     }
   }
 }

@@ -29,7 +29,11 @@ public final class JvmMetrics {
     }
     MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
     memory(out, "used", "Used heap memory in bytes, including garbage", heap.getUsed());
-    memory(out, "committed", "Heap memory committed by the operating system, in bytes", heap.getCommitted());
+    memory(
+        out,
+        "committed",
+        "Heap memory committed by the operating system, in bytes",
+        heap.getCommitted());
     memory(out, "max", "Maximum heap memory in bytes", heap.getMax());
     for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
       out.gauge(
@@ -57,9 +61,17 @@ public final class JvmMetrics {
         runtime.getStartTime() / MILLIS);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
       out.counter(
-          "process_cpu_seconds_total", "Total user and system CPU time in seconds", system.getProcessCpuTime() / NANOS);
-      out.gauge("process_open_fds", "Number of open file descriptors", system.getOpenFileDescriptorCount());
-      out.gauge("process_max_fds", "Maximum number of open file descriptors", system.getMaxFileDescriptorCount());
+          "process_cpu_seconds_total",
+          "Total user and system CPU time in seconds",
+          system.getProcessCpuTime() / NANOS);
+      out.gauge(
+          "process_open_fds",
+          "Number of open file descriptors",
+          system.getOpenFileDescriptorCount());
+      out.gauge(
+          "process_max_fds",
+          "Maximum number of open file descriptors",
+          system.getMaxFileDescriptorCount());
     }
   }
 }

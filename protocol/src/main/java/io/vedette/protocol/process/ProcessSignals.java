@@ -51,7 +51,10 @@ public final class ProcessSignals {
       handle(
           INTERRUPT, before == ignore ? handler(_ -> System.exit(INTERRUPTED), INTERRUPT) : before);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LoggerFactory.getLogger("Server").warn("Cannot install signal handlers; the JVM's default handling applies: {}", e.toString());
+      LoggerFactory.getLogger("Server")
+          .warn(
+              "Cannot install signal handlers; the JVM's default handling applies: {}",
+              e.toString());
     }
   }
 
@@ -68,8 +71,11 @@ public final class ProcessSignals {
       }
     } catch (ReflectiveOperationException e) {
       // The JVM's own way then: the process leaves without saving.
-      LoggerFactory.getLogger("Server").warn("Cannot install handlers for SIGTERM and SIGINT; these signals will stop the"
-              + " process without saving: {}", e.toString());
+      LoggerFactory.getLogger("Server")
+          .warn(
+              "Cannot install handlers for SIGTERM and SIGINT; these signals will stop the"
+                  + " process without saving: {}",
+              e.toString());
     }
   }
 

@@ -128,7 +128,10 @@ public final class Watchdog {
     Future<?> told =
         teller.submit(
             () ->
-                LOG.error("Watchdog: {}; exiting so that the process can be restarted{}", text, hopeless.stack()));
+                LOG.error(
+                    "Watchdog: {}; exiting so that the process can be restarted{}",
+                    text,
+                    hopeless.stack()));
     try {
       told.get(LAST_WORDS_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {

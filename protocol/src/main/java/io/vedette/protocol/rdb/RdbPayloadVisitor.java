@@ -7,6 +7,7 @@ public interface RdbPayloadVisitor extends RdbVisitor {
 
   @Override
   default void value(Slice key, Object value, long expireAtMs) {
-    throw new IllegalStateException("this visitor receives serialized payloads, not decoded values");
+    throw new IllegalStateException(
+        "this visitor receives serialized payloads, not decoded values");
   }
 }

@@ -173,7 +173,8 @@ public final class RdbReader {
     String module = ModuleValue.name(in.unsigned64());
     visitor.moduleAux(module);
     if (in.unsigned64() != ModuleValue.UNSIGNED) {
-      throw new RdbException("Auxiliary data of module '" + module + "' has an invalid 'when' opcode");
+      throw new RdbException(
+          "Auxiliary data of module '" + module + "' has an invalid 'when' opcode");
     }
     in.unsigned64();
     ModuleValue.skip(in, value);

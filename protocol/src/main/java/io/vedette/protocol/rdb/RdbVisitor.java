@@ -58,6 +58,7 @@ public interface RdbVisitor {
 
   /** Data of a module that belong to no key; they are skipped. Refused unless overridden. */
   default void moduleAux(String module) throws RdbException {
-    throw new RdbException("The RDB file contains data of module '" + module + "', which is not supported");
+    throw new RdbException(
+        "The RDB file contains data of module '" + module + "', which is not supported");
   }
 }

@@ -33,7 +33,8 @@ public record SlotMove(Version since, SlotSet slots, String from, String to, Pha
     Objects.requireNonNull(slots, "slots");
     Objects.requireNonNull(phase, "phase");
     if (from.equals(to)) {
-      throw new IllegalArgumentException("slots " + slots + " cannot move from " + from + " to itself");
+      throw new IllegalArgumentException(
+          "slots " + slots + " cannot move from " + from + " to itself");
     }
   }
 

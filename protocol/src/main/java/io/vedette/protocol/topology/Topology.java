@@ -30,12 +30,20 @@ public record Topology(Version version, List<Shard> shards, List<SlotMove> moves
     for (Shard shard : shards) {
       if (!names.add(shard.name()) || !shard.slots().addTo(owned)) {
         throw new IllegalArgumentException(
-            "slots " + shard.slots() + " of " + shard.name() + " are also assigned to another shard");
+            "slots "
+                + shard.slots()
+                + " of "
+                + shard.name()
+                + " are also assigned to another shard");
       }
     }
     if (!shards.isEmpty() && owned.cardinality() != SlotRange.SLOTS) {
       throw new IllegalArgumentException(
-          "only " + owned.cardinality() + " of " + SlotRange.SLOTS + " slots are assigned to shards");
+          "only "
+              + owned.cardinality()
+              + " of "
+              + SlotRange.SLOTS
+              + " slots are assigned to shards");
     }
     for (SlotMove move : moves) {
       if (!names.contains(move.from()) || !names.contains(move.to())) {

@@ -85,7 +85,8 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
       @Override
       protected void doResolveAll(InetSocketAddress to, Promise<List<InetSocketAddress>> found) {
-        throw new UnsupportedOperationException("resolving a host to multiple addresses is not supported");
+        throw new UnsupportedOperationException(
+            "resolving a host to multiple addresses is not supported");
       }
     };
   }
@@ -160,7 +161,10 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
         LOG.warn(
             "Cannot resolve host name {}{}",
             host,
-            known.last().map(last -> "; its last known address is " + last.getHostAddress()).orElse(""));
+            known
+                .last()
+                .map(last -> "; its last known address is " + last.getHostAddress())
+                .orElse(""));
       }
       isToldMissing = address.isEmpty();
     }

@@ -77,8 +77,10 @@ public final class SharedPort {
       Reference.reachabilityFence(instruction);
     } catch (RuntimeException e) {
       LoggerFactory.getLogger("Server")
-          .warn("Cannot steer all new connections to this process; the previous process"
-                  + " still receives some: {}", e.getMessage());
+          .warn(
+              "Cannot steer all new connections to this process; the previous process"
+                  + " still receives some: {}",
+              e.getMessage());
     }
   }
 

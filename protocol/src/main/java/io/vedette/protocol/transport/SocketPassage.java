@@ -130,7 +130,8 @@ public final class SocketPassage implements AutoCloseable {
       return Optional.empty();
     }
     if (length.getInt(0) < 0 || length.getInt(0) > MAX_BYTES) {
-      throw new IOException("invalid connection handoff message length: " + length.getInt(0) + " bytes");
+      throw new IOException(
+          "invalid connection handoff message length: " + length.getInt(0) + " bytes");
     }
     ByteBuffer told = ByteBuffer.allocateDirect(length.getInt(0));
     if (!fill(told)) {

@@ -239,7 +239,8 @@ public enum Transport {
     return switch (this) {
       case IO_URING -> adoptByIoUring(descriptor);
       case EPOLL -> new EpollSocketChannel(descriptor);
-      case NIO -> throw new IOException("the NIO transport cannot adopt sockets from another process");
+      case NIO ->
+          throw new IOException("the NIO transport cannot adopt sockets from another process");
     };
   }
 
@@ -256,7 +257,8 @@ public enum Transport {
       ReceiveRing.use(adopted.config());
       return adopted;
     } catch (ReflectiveOperationException | RuntimeException e) {
-      throw new IOException("the io_uring transport cannot adopt a socket from another process: " + e, e);
+      throw new IOException(
+          "the io_uring transport cannot adopt a socket from another process: " + e, e);
     }
   }
 

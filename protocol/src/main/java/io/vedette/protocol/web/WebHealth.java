@@ -49,7 +49,8 @@ public final class WebHealth {
       BooleanSupplier isEnding, Supplier<? extends CompletionStage<List<String>>> troubles) {
     return request ->
         isEnding.getAsBoolean()
-            ? CompletableFuture.completedFuture(answer(List.of("the process is shutting down"), request.isReader()))
+            ? CompletableFuture.completedFuture(
+                answer(List.of("the process is shutting down"), request.isReader()))
             : troubles.get().thenApply(found -> answer(found, request.isReader()));
   }
 

@@ -280,7 +280,8 @@ final class ControlPort {
       }
       if (answer.isEmpty()) {
         admission.refusal(frame).ifPresent(reason -> write(channel, Frames.refused(reason)));
-        strangers.refuse(channel, "the peer does not have this database's secret (check control-secret-file)");
+        strangers.refuse(
+            channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }
       peer = Frames.Greeting.of(frame);

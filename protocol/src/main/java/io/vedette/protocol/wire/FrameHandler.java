@@ -64,7 +64,10 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
       // Of another version perhaps, or damaged: the others on this connection may be well.
       if (!passedOver.equals(e.getMessage())) {
         passedOver = e.getMessage();
-        LOG.warn("Ignoring malformed messages from {}: {}", context.channel().remoteAddress(), passedOver);
+        LOG.warn(
+            "Ignoring malformed messages from {}: {}",
+            context.channel().remoteAddress(),
+            passedOver);
       }
     }
   }

@@ -51,8 +51,9 @@ public final class Inquiry {
     try (MemberCall call = MemberCall.open(address, self, admission, TIMEOUT_MS)) {
       if (isSecret && !call.isSealed()) {
         throw new IOException(
-            member + ": cannot request confidential data over an unencrypted connection (set"
-                    + " control-secret-file)");
+            member
+                + ": cannot request confidential data over an unencrypted connection (set"
+                + " control-secret-file)");
       }
       call.write(Frames.inquiry(subject));
       WireReader reply = new WireReader(call.read());
@@ -68,8 +69,9 @@ public final class Inquiry {
       throw new RefusedException(member + " rejected this process: " + e.getMessage(), e);
     } catch (SocketTimeoutException e) {
       throw new IOException(
-          member + " did not reply in time; a firewall may be blocking the control port, or"
-                  + " the process may run an earlier release",
+          member
+              + " did not reply in time; a firewall may be blocking the control port, or"
+              + " the process may run an earlier release",
           e);
     } catch (EOFException | GeneralSecurityException e) {
       throw new IOException(member + " closed the connection", e);

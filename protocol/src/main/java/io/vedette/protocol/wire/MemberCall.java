@@ -63,7 +63,8 @@ final class MemberCall implements AutoCloseable {
     try {
       answer = read();
     } catch (EOFException _) {
-      throw new RefusedException("the peer has a different secret (control-secret-file) or belongs to another database");
+      throw new RefusedException(
+          "the peer has a different secret (control-secret-file) or belongs to another database");
     }
     WireReader told = new WireReader(answer);
     if (told.readByte() == Frames.REFUSED) {
@@ -71,7 +72,8 @@ final class MemberCall implements AutoCloseable {
     }
     Optional<SealedSession> proven = Admission.session(offer, answer);
     if (proven.isEmpty() && !admission.isEnough(Frames.Greeting.of(answer))) {
-      throw new RefusedException("the peer did not prove that it has this process's secret (check control-secret-file)");
+      throw new RefusedException(
+          "the peer did not prove that it has this process's secret (check control-secret-file)");
     }
     session = proven;
     if (proven.isPresent()) {

@@ -178,7 +178,8 @@ public final class MemberTls {
 
     private void check(X509Certificate[] chain) throws CertificateException {
       if (chain.length != 1 || !MemberCertificate.isOfMember(chain[0], file.secrets())) {
-        throw new CertificateException("the certificate was not issued by a member of this database");
+        throw new CertificateException(
+            "the certificate was not issued by a member of this database");
       }
     }
 

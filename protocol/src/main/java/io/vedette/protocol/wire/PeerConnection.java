@@ -320,7 +320,10 @@ final class PeerConnection {
       } else if (admission.isEnough(answer)) {
         greeted(from);
       } else {
-        tellStrange("the peer identifies itself as " + answer.control() + (session.isEmpty() ? " and is not authenticated" : ""));
+        tellStrange(
+            "the peer identifies itself as "
+                + answer.control()
+                + (session.isEmpty() ? " and is not authenticated" : ""));
         from.close();
       }
     }

@@ -49,7 +49,8 @@ public final class Predecessor {
     } catch (ConnectException _) {
       return Optional.empty();
     } catch (MemberCall.RefusedException e) {
-      throw new IOException("cannot take over from the process at " + control + ": " + e.getMessage(), e);
+      throw new IOException(
+          "cannot take over from the process at " + control + ": " + e.getMessage(), e);
     } catch (SocketTimeoutException | EOFException | GeneralSecurityException e) {
       throw new IOException(
           "the process at "

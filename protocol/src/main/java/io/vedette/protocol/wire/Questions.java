@@ -77,7 +77,10 @@ public final class Questions {
       reply(0, answer.get(), guest);
     } else {
       guest.accept(
-          Frames.reply(0, false, "confidential data is sent only over an encrypted connection (set"
+          Frames.reply(
+              0,
+              false,
+              "confidential data is sent only over an encrypted connection (set"
                   + " control-secret-file)"));
     }
   }

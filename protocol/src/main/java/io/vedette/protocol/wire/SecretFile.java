@@ -44,7 +44,8 @@ final class SecretFile {
     PosixFileAttributeView view =
         Files.getFileAttributeView(file, PosixFileAttributeView.class, new LinkOption[0]);
     if (view != null && view.readAttributes().permissions().stream().anyMatch(OTHERS::contains)) {
-      throw new IOException("the file is accessible to users other than its owner; run chmod 600 " + file);
+      throw new IOException(
+          "the file is accessible to users other than its owner; run chmod 600 " + file);
     }
     try {
       return MemberSecrets.parse(Files.readString(file), database);

@@ -176,7 +176,8 @@ class AofScannerTest {
     System.arraycopy(line, 0, whole, file.length, line.length);
     assertThat(Scan.of(whole).end)
         .isInstanceOfSatisfying(
-            AofEnd.Damaged.class, e -> assertThat(e.reason()).contains("has replication offset 15, expected 14"));
+            AofEnd.Damaged.class,
+            e -> assertThat(e.reason()).contains("has replication offset 15, expected 14"));
   }
 
   @Test

@@ -59,7 +59,8 @@ class AffinityTest {
   void refusesProcessorsThatAreNotThere() throws Exception {
     BitSet none = new BitSet();
     none.set(Processors.MAX - 1);
-    assertThat(Affinity.refusal(new Processors("1023", none))).contains("allowed CPUs: " + allowed());
+    assertThat(Affinity.refusal(new Processors("1023", none)))
+        .contains("allowed CPUs: " + allowed());
     assertThat(Affinity.refusal(Processors.ANY)).isNull();
     assertThat(Affinity.refusal(new Processors("all", allowed()))).isNull();
   }

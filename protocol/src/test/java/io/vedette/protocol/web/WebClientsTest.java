@@ -154,7 +154,9 @@ class WebClientsTest {
     assertThat(ask(connect(THERE), "GET /ready HTTP/1.1")).contains("503").endsWith("not ready\n");
     troubles.join().clear();
     isEnding = true;
-    assertThat(ask(connect(HERE), "GET /ready HTTP/1.1")).contains("503").contains("the process is shutting down");
+    assertThat(ask(connect(HERE), "GET /ready HTTP/1.1"))
+        .contains("503")
+        .contains("the process is shutting down");
   }
 
   @Test

@@ -63,7 +63,8 @@ final class SentinelConfigCommands {
     if (!isOfSize) {
       ask(session, toDatabase(args), reply -> told(args, reply));
     } else if (args.length != FIRST_VALUE + 1) {
-      out.error("ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
+      out.error(
+          "ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
               + " parameters: set one at a time");
     } else {
       session.defer();

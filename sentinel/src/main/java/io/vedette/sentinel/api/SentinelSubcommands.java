@@ -66,7 +66,7 @@ final class SentinelSubcommands {
     return "ERR SENTINEL "
         + SentinelCommands.clip(subcommand, 0).toUpperCase(Locale.ROOT)
         + " is not supported: masters and replicas are defined by the topology that the"
-            + " sentinels agree on";
+        + " sentinels agree on";
   }
 
   private void view(SentinelSession session, ViewReply.Writer writer) {

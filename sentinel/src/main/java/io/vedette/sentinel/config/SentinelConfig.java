@@ -51,8 +51,12 @@ public record SentinelConfig(
     Objects.requireNonNull(database, "database");
     Objects.requireNonNull(id, "id");
     sentinels = List.copyOf(sentinels);
-    require(sentinels.contains(control), "'sentinels' must include this sentinel's own control address (" + control + ")");
-    require(sentinels.stream().distinct().count() == sentinels.size(), "'sentinels' lists a sentinel more than once");
+    require(
+        sentinels.contains(control),
+        "'sentinels' must include this sentinel's own control address (" + control + ")");
+    require(
+        sentinels.stream().distinct().count() == sentinels.size(),
+        "'sentinels' lists a sentinel more than once");
     require(quorum >= 1, "quorum " + quorum + " is below 1");
     require(
         quorum <= sentinels.size(),

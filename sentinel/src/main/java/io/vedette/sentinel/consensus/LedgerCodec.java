@@ -110,7 +110,10 @@ public final class LedgerCodec {
     int version = in.readByte();
     if (version != VERSION) {
       throw new MalformedMessageException(
-          "unsupported ledger record version " + version + "; this sentinel uses version " + VERSION);
+          "unsupported ledger record version "
+              + version
+              + "; this sentinel uses version "
+              + VERSION);
     }
   }
 }

@@ -78,7 +78,8 @@ final class JournalSnapshotFile {
   static byte[] read(Entry entry) throws IOException {
     byte[] bytes = Files.readAllBytes(entry.path());
     if (bytes.length < HEADER_BYTES) {
-      throw new DamagedFileException(entry.path(), bytes.length, "the file is shorter than its header");
+      throw new DamagedFileException(
+          entry.path(), bytes.length, "the file is shorter than its header");
     }
     ByteBuffer in = ByteBuffer.wrap(bytes);
     byte[] magic = new byte[MAGIC.length];

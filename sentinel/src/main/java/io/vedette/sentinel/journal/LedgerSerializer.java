@@ -29,7 +29,8 @@ public final class LedgerSerializer extends SerializerWithStringManifest {
       case LedgerEvent event -> LedgerCodec.encode(event);
       case LedgerState state -> LedgerCodec.encode(state);
       default ->
-          throw new IllegalArgumentException("not a ledger event or state: " + persisted.getClass().getName());
+          throw new IllegalArgumentException(
+              "not a ledger event or state: " + persisted.getClass().getName());
     };
   }
 

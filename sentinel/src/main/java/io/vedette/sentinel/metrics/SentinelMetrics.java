@@ -26,9 +26,11 @@ public final class SentinelMetrics {
           "+switch-master",
               "vedette_sentinel_master_changes_total Changes of the master address"
                   + " reported to clients",
-          "+odown", "vedette_sentinel_masters_down_total Times a quorum of sentinels declared a"
+          "+odown",
+              "vedette_sentinel_masters_down_total Times a quorum of sentinels declared a"
                   + " master down",
-          "+tilt", "vedette_sentinel_tilts_total Times this sentinel entered TILT mode after a"
+          "+tilt",
+              "vedette_sentinel_tilts_total Times this sentinel entered TILT mode after a"
                   + " clock jump or process pause");
 
   private static final String DOWN = "s_down";
@@ -66,8 +68,10 @@ public final class SentinelMetrics {
 
   private void tell(SentinelViews views) {
     out.gauge("redis_up", "1 if the process is responding", 1);
-    out.gauge("redis_sentinel_masters", "Number of monitored shards", views.topology().shards().size());
-    out.gauge("redis_sentinel_tilt", "1 if the sentinel is in TILT mode", views.tiltMs() >= 0 ? 1 : 0);
+    out.gauge(
+        "redis_sentinel_masters", "Number of monitored shards", views.topology().shards().size());
+    out.gauge(
+        "redis_sentinel_tilt", "1 if the sentinel is in TILT mode", views.tiltMs() >= 0 ? 1 : 0);
     out.gauge(
         "vedette_sentinel_disk_ok",
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
@@ -120,19 +124,30 @@ public final class SentinelMetrics {
         "master_status",
         isWell ? "ok" : "down");
     out.gauge("redis_sentinel_master_slaves", "Number of replicas", replicas.size(), labels);
-    out.gauge("redis_sentinel_master_ok_slaves", "Number of replicas that are up and connected to the master", well, labels);
+    out.gauge(
+        "redis_sentinel_master_ok_slaves",
+        "Number of replicas that are up and connected to the master",
+        well,
+        labels);
     out.gauge(
         "redis_sentinel_master_ckquorum_status",
         "1 if enough sentinels are reachable to fail over the master",
         views.checkQuorum(name).filter(text -> text.startsWith("OK")).isPresent() ? 1 : 0,
         labels);
-    out.gauge("vedette_shard_epoch", "Epoch in which the shard's master was appointed", shard.epoch(), labels);
+    out.gauge(
+        "vedette_shard_epoch",
+        "Epoch in which the shard's master was appointed",
+        shard.epoch(),
+        labels);
     views
         .weight(name)
         .ifPresent(
             weight -> {
               out.gauge(
-                  "vedette_shard_bytes", "Memory used by the shard's keys and values, in bytes", weight.dataBytes(), labels);
+                  "vedette_shard_bytes",
+                  "Memory used by the shard's keys and values, in bytes",
+                  weight.dataBytes(),
+                  labels);
               out.gauge(
                   "vedette_shard_commands_per_second",
                   "Commands with keys per second on the shard, averaged over the last few"

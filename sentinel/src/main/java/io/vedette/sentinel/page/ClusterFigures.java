@@ -52,7 +52,8 @@ public final class ClusterFigures {
   private Map<String, Object> process(ProcessView process) {
     String role = process.role().name().toLowerCase(Locale.ROOT);
     if (!process.alive()) {
-      troubles.add(role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
+      troubles.add(
+          role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
       if (process.role() == Role.NODE) {
         silentNodes.add(process.name());
       }
@@ -105,7 +106,8 @@ public final class ClusterFigures {
 
   private Map<String, Object> copy(Shard shard, CopyView copy, long written) {
     boolean isMaster = copy.node().equals(shard.master());
-    String trouble = copy.report().map(report -> trouble(isMaster, report)).orElse("no health report yet");
+    String trouble =
+        copy.report().map(report -> trouble(isMaster, report)).orElse("no health report yet");
     if (copy.down() && (isMaster || !silentNodes.contains(copy.node()))) {
       troubles.add(
           shard.name()

@@ -25,14 +25,17 @@ public final class FailoverTrail {
           Map.entry("+spread", "handover requested to spread masters across hosts"),
           Map.entry("+try-failover", "this sentinel starts an election"),
           Map.entry("+elected-leader", "this sentinel is elected leader"),
-          Map.entry("+failover-state-select-slave", "shard copies report their replication offsets"),
+          Map.entry(
+              "+failover-state-select-slave", "shard copies report their replication offsets"),
           Map.entry("+selected-slave", "the most up-to-date copy is selected"),
           Map.entry("+promoted-slave", "the replica is promoted"),
           Map.entry(TURN, "clients are directed to the new master"),
           Map.entry("+convert-to-slave", "the old master rejoins as a replica"),
           Map.entry("+slave-reconf-done", "a replica is connected to the new master"),
           Map.entry("+failover-end", "failover complete: all replicas are reconfigured"),
-          Map.entry("+failover-end-for-timeout", "failover ended: timed out waiting for replicas to reconfigure"),
+          Map.entry(
+              "+failover-end-for-timeout",
+              "failover ended: timed out waiting for replicas to reconfigure"),
           Map.entry("-failover-abort-not-elected", "aborted: this sentinel was not elected"),
           Map.entry("-failover-abort-no-good-slave", "aborted: no suitable replica to promote"),
           Map.entry("-failover-abort-slave-timeout", "aborted: timed out promoting the replica"));

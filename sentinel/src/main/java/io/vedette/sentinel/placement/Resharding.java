@@ -85,7 +85,8 @@ public final class Resharding {
   private Optional<String> inVain(Topology topology, int shards, long nowMs) {
     Optional<SlotWeights> weights = weights(topology);
     if (shards == SAME && weights.isEmpty()) {
-      return Optional.of("ERR not all masters have reported their slot statistics yet: try again later");
+      return Optional.of(
+          "ERR not all masters have reported their slot statistics yet: try again later");
     }
     Topology next = begin(topology, shards, 0, nowMs);
     if (shards == SAME && next.moves().isEmpty()) {

@@ -86,7 +86,8 @@ final class Programs {
 
   void add(String program, List<String> arguments, long nowMs) {
     if (queued.size() == MAX_QUEUED) {
-      LOG.warn("The script queue is full ({} scripts); dropping {}", MAX_QUEUED, queued.peek().command);
+      LOG.warn(
+          "The script queue is full ({} scripts); dropping {}", MAX_QUEUED, queued.peek().command);
       queued.remove();
     }
     String path = canRun(folder, program) ? locate(folder, text(program)).getPath() : text(program);

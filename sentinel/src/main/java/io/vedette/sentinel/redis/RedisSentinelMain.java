@@ -110,7 +110,8 @@ public final class RedisSentinelMain {
 
   private Service service() throws ConfigException, IOException {
     if (!Files.isDirectory(settings.dir())) {
-      throw new ConfigException("the directory " + settings.dir() + " specified by 'dir' does not exist");
+      throw new ConfigException(
+          "the directory " + settings.dir() + " specified by 'dir' does not exist");
     }
     if (System.getenv(Systemd.SOCKET) != null) {
       // Every kind of sentinel tells systemd whenever that wants it.

@@ -56,7 +56,10 @@ final class RedisSentinelSettings {
       String name = line.problem() == null ? line.name() : "";
       if (name.equals(SENTINEL)) {
         if (!line.source().equals(file.toString())) {
-          throw line.refused("the sentinel stores its state in " + file + ", so this directive must be in that file");
+          throw line.refused(
+              "the sentinel stores its state in "
+                  + file
+                  + ", so this directive must be in that file");
         }
         state.add(line);
       } else if (name.equals(USER)) {

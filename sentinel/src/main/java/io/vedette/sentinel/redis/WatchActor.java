@@ -110,7 +110,10 @@ final class WatchActor {
       isSaved = true;
     } catch (IOException e) {
       if (isSaved) {
-        LOG.error("Cannot save the sentinel state to {}; voting is suspended: {}", file.path(), e.toString());
+        LOG.error(
+            "Cannot save the sentinel state to {}; voting is suspended: {}",
+            file.path(),
+            e.toString());
       }
       isSaved = false;
     }

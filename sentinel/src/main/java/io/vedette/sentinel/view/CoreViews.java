@@ -319,8 +319,10 @@ public final class CoreViews implements SentinelViews {
     }
     if (told.isPresent() && !told.get().dropsCopies()) {
       throw new IllegalArgumentException(
-          "ERR " + node + " runs an earlier release, which cannot give up its shard copies: upgrade"
-                  + " it first");
+          "ERR "
+              + node
+              + " runs an earlier release, which cannot give up its shard copies: upgrade"
+              + " it first");
     }
     needs
         .copyPlan()

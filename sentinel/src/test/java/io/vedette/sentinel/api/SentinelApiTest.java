@@ -89,7 +89,8 @@ class SentinelApiTest {
     fixture.sentinel.failoverAnswer = FailoverAnswer.UNKNOWN_SHARD;
     assertThat(client.call("SENTINEL FAILOVER shard-9"))
         .isEqualTo("-ERR No such master with that name");
-    assertThat(client.call("SENTINEL FAILOVER vedette")).startsWith("-ERR vedette is the name of the database");
+    assertThat(client.call("SENTINEL FAILOVER vedette"))
+        .startsWith("-ERR vedette is the name of the database");
   }
 
   @Test

@@ -33,8 +33,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--quick", description = "Quick run with a fifth of the commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "5", description =
-      "Rounds per workload (default: 5).")
+  @Option(names = "--rounds", defaultValue = "5", description = "Rounds per workload (default: 5).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

@@ -29,8 +29,10 @@ final class KeyBenchCommand implements Callable<Integer> {
   @Option(names = "--connections", description = "Number of connections (default: 50).")
   private int connections = KeyLoad.CONNECTIONS;
 
-  @Option(names = "--rounds", defaultValue = "1", description =
-      "Number of rounds, with 9 measurements each (default: 1).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "1",
+      description = "Number of rounds, with 9 measurements each (default: 1).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

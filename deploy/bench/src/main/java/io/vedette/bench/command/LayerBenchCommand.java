@@ -13,8 +13,10 @@ import picocli.CommandLine.Option;
         "Break down the CPU time per command by server layer, from the kernel to the reply.",
     mixinStandardHelpOptions = true)
 final class LayerBenchCommand implements Callable<Integer> {
-  @Option(names = "--keys", defaultValue = "1000000", description =
-      "Number of keys (default: 1000000).")
+  @Option(
+      names = "--keys",
+      defaultValue = "1000000",
+      description = "Number of keys (default: 1000000).")
   private int keys;
 
   @Option(names = "--json", description = "Print the output as JSON.")

@@ -21,12 +21,16 @@ final class MemoryBenchCommand implements Callable<Integer> {
       description = "Duration of the mixed-size load on each server, in seconds (default: 120).")
   private int seconds;
 
-  @Option(names = "--maxmemory", defaultValue = "256", description =
-      "Memory limit in MiB (default: 256).")
+  @Option(
+      names = "--maxmemory",
+      defaultValue = "256",
+      description = "Memory limit in MiB (default: 256).")
   private int limitMib;
 
-  @Option(names = "--rounds", defaultValue = "3", description =
-      "Rounds per measurement (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

@@ -25,8 +25,10 @@ final class PersistenceBenchCommand implements Callable<Integer> {
       description = "Number of keys to save and load (default: 5000000, or 300000 with --quick).")
   private int keys;
 
-  @Option(names = "--rounds", defaultValue = "3", description =
-      "Rounds per measurement (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

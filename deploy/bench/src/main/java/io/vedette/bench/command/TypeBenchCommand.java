@@ -18,8 +18,10 @@ final class TypeBenchCommand implements Callable<Integer> {
   @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "3", description =
-      "Rounds per measurement (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

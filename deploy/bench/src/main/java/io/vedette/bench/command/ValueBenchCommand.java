@@ -10,15 +10,16 @@ import picocli.CommandLine.Option;
 /** {@code bench values}. */
 @Command(
     name = "values",
-    description =
-        "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
+    description = "Benchmark SET and GET with values from 10 kB to 10 MB against redis-server.",
     mixinStandardHelpOptions = true)
 final class ValueBenchCommand implements Callable<Integer> {
   @Option(names = "--quick", description = "Quick run with fewer commands.")
   private boolean quick;
 
-  @Option(names = "--rounds", defaultValue = "3", description =
-      "Rounds per measurement (default: 3).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "3",
+      description = "Rounds per measurement (default: 3).")
   private int rounds;
 
   @Option(names = "--json", description = "Print the output as JSON.")

@@ -50,21 +50,20 @@ public final class ConnectionFailure {
     return failure instanceof SocketException
         ? new IOException(
             "connection closed after the TLS handshake; the server may require a client"
-                + " certificate", failure)
+                + " certificate",
+            failure)
         : explained(failure, true);
   }
 
   private static String ofTls(String said) {
     if (said.contains("certification path") || said.contains("PKIX")) {
-      return
-          "the server's certificate is not signed by a trusted CA (check --cacert, or"
-              + " --from-cacert for an import source)";
+      return "the server's certificate is not signed by a trusted CA (check --cacert, or"
+          + " --from-cacert for an import source)";
     }
     if (said.contains("certificate_required") || said.contains("bad_certificate")) {
-      return
-          "the server requires a client certificate signed by a CA that it trusts ("
-              + said
-              + ")";
+      return "the server requires a client certificate signed by a CA that it trusts ("
+          + said
+          + ")";
     }
     if (said.contains("Unsupported or unrecognized SSL message")) {
       return "the server does not use TLS on this port";

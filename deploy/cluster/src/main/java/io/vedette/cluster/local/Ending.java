@@ -93,8 +93,7 @@ final class Ending {
     while (processes.stream().anyMatch(one -> one.id().isAlive())) {
       if (nowMs() > deadlineMs) {
         throw new ClusterException(
-            "some processes did not exit after SIGKILL: "
-                + names(processes));
+            "some processes did not exit after SIGKILL: " + names(processes));
       }
       Pause.ms(POLL_MS);
     }

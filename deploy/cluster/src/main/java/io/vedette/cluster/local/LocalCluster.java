@@ -101,9 +101,7 @@ public final class LocalCluster {
               .ifPresent(
                   _ -> {
                     throw new ClusterException(
-                        "a cluster is running in "
-                            + dir
-                            + "; stop it first with 'vedette down'");
+                        "a cluster is running in " + dir + "; stop it first with 'vedette down'");
                   });
           Path data = dir.resolve("data");
           if (Files.exists(data)) {

@@ -23,8 +23,8 @@ record NodeAddition(Path dir, ClusterState state) {
             .map(ClusterState.Running::member)
             .max(Comparator.comparingInt(NodeAddition::number))
             .orElseThrow(
-                () -> new ClusterException(
-                    "the cluster has no node to copy the configuration from"));
+                () ->
+                    new ClusterException("the cluster has no node to copy the configuration from"));
     ClusterMember added =
         new ClusterMember(
             ProcessRole.NODE,

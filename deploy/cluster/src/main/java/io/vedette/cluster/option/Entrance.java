@@ -59,9 +59,7 @@ final class Entrance {
     given = given == null ? System.getenv(PASSWORD) : given;
     if (given == null && !user.isEmpty()) {
       throw new ClusterException(
-          "--user requires a password; use "
-              + PASSWORD
-              + ", --askpass or --pass");
+          "--user requires a password; use " + PASSWORD + ", --askpass or --pass");
     }
     return new ClientAccess(
         given == null || given.isEmpty() ? List.of() : List.of(new Login(user, given)),

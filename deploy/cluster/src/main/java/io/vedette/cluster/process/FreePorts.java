@@ -52,9 +52,7 @@ public final class FreePorts {
         to = Integer.parseInt(ends[1].strip());
       } catch (RuntimeException e) {
         throw new ClusterException(
-            "VEDETTE_PORTS must be a range such as 12000-31999, not '"
-                + range
-                + "'", e);
+            "VEDETTE_PORTS must be a range such as 12000-31999, not '" + range + "'", e);
       }
     }
     int size = to - from + 1;

@@ -46,8 +46,7 @@ public final class Program {
       throw new ClusterException("cannot run " + command + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
       throw new ClusterException(
-          "command exited, but its child processes are still running: "
-              + command, e);
+          "command exited, but its child processes are still running: " + command, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted", e);

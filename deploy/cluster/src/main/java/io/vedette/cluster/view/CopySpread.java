@@ -57,9 +57,7 @@ public final class CopySpread {
     return copies.isEmpty() || Collections.max(copies) - Collections.min(copies) < 2
         ? Optional.empty()
         : Optional.of(
-            "some nodes have "
-                + (Collections.max(copies))
-                + " shard copies, others fewer");
+            "some nodes have " + (Collections.max(copies)) + " shard copies, others fewer");
   }
 
   /**

@@ -83,11 +83,10 @@ public final class NodeLeave {
             node
                 + (left.isEmpty()
                     ? " has no shard copies left, but its process is still running"
-                    :
-                        " still has copies of "
-                            + String.join(", ", left)
-                            + " because other nodes are not ready to take them; run 'vedette"
-                            + " status' for details"));
+                    : " still has copies of "
+                        + String.join(", ", left)
+                        + " because other nodes are not ready to take them; run 'vedette"
+                        + " status' for details"));
       }
       Pause.ms(POLL_MS);
     }

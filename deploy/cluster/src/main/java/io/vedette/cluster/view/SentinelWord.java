@@ -108,11 +108,7 @@ record SentinelWord(
     Reply value = settings.get(directive);
     if (value == null) {
       throw new ClusterException(
-          "the sentinel at "
-              + from
-              + " did not report its '"
-              + directive
-              + "' setting");
+          "the sentinel at " + from + " did not report its '" + directive + "' setting");
     }
     return Integer.parseInt(value.text());
   }

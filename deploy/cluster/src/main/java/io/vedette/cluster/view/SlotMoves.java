@@ -64,8 +64,7 @@ public final class SlotMoves {
   }
 
   private Map<String, Reply> topology() {
-    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(),
-        "query slot migrations");
+    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(), "query slot migrations");
   }
 
   private static List<Move> moves(Map<String, Reply> topology) {

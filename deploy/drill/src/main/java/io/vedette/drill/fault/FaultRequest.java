@@ -51,10 +51,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
       }
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot send the fault request to "
-              + master
-              + ": "
-              + e.getMessage(), e);
+          "cannot send the fault request to " + master + ": " + e.getMessage(), e);
     }
   }
 
@@ -69,10 +66,7 @@ record FaultRequest(MasterFault fault, Address master, ClientAccess access, long
       }
     }
     throw new ClusterException(
-        master
-            + " accepted "
-            + fault.command()
-            + ", but is still responding");
+        master + " accepted " + fault.command() + ", but is still responding");
   }
 
   @Override

@@ -38,10 +38,7 @@ public final class LoopDisk implements AutoCloseable {
       return disk;
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot create a disk image in "
-              + folder
-              + ": "
-              + e.getMessage(), e);
+          "cannot create a disk image in " + folder + ": " + e.getMessage(), e);
     }
   }
 

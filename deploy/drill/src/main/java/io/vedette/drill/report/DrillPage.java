@@ -80,7 +80,9 @@ public final class DrillPage {
           out,
           "first write " + ledger.route(),
           WritePlot.time(Math.rint(first)),
-          first <= target ? "target of " + target + " ms met" : "target of " + target + " ms missed");
+          first <= target
+              ? "target of " + target + " ms met"
+              : "target of " + target + " ms missed");
     }
     headline(
         out,
@@ -106,11 +108,10 @@ public final class DrillPage {
   }
 
   private static String legend() {
-    return
-        "<p class=\"key\"><span class=\"one\">via the proxy</span><span class=\"two\">via"
-            + " sentinels</span><span class=\"bad\">rejected or no reply</span></p><p"
-            + " class=\"quiet\">Each dot shows the latency of one write to the shard. The bars"
-            + " show acknowledged writes per second.</p>";
+    return "<p class=\"key\"><span class=\"one\">via the proxy</span><span class=\"two\">via"
+        + " sentinels</span><span class=\"bad\">rejected or no reply</span></p><p"
+        + " class=\"quiet\">Each dot shows the latency of one write to the shard. The bars"
+        + " show acknowledged writes per second.</p>";
   }
 
   /** From shortly before the fault until the shard takes writes again. */
@@ -205,19 +206,18 @@ public final class DrillPage {
 
   private String order() {
     Registers.Verdict verdict = report.registers();
-    return
-        "<section><h2>Linearizability</h2>"
-            + element(
+    return "<section><h2>Linearizability</h2>"
+        + element(
             "p",
             fill(
                 "%d concurrent operations on %d shared keys: %s",
                 verdict.operations(),
                 verdict.keys(),
                 verdict.isLinearizable() ? "linearizable" : "not linearizable"))
-            + verdict.contradictions().stream()
+        + verdict.contradictions().stream()
             .map(one -> element("p", one))
             .collect(Collectors.joining())
-            + "</section>";
+        + "</section>";
   }
 
   private String settings() {
@@ -241,7 +241,9 @@ public final class DrillPage {
                 options.faultAfterMs() / 1e3,
                 options.fault() == MasterFault.HANDOVER
                     ? ""
-                    : fill(" and lasts %.1f s", (options.healAfterMs() - options.faultAfterMs()) / 1e3),
+                    : fill(
+                        " and lasts %.1f s",
+                        (options.healAfterMs() - options.faultAfterMs()) / 1e3),
                 options.databaseConfirms()
                     ? "The database confirms every write"
                     : "Half of the clients send WAIT 1 after each write"))

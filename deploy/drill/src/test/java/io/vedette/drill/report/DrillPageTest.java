@@ -56,7 +56,8 @@ class DrillPageTest {
     assertThat(DrillPage.of(report(3_000), NOON))
         .contains("<p id=\"state\" class=\"well\">green</p>", "a:1 → b:1", "2026-12-21 12:00:00")
         .contains(">fault</span>", ">detected, 100 ms<", ">elected, 200 ms<", ">promoted, 250 ms<")
-        .contains(">first write via the proxy, 301 ms<", "900 concurrent operations", ": linearizable")
+        .contains(
+            ">first write via the proxy, 301 ms<", "900 concurrent operations", ": linearizable")
         .contains("vedette drill kill-master --shard 0 --rate 1000 --seconds 9")
         .doesNotContain("<script", "src=", "url(");
   }

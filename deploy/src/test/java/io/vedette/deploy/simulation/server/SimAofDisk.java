@@ -34,7 +34,7 @@ final class SimAofDisk implements AofDisk {
       copy.fail("AOF task failed on a healthy disk: " + done.failure());
     }
     copy.parts()
-                .appendOnly()
+        .appendOnly()
         .done(
             new AofDone(
                 done.chain(),

@@ -245,10 +245,10 @@ public final class ConfirmPart implements Part, Confirmation {
 
   private String late(ConfirmPolicy policy) {
     return "UNKNOWN The command was executed, but confirm-writes ("
-            + policy.word()
-            + ") was not met within "
-            + timeoutMs
-            + " ms. Its writes may be lost.";
+        + policy.word()
+        + ") was not met within "
+        + timeoutMs
+        + " ms. Its writes may be lost.";
   }
 
   @Override
@@ -356,9 +356,9 @@ public final class ConfirmPart implements Part, Confirmation {
     }
     if (policy.countsCopies() && copies == 0) {
       return "MISCONF confirm-writes is '"
-              + policy.word()
-              + "', but the number of shard copies is unknown. This policy requires a cluster;"
-              + " on a standalone server use 'replica' or 'disk'.";
+          + policy.word()
+          + "', but the number of shard copies is unknown. This policy requires a cluster;"
+          + " on a standalone server use 'replica' or 'disk'.";
     }
     return thresholds[policy.ordinal()].isLacking(timeoutMs) ? NO_REPLICAS : null;
   }

@@ -180,7 +180,10 @@ public final class DebugCommands {
   }
 
   private Server waiting(Execution x, boolean appendOnly) {
-    String refusal = x.mayBlock() ? reloads.refusal(appendOnly) : "ERR this DEBUG subcommand is not allowed inside a transaction";
+    String refusal =
+        x.mayBlock()
+            ? reloads.refusal(appendOnly)
+            : "ERR this DEBUG subcommand is not allowed inside a transaction";
     if (refusal != null) {
       throw new CommandError(refusal);
     }

@@ -34,8 +34,12 @@ final class OwnFaults implements DrillCommand.Faults {
   @Override
   public void suspend(long ms, boolean wallClockToo) {
     soon(
-        "will be suspended for " + ms + " ms, "
-            + (wallClockToo ? "with its monotonic and wall clocks stopped" : "with its monotonic clock stopped"),
+        "will be suspended for "
+            + ms
+            + " ms, "
+            + (wallClockToo
+                ? "with its monotonic and wall clocks stopped"
+                : "with its monotonic clock stopped"),
         () -> suspendNow(ms, wallClockToo));
   }
 

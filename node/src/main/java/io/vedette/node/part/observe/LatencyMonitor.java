@@ -111,12 +111,12 @@ public final class LatencyMonitor {
   String report() {
     if (!isOn()) {
       return "Latency monitoring is disabled. Enable it with CONFIG SET"
-              + " latency-monitor-threshold <milliseconds>.\n";
+          + " latency-monitor-threshold <milliseconds>.\n";
     }
     if (byEvent.isEmpty()) {
       return "No event took "
-              + settings.latencyThresholdMs
-              + " ms or longer since the latency monitor was enabled or reset.\n";
+          + settings.latencyThresholdMs
+          + " ms or longer since the latency monitor was enabled or reset.\n";
     }
     StringBuilder text = new StringBuilder("Events of at least ");
     text.append(settings.latencyThresholdMs).append(" ms, worst first:\n\n");

@@ -170,7 +170,9 @@ final class AofLoader {
   private long cut(Path path, AofEnd.Torn torn, boolean last) throws IOException, LoadException {
     if (!last) {
       throw new LoadException(
-          path, torn.keepBytes(), torn.reason() + ", but this is not the last AOF file; the valid part ends");
+          path,
+          torn.keepBytes(),
+          torn.reason() + ", but this is not the last AOF file; the valid part ends");
     }
     if (!place.loadTruncated()) {
       throw new LoadException(

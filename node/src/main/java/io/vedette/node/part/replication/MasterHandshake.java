@@ -235,7 +235,8 @@ public final class MasterHandshake {
       return failed(
           "The master's epoch "
               + epoch
-              + " is older than this copy's epoch " + settings.knownEpoch());
+              + " is older than this copy's epoch "
+              + settings.knownEpoch());
     }
     return sendPsync();
   }

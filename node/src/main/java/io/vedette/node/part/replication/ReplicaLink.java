@@ -74,8 +74,9 @@ public final class ReplicaLink {
             pump(reader, output);
           } catch (RuntimeException | Error e) {
             // A replica whose connection stays open would wait for what never comes.
-            context.getLog().error(
-                "Failed to send the replication stream to a replica; disconnecting it", e);
+            context
+                .getLog()
+                .error("Failed to send the replication stream to a replica; disconnecting it", e);
             output.close();
             return Behaviors.stopped();
           }

@@ -158,7 +158,8 @@ public final class ReplicaSet {
           port.note(
               "Partial resynchronization of replica "
                   + member.describe()
-                  + " failed: " + failed.reason());
+                  + " failed: "
+                  + failed.reason());
           member.output.close();
         }
       }

@@ -221,8 +221,7 @@ public final class Saves implements SnapshotSaver {
             point -> {
               if (begin(true)) {
                 copy.log.accept(
-                    point.changes()
-                        + " changes in " + point.seconds() + " seconds. Saving...");
+                    point.changes() + " changes in " + point.seconds() + " seconds. Saving...");
               }
             });
   }

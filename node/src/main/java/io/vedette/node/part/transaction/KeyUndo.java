@@ -117,8 +117,8 @@ final class KeyUndo {
           new Before(database, key, null, entry.value().copy(), null, Entry.expiresAtMs(entry));
       case ObjectEntry entry ->
           new Before(database, key, null, null, entry.value().freeze(), Entry.expiresAtMs(entry));
-      case Object other -> throw new IllegalStateException(
-          "unexpected entry type: " + other.getClass());
+      case Object other ->
+          throw new IllegalStateException("unexpected entry type: " + other.getClass());
     };
   }
 

@@ -178,7 +178,8 @@ final class DeferredCommands {
     copyElementsBefore(offsets.length - 1);
     state = State.DONE;
     if (overflowed) {
-      core.fail(place, "ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
+      core.fail(
+          place, "ERR EXEC was executed, but its reply exceeds the proxy's output buffer limit");
     } else {
       core.answer(place, reply.bytes(), 0, reply.size());
     }

@@ -60,7 +60,8 @@ final class ObservationGathers {
           at = end;
         }
       } catch (ProtocolException e) {
-        throw new IllegalStateException("cannot parse a reply that the upstream connection has already validated", e);
+        throw new IllegalStateException(
+            "cannot parse a reply that the upstream connection has already validated", e);
       }
     }
 

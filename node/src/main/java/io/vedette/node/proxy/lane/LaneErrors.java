@@ -95,7 +95,7 @@ final class LaneErrors {
     return "NOPERM The master of "
         + shard
         + " runs an earlier release, which does not support per-client write confirmation"
-            + " policies: the command was not executed.";
+        + " policies: the command was not executed.";
   }
 
   static String parkingFull(String shard, long bytes) {

@@ -97,7 +97,8 @@ final class PolicyGreeting {
     try {
       return UserPoliciesType.INSTANCE.parse(List.of(text.split(" ")), Map.of());
     } catch (InvalidValueException e) {
-      throw new IllegalStateException("cannot parse the write confirmation policies that the shard accepted: " + text, e);
+      throw new IllegalStateException(
+          "cannot parse the write confirmation policies that the shard accepted: " + text, e);
     }
   }
 }

@@ -135,7 +135,8 @@ final class ForwardedTransaction {
         }
       }
       case BACKING_OFF -> submit(shardOfFirstKey());
-      case DONE -> throw new IllegalStateException("received an event after the transaction finished");
+      case DONE ->
+          throw new IllegalStateException("received an event after the transaction finished");
     }
   }
 

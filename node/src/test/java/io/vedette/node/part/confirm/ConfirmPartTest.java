@@ -315,7 +315,8 @@ class ConfirmPartTest {
                 + " replica, majority, disk, majority-disk");
     assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger': 'all' must be");
     assertThatThrownBy(() -> users("ledger")).hasMessageContaining("not of the form USER=POLICY");
-    assertThatThrownBy(() -> users("a=no a=disk")).hasMessageContaining("'a' is listed more than once");
+    assertThatThrownBy(() -> users("a=no a=disk"))
+        .hasMessageContaining("'a' is listed more than once");
   }
 
   private void users(String policies) throws Exception {

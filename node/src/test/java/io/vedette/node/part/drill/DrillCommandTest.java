@@ -51,7 +51,8 @@ class DrillCommandTest {
   void onlyWhoHasProvenToBeTheOperatorMayAsk() {
     register(true);
     ShardRig.Connection anybody = rig.connect();
-    assertThat(anybody.send("VEDETTE DRILL END")).startsWith("-NOPERM drills require a cluster member");
+    assertThat(anybody.send("VEDETTE DRILL END"))
+        .startsWith("-NOPERM drills require a cluster member");
     anybody.send("ACL SETUSER ann on >pw ~* &* +@all -debug");
     anybody.send("ACL SETUSER root on >pw ~* &* +@all");
     ShardRig.Connection ann = rig.connect();

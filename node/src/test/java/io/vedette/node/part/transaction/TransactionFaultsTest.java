@@ -350,7 +350,8 @@ class TransactionFaultsTest {
     ShardRig.Connection peer = shardB.connect();
 
     assertThat(peer.send("VEDETTE PEER shard-2 LAST x")).startsWith("-ERR no handshake");
-    assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-1")).startsWith("-ERR the two shards have different topologies");
+    assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-1"))
+        .startsWith("-ERR the two shards have different topologies");
     assertThat(peer.send("VEDETTE PEER shard-2 HELLO shard-0")).isEqualTo("+OK");
     assertThat(peer.send("VEDETTE PEER shard-2 LAST *9")).startsWith("-ERR malformed");
   }

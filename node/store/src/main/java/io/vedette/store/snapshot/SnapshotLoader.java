@@ -79,7 +79,8 @@ public final class SnapshotLoader implements RdbVisitor {
       throw new RdbException(
           "The RDB contains database "
               + index
-              + ", but 'databases' is only " + keyspace.databases());
+              + ", but 'databases' is only "
+              + keyspace.databases());
     }
     entries.flush();
     entries = new BulkLoad(keyspace, index);

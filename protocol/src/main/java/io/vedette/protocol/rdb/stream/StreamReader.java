@@ -129,7 +129,8 @@ public final class StreamReader implements RdbDecoder {
   private void ids(RdbInput in) throws RdbException, RdbInput.Underflow {
     long length = in.unsigned64();
     if (length != entries) {
-      throw new RdbException("Stream length is " + length + ", but the number of entries is " + entries);
+      throw new RdbException(
+          "Stream length is " + length + ", but the number of entries is " + entries);
     }
     Id last = idOfLengths(in);
     if (length > 0 && last.isZero()) {

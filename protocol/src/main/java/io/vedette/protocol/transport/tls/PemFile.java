@@ -51,7 +51,7 @@ final class PemFile {
         throw new IOException(
             file
                 + ": the key is encrypted in OpenSSL's legacy format; convert it with"
-                    + " 'openssl pkcs8 -topk8'");
+                + " 'openssl pkcs8 -topk8'");
       }
       parts.add(new Part(found.group(1), Base64.getMimeDecoder().decode(found.group(2))));
     }

@@ -82,7 +82,8 @@ public final class Tls {
     try {
       load();
     } catch (IOException e) {
-      LOG.warn("Failed to update the TLS configuration; keeping the previous one: {}", e.getMessage());
+      LOG.warn(
+          "Failed to update the TLS configuration; keeping the previous one: {}", e.getMessage());
       throw new InvalidValueException("Unable to update TLS configuration: " + e.getMessage());
     }
   }
@@ -122,8 +123,10 @@ public final class Tls {
     } catch (IOException e) {
       // They are looked at again once they change: they may be half written.
       unusable = now;
-      LOG.warn("The TLS certificate files changed but cannot be loaded; keeping the previous"
-              + " certificates: {}", e.getMessage());
+      LOG.warn(
+          "The TLS certificate files changed but cannot be loaded; keeping the previous"
+              + " certificates: {}",
+          e.getMessage());
     }
   }
 

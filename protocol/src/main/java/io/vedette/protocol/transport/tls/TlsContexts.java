@@ -66,7 +66,8 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
       checkParameters();
       Ciphers ciphers = ciphers();
       if (!ciphers.suit(key)) {
-        throw new IOException("tls-ciphers: no listed cipher is compatible with the key type of tls-cert-file");
+        throw new IOException(
+            "tls-ciphers: no listed cipher is compatible with the key type of tls-cert-file");
       }
       SslContextBuilder server =
           common(SslContextBuilder.forServer(key, chain), authorities, ciphers)
@@ -141,7 +142,8 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
       Path file = file(directive);
       PrivateKey key = PemFile.key(file, config.get(password));
       if (!isOf(key, certificate)) {
-        throw new IOException(file + " does not contain the private key that matches the certificate");
+        throw new IOException(
+            file + " does not contain the private key that matches the certificate");
       }
       return key;
     }

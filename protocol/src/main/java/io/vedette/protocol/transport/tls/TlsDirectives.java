@@ -84,7 +84,8 @@ public final class TlsDirectives {
             Stream.<Directive<?>>of(
                 PORT,
                 Directive.yesNo("tls-cluster", false)
-                    .idle("control traffic between cluster processes is encrypted with"
+                    .idle(
+                        "control traffic between cluster processes is encrypted with"
                             + " control-secret-file")))
         .toList();
   }

@@ -63,7 +63,8 @@ final class Branch extends AbstractChannel {
   /** So many bytes are about to come. */
   void expect(int bytes) throws ProtocolException {
     if (bytes > mayComeBytes || isEnded) {
-      throw new ProtocolException("the peer sent data beyond the flow control window or after the end of the stream");
+      throw new ProtocolException(
+          "the peer sent data beyond the flow control window or after the end of the stream");
     }
     mayComeBytes -= bytes;
   }
@@ -201,7 +202,8 @@ final class Branch extends AbstractChannel {
 
   @Override
   protected void doBind(SocketAddress address) {
-    throw new UnsupportedOperationException("a multiplexed stream uses the address of its connection");
+    throw new UnsupportedOperationException(
+        "a multiplexed stream uses the address of its connection");
   }
 
   @Override
@@ -218,7 +220,8 @@ final class Branch extends AbstractChannel {
     @Override
     public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
       promise.setFailure(
-          new UnsupportedOperationException("a multiplexed stream is already connected when it is created"));
+          new UnsupportedOperationException(
+              "a multiplexed stream is already connected when it is created"));
     }
 
     void goOn() {

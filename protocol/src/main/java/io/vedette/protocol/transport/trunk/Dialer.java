@@ -154,7 +154,8 @@ public final class Dialer {
 
     @Override
     void onOpen(int id, int door) throws ProtocolException {
-      throw new ProtocolException("the accepting side of a multiplexed connection must not open streams");
+      throw new ProtocolException(
+          "the accepting side of a multiplexed connection must not open streams");
     }
 
     @Override

@@ -227,9 +227,13 @@ abstract class Trunk extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof ProtocolException) {
-      LOG.warn("Closing the multiplexed connection to {}: {}", socket.remoteAddress(), cause.getMessage());
+      LOG.warn(
+          "Closing the multiplexed connection to {}: {}",
+          socket.remoteAddress(),
+          cause.getMessage());
     } else if (!(cause instanceof IOException)) {
-      LOG.warn("Closing the multiplexed connection to {} after an error", socket.remoteAddress(), cause);
+      LOG.warn(
+          "Closing the multiplexed connection to {} after an error", socket.remoteAddress(), cause);
     }
     context.close();
   }

@@ -99,8 +99,7 @@ class CommandDocsTest {
         "'  summary Lost.' ; line 1: unrecognized line: summary Lost.",
         "get string 1.0.0|  summary Gets.|  nonsense x ; line 3: unrecognized line:"
             + " nonsense x",
-        "get string 1.0.0|  summary Gets.|  history 2.0.0 ; line 3: missing text after"
-            + " 2.0.0",
+        "get string 1.0.0|  summary Gets.|  history 2.0.0 ; line 3: missing text after" + " 2.0.0",
         "get string 1.0.0|  summary Gets.|get string 1.0.0|  summary Gets. ; get is"
             + " documented twice",
         "get string 1.0.0|  summary Gets.|  arguments a(b ; line 3: unclosed argument"

@@ -142,8 +142,7 @@ final class StateReader {
   /** A name need not have an address yet: its host may come up later than this one. */
   private Endpoint address(String host, String port) {
     if (!watch.station.names.isAllowed(host)) {
-      throw new IllegalArgumentException(
-          "host names require 'sentinel resolve-hostnames yes'");
+      throw new IllegalArgumentException("host names require 'sentinel resolve-hostnames yes'");
     }
     return new Endpoint(host, Integer.parseInt(port));
   }

@@ -107,7 +107,8 @@ final class BitOpCommand {
         }
         case OR -> or(result, source);
         case XOR -> xor(result, source);
-        default -> throw new IllegalStateException(operation + " cannot be applied one source at a time");
+        default ->
+            throw new IllegalStateException(operation + " cannot be applied one source at a time");
       }
     }
     return result;
