@@ -1,11 +1,11 @@
 package io.vedette.node;
 
-import io.vedette.node.machine.HeapGoal;
+import io.vedette.node.machine.HeapSizer;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ServerProcess;
 import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.protocol.config.Usage;
-import io.vedette.protocol.process.MissingNames;
+import io.vedette.protocol.process.NegativeDnsCache;
 import io.vedette.protocol.process.ProcessSignals;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class NodeMain {
   public static void main(String[] args) {
     // Libraries format and change case as well: they too shall not follow the machine's locale.
     Locale.setDefault(Locale.ROOT);
-    MissingNames.heedCommandLine();
+    NegativeDnsCache.heedCommandLine();
     ProcessSignals.beServer();
     String role = args.length == 0 ? "" : args[0];
     List<String> rest = Arrays.asList(args).subList(Math.min(1, args.length), args.length);
@@ -38,7 +38,7 @@ public final class NodeMain {
         case "node" -> NodeProcess.start(rest);
         case "proxy" -> {
           ProxyGuardian.start(rest);
-          HeapGoal.begin();
+          HeapSizer.begin();
         }
         default -> throw new IllegalArgumentException("usage: server|node|proxy ...");
       }

@@ -2,16 +2,16 @@ package io.vedette.node;
 
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.memory.MemoryPart;
+import io.vedette.node.part.memory.MemorySubsystem;
 import io.vedette.node.part.shutdown.ShutdownRequest;
 import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.node.process.LoneCopy;
-import io.vedette.node.process.NodeWeb;
-import io.vedette.node.process.ProcessEnd;
-import io.vedette.node.process.ShardCopy;
+import io.vedette.node.process.StandaloneCopy;
+import io.vedette.node.process.NodeHttpRoutes;
+import io.vedette.node.process.GracefulShutdown;
+import io.vedette.node.process.ShardCopyLauncher;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,10 +61,10 @@ public final class Vedette implements AutoCloseable {
   private final ConfigSet config;
   private final Optional<Path> ownFolder;
   private final EventLoops loops;
-  private final ProcessEnd end = new ProcessEnd(new Exit());
+  private final GracefulShutdown end = new GracefulShutdown(new Exit());
   private final CompletableFuture<Void> serves = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
-  private final CompletableFuture<LoneCopy> copy = new CompletableFuture<>();
+  private final CompletableFuture<StandaloneCopy> copy = new CompletableFuture<>();
   private boolean ended;
 
   Vedette(ConfigSet config, Optional<Path> ownFolder) throws Exception {
@@ -74,14 +74,14 @@ public final class Vedette implements AutoCloseable {
         new EventLoops(
             Transport.NIO,
             config.get(ClientDirectives.IO_THREADS),
-            config.get(Processors.SERVER_CPULIST));
+            config.get(CpuList.SERVER_CPULIST));
     try {
       copy.complete(
-          new LoneCopy(
-              new ShardCopy.Host(
-                  loops, config, Optional.empty(), MemoryPart.ofGuest(), end, new NodeWeb()),
+          new StandaloneCopy(
+              new ShardCopyLauncher.Host(
+                  loops, config, Optional.empty(), MemorySubsystem.ofGuest(), end, new NodeHttpRoutes()),
               QUIET,
-              (port, _) -> FreePort.open(config, port),
+              (port, _) -> EphemeralPortBinder.open(config, port),
               () -> serves.complete(null)));
       loops.later(0, ACTORS_AFTER_MS, copy.join()::beActor);
     } catch (Exception e) {
@@ -120,7 +120,7 @@ public final class Vedette implements AutoCloseable {
   /** Forgets all data, functions and scripts, by commands like everybody's. */
   public void flush() {
     try (Socket socket = new Socket(host(), port())) {
-      new Flush(config.get(LoginDirectives.REQUIREPASS)).by(socket);
+      new FlushAllClient(config.get(LoginDirectives.REQUIREPASS)).by(socket);
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
@@ -170,7 +170,7 @@ public final class Vedette implements AutoCloseable {
   }
 
   /** The server goes, the process stays. */
-  private final class Exit implements ProcessEnd.Exit {
+  private final class Exit implements GracefulShutdown.Exit {
     @Override
     public void leave() {
       ready.complete(null);

@@ -9,12 +9,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.sentinel.api.FailoverAnswer;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
-import io.vedette.sentinel.journal.JournalTrouble;
+import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.view.SentinelViews;
 import java.time.Duration;
 import java.util.List;
@@ -56,9 +56,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     }
   }
 
-  private record Troubled(JournalTrouble trouble) implements Input {}
+  private record Troubled(JournalDiskEvent trouble) implements Input {}
 
-  record RequestFailover(String shard, Consumer<FailoverAnswer> answer) implements Input {}
+  record RequestFailover(String shard, Consumer<FailoverResult> answer) implements Input {}
 
   record Reshard(int shards, Consumer<Optional<String>> answer) implements Input {}
 
@@ -79,7 +79,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   /**
    * What the actor acts upon.
    *
-   * @see SentinelWorldAdapter
+   * @see SentinelEffectsAdapter
    */
   interface World {
     /** Carries out one effect; never a {@code Persist}. */
@@ -127,7 +127,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
         .eventStream()
         .tell(
             new EventStream.Subscribe<>(
-                JournalTrouble.class, context.messageAdapter(JournalTrouble.class, Troubled::new)));
+                JournalDiskEvent.class, context.messageAdapter(JournalDiskEvent.class, Troubled::new)));
   }
 
   /**
@@ -189,9 +189,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       case TripwireOpened(Endpoint copy) -> perform(core.onTripwireOpened(copy, nowMs));
       case TripwireClosed(Endpoint copy) -> perform(core.onTripwireClosed(copy, nowMs));
       case TripwireRefused(Endpoint copy) -> perform(core.onTripwireRefused(copy, nowMs));
-      case Troubled(JournalTrouble(String reason)) -> perform(core.onDiskTrouble(reason, nowMs));
+      case Troubled(JournalDiskEvent(String reason)) -> perform(core.onDiskTrouble(reason, nowMs));
       case Look<?> look -> look.perform(core.views(nowMs));
-      case RequestFailover(String shard, Consumer<FailoverAnswer> answer) -> {
+      case RequestFailover(String shard, Consumer<FailoverResult> answer) -> {
         answer.accept(core.requestFailover(shard, nowMs));
         perform(core.tick(nowMs));
       }

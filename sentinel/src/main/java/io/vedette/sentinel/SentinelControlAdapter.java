@@ -9,9 +9,9 @@ import io.vedette.protocol.control.MembershipAdapter;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.wire.ControlWire;
-import io.vedette.sentinel.api.CopyInquiry;
-import io.vedette.sentinel.api.FailoverAnswer;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.sentinel.api.CopyQuery;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.view.SentinelViews;
 import java.io.ByteArrayOutputStream;
@@ -24,10 +24,10 @@ import java.util.function.Function;
 /**
  * Takes what the API and the tripwires have to say to the sentinel's actor. Safe for any thread.
  */
-final class SentinelControlAdapter implements SentinelControl, Tripwire.Listener {
+final class SentinelControlAdapter implements SentinelControl, LivenessConnection.Listener {
   private final ActorRef<SentinelActor.Command> sentinel;
   private final ActorSystem<?> system;
-  private final ControlWire wire;
+  private final ControlTransport wire;
   private final MembershipAdapter membership;
   private final EventLoop loop;
   private final Transport transport;
@@ -40,7 +40,7 @@ final class SentinelControlAdapter implements SentinelControl, Tripwire.Listener
   SentinelControlAdapter(
       ActorRef<SentinelActor.Command> sentinel,
       ActorSystem<?> system,
-      ControlWire wire,
+      ControlTransport wire,
       MembershipAdapter membership,
       EventLoop loop,
       Transport transport,
@@ -68,7 +68,7 @@ final class SentinelControlAdapter implements SentinelControl, Tripwire.Listener
       repliesBefore++;
     }
     commands.writeBytes(command);
-    new CopyInquiry(copy, commands.toByteArray(), repliesBefore, answer).ask(loop, transport);
+    new CopyQuery(copy, commands.toByteArray(), repliesBefore, answer).ask(loop, transport);
   }
 
   @Override
@@ -82,7 +82,7 @@ final class SentinelControlAdapter implements SentinelControl, Tripwire.Listener
   }
 
   @Override
-  public void failover(String shard, Consumer<FailoverAnswer> answer) {
+  public void failover(String shard, Consumer<FailoverResult> answer) {
     sentinel.tell(new SentinelActor.RequestFailover(shard, answer));
   }
 

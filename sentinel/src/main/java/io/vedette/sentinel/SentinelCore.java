@@ -5,21 +5,21 @@ import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.CaughtUp;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.Opinions;
+import io.vedette.protocol.message.DownVotes;
 import io.vedette.protocol.message.Propose;
 import io.vedette.protocol.message.RequestVote;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.api.FailoverAnswer;
+import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.consensus.Refusal;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
@@ -27,19 +27,19 @@ import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.sentinel.election.Election;
 import io.vedette.sentinel.election.ElectionState;
 import io.vedette.sentinel.failover.Acceptor;
-import io.vedette.sentinel.failover.Agenda;
+import io.vedette.sentinel.failover.Plan;
 import io.vedette.sentinel.failover.Leader;
-import io.vedette.sentinel.failover.Needs;
-import io.vedette.sentinel.failover.Publication;
-import io.vedette.sentinel.failover.Rewiring;
-import io.vedette.sentinel.monitor.LeasePromises;
+import io.vedette.sentinel.failover.Reconciler;
+import io.vedette.sentinel.failover.TopologyPublisher;
+import io.vedette.sentinel.failover.ReplicaResyncTracker;
+import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
-import io.vedette.sentinel.monitor.Monitor;
-import io.vedette.sentinel.monitor.Pace;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.TickScheduler;
 import io.vedette.sentinel.monitor.Tilt;
 import io.vedette.sentinel.placement.Resharding;
-import io.vedette.sentinel.placement.SlotBalancing;
-import io.vedette.sentinel.placement.Spreading;
+import io.vedette.sentinel.placement.SlotRebalancer;
+import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
@@ -50,7 +50,7 @@ import java.util.random.RandomGenerator;
 /**
  * All decisions of one sentinel. Every input returns the effects it leads to, in order; {@code
  * nowMs} is a monotonic clock of the process. Each input goes through both halves: the {@link
- * Monitor} observes and judges; then, unless this sentinel was itself away for long, the acting
+ * HealthMonitor} observes and judges; then, unless this sentinel was itself away for long, the acting
  * half stands for election and, as a leader, works off what needs doing.
  *
  * <p>Not thread-safe: one actor owns it.
@@ -62,15 +62,15 @@ public final class SentinelCore {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Tilt tilt;
-  private final Pace pace;
-  private final Monitor monitor;
+  private final TickScheduler pace;
+  private final HealthMonitor monitor;
   private final Election election;
   private final Acceptor acceptor;
-  private final Needs needs;
-  private final Spreading spreading;
-  private final SlotBalancing balancing;
-  private final Rewiring rewiring;
-  private final Publication publication;
+  private final Reconciler needs;
+  private final MasterRebalancer spreading;
+  private final SlotRebalancer balancing;
+  private final ReplicaResyncTracker rewiring;
+  private final TopologyPublisher publication;
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
@@ -85,16 +85,16 @@ public final class SentinelCore {
     this.config = config;
     ledger = new VoteLedger(recovered);
     tilt = new Tilt(Math.max(config.downAfterMs(), MIN_TILT_MS), nowMs);
-    pace = new Pace(config.checkIntervalMs(), nowMs);
-    LeasePromises promises = new LeasePromises(nowMs, config.downAfterMs());
-    monitor = new Monitor(config, ledger, promises, nowMs);
+    pace = new TickScheduler(config.checkIntervalMs(), nowMs);
+    LeaseGrants promises = new LeaseGrants(nowMs, config.downAfterMs());
+    monitor = new HealthMonitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, promises, random);
     acceptor = new Acceptor(config, ledger, monitor, promises);
-    needs = new Needs(config, ledger, monitor);
-    spreading = new Spreading(config, ledger, monitor, nowMs);
-    balancing = new SlotBalancing(config, ledger, monitor, nowMs);
-    rewiring = new Rewiring(config.failoverTimeoutMs());
-    publication = new Publication(config, monitor);
+    needs = new Reconciler(config, ledger, monitor);
+    spreading = new MasterRebalancer(config, ledger, monitor, nowMs);
+    balancing = new SlotRebalancer(config, ledger, monitor, nowMs);
+    rewiring = new ReplicaResyncTracker(config.failoverTimeoutMs());
+    publication = new TopologyPublisher(config, monitor);
     monitor.follow(ledger.committed(), nowMs, out);
   }
 
@@ -108,7 +108,7 @@ public final class SentinelCore {
         }
       }
       case HealthReport m -> monitor.onReport(m, nowMs, out);
-      case Opinions m -> monitor.onOpinions(m, nowMs, out);
+      case DownVotes m -> monitor.onOpinions(m, nowMs, out);
       case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
@@ -116,7 +116,7 @@ public final class SentinelCore {
           election.onLeaderAtWork(m.topology().version().epoch(), nowMs);
         }
       }
-      case Sealed m -> leader.ifPresent(l -> l.onSealed(m, nowMs, out));
+      case FenceAck m -> leader.ifPresent(l -> l.onSealed(m, nowMs, out));
       case CaughtUp m -> leader.ifPresent(l -> l.onCaughtUp(m));
       case Accepted m -> {
         ledger.observe(m.epoch());
@@ -192,15 +192,15 @@ public final class SentinelCore {
   /**
    * Begins a planned failover without loss, or says why not. The effects follow with {@link #tick}.
    */
-  public FailoverAnswer requestFailover(String shardName, long nowMs) {
+  public FailoverResult requestFailover(String shardName, long nowMs) {
     Optional<Shard> shard = ledger.committed().shard(shardName);
     if (shard.isEmpty()) {
-      return FailoverAnswer.UNKNOWN_SHARD;
+      return FailoverResult.UNKNOWN_SHARD;
     }
     boolean running =
         leader.flatMap(l -> l.machine(shardName)).map(m -> m.isActive()).orElse(false);
     if (running || needs.isHandoverRequested(shardName)) {
-      return FailoverAnswer.IN_PROGRESS;
+      return FailoverResult.IN_PROGRESS;
     }
     boolean good =
         shard.get().replicas().stream()
@@ -209,11 +209,11 @@ public final class SentinelCore {
             .flatMap(copy -> copy.report().stream())
             .anyMatch(r -> r.linkUp() && r.progress().intact() && r.priority() != 0);
     if (!good) {
-      return FailoverAnswer.NO_GOOD_REPLICA;
+      return FailoverResult.NO_GOOD_REPLICA;
     }
     needs.requestHandover(shardName, Optional.empty(), nowMs);
     pace.alert(nowMs);
-    return FailoverAnswer.STARTED;
+    return FailoverResult.STARTED;
   }
 
   /**
@@ -275,11 +275,11 @@ public final class SentinelCore {
   }
 
   /** Why this sentinel may promise nothing now: neither vote nor stand nor accept. */
-  private Optional<Refusal> unfit() {
+  private Optional<VoteRejection> unfit() {
     if (tilt.isActive()) {
-      return Optional.of(Refusal.TILTED);
+      return Optional.of(VoteRejection.TILTED);
     }
-    return writeAhead.isStalled() ? Optional.of(Refusal.DISK_STALLED) : Optional.empty();
+    return writeAhead.isStalled() ? Optional.of(VoteRejection.DISK_STALLED) : Optional.empty();
   }
 
   private List<Effect> act(long nowMs) {
@@ -306,7 +306,7 @@ public final class SentinelCore {
     for (Effect effect : effects) {
       boolean isRoutine =
           effect instanceof Effect.Send send
-              && (send.message() instanceof HealthCheck || send.message() instanceof Opinions);
+              && (send.message() instanceof HealthCheck || send.message() instanceof DownVotes);
       if (!isRoutine) {
         pace.alert(nowMs);
       }
@@ -324,7 +324,7 @@ public final class SentinelCore {
   }
 
   private void standAndLead(long nowMs) {
-    Agenda agenda = needs.assess(nowMs);
+    Plan agenda = needs.assess(nowMs);
     if (!agenda.isEmpty()) {
       pace.alert(nowMs);
     }
@@ -354,13 +354,13 @@ public final class SentinelCore {
     }
   }
 
-  private void lead(long epoch, Agenda agenda, long nowMs) {
+  private void lead(long epoch, Plan agenda, long nowMs) {
     if (leader.isEmpty() || leader.get().epoch() != epoch) {
       endLeadership();
       leader = Optional.of(new Leader(config, ledger, monitor, acceptor, needs, epoch, nowMs));
     }
     Leader leading = leader.get();
-    Agenda now = agenda;
+    Plan now = agenda;
     Optional<Topology> committed = leading.advance(now, nowMs, out);
     while (committed.isPresent()) {
       publication.sendToAll(committed.get(), nowMs, out);

@@ -18,14 +18,14 @@ import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.web.WebRoutes;
-import io.vedette.protocol.wire.ControlWire;
+import io.vedette.protocol.wire.ControlTransport;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.api.SizeSettings;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.metrics.EventCount;
-import io.vedette.sentinel.page.FailoverTrail;
+import io.vedette.sentinel.page.FailoverHistory;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +42,7 @@ final class SentinelGuardian {
   private final EventLoop loop;
   private final Transport transport;
   private final CompletableFuture<LedgerState> ready;
-  private final ControlWire wire;
+  private final ControlTransport wire;
   private final WebRoutes routes;
 
   private SentinelGuardian(
@@ -51,7 +51,7 @@ final class SentinelGuardian {
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlWire wire,
+      ControlTransport wire,
       WebRoutes routes) {
     this.settings = settings;
     this.config = config;
@@ -74,7 +74,7 @@ final class SentinelGuardian {
       EventLoop loop,
       Transport transport,
       CompletableFuture<LedgerState> ready,
-      ControlWire wire,
+      ControlTransport wire,
       WebRoutes routes) {
     SentinelGuardian guardian =
         new SentinelGuardian(settings, config, loop, transport, ready, wire, routes);
@@ -139,23 +139,23 @@ final class SentinelGuardian {
     port.follow(wire.users());
     port.admit(wire::isMember);
     EventCount events = new EventCount();
-    FailoverTrail trail = new FailoverTrail(config.database());
+    FailoverHistory trail = new FailoverHistory(config.database());
     CoordinatedShutdown end = CoordinatedShutdown.get(system);
     SentinelRoutes.join(routes, control, events, () -> end.getShutdownReason().isPresent());
     new SizeSettings(control).answer(wire.questions());
-    SentinelPage.join(routes, control, config, trail, wire.questions());
+    SentinelDashboard.join(routes, control, config, trail, wire.questions());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     recovery.whenComplete(
         (state, failure) -> {
           wire.settings().follow(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
           open(system, port, state, failure);
         });
-    return new SentinelWorldAdapter(
+    return new SentinelEffectsAdapter(
         membership,
         wire,
         loop,
         transport,
-        SentinelWorldAdapter.greeting(settings.get(SentinelSettings.AUTH_PASS), config.id()),
+        SentinelEffectsAdapter.greeting(settings.get(SentinelSettings.AUTH_PASS), config.id()),
         control,
         port,
         event -> {

@@ -12,9 +12,9 @@ import io.vedette.protocol.config.Usage;
 import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.control.LoopDispatchers;
-import io.vedette.protocol.control.OwnedFolder;
+import io.vedette.protocol.control.DataDirectoryLock;
 import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.process.MissingNames;
+import io.vedette.protocol.process.NegativeDnsCache;
 import io.vedette.protocol.process.ProcessSignals;
 import io.vedette.protocol.process.Systemd;
 import io.vedette.protocol.process.Watchdog;
@@ -22,12 +22,12 @@ import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.web.WebHealth;
 import io.vedette.protocol.web.WebRoutes;
 import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.Admission;
-import io.vedette.protocol.wire.ControlWire;
-import io.vedette.protocol.wire.KeptWords;
+import io.vedette.protocol.wire.PeerAuthentication;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.protocol.wire.LwwStore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.journal.DurableFolder;
+import io.vedette.sentinel.journal.DurableDirectory;
 import io.vedette.sentinel.redis.RedisSentinelMain;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ public final class SentinelMain {
   public static void main(String[] args) {
     // Libraries format and change case as well: they too shall not follow the machine's locale.
     Locale.setDefault(Locale.ROOT);
-    MissingNames.heedCommandLine();
+    NegativeDnsCache.heedCommandLine();
     ProcessSignals.beServer();
     Optional<String> answer = usage().answer(Arrays.asList(args));
     if (answer.isPresent()) {
@@ -118,18 +118,18 @@ public final class SentinelMain {
     long incarnation = new SecureRandom().nextLong();
     long pid = ProcessHandle.current().pid();
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
-    Admission admission = settings.admission();
+    PeerAuthentication admission = settings.admission();
     settings.encrypt();
-    OwnedFolder folder = OwnedFolder.claim(settings.dir(), settings.owner());
+    DataDirectoryLock folder = DataDirectoryLock.claim(settings.dir(), settings.owner());
     SentinelConfig config = settings.core(id(folder.path()), incarnation, pid);
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
-    ControlWire wire =
-        ControlWire.open(
+    ControlTransport wire =
+        ControlTransport.open(
             config.control(), settings.get(SentinelSettings.BIND), incarnation, admission);
-    wire.users().join(config.peers(), KeptWords.in(folder.path().resolve("users")));
-    wire.settings().join(config.peers(), KeptWords.in(folder.path().resolve("settings")));
+    wire.users().join(config.peers(), LwwStore.in(folder.path().resolve("users")));
+    wire.settings().join(config.peers(), LwwStore.in(folder.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
         .follow(
@@ -173,7 +173,7 @@ public final class SentinelMain {
       EventLoop loop,
       Transport transport,
       Path dir,
-      ControlWire wire,
+      ControlTransport wire,
       WebRoutes routes) {
     LoopDispatchers dispatchers = new LoopDispatchers(List.of(wire.thread()));
     return ActorSystem.create(
@@ -200,7 +200,7 @@ public final class SentinelMain {
     byte[] random = new byte[ID_BYTES];
     new SecureRandom().nextBytes(random);
     String id = HexFormat.of().formatHex(random);
-    DurableFolder.open(dir)
+    DurableDirectory.open(dir)
         .replace(file, ByteBuffer.wrap((id + "\n").getBytes(StandardCharsets.US_ASCII)));
     return id;
   }

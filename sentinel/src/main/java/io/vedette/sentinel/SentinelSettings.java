@@ -16,7 +16,7 @@ import io.vedette.protocol.web.WebDirectives;
 import io.vedette.protocol.web.WebPort;
 import io.vedette.protocol.web.WebRoutes;
 import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives;
 import io.vedette.sentinel.config.SentinelConfig;
 import java.io.IOException;
@@ -138,8 +138,8 @@ public final class SentinelSettings {
   }
 
   /** Who else may take part in the control plane. */
-  Admission admission() throws ConfigException {
-    return Admission.of(
+  PeerAuthentication admission() throws ConfigException {
+    return PeerAuthentication.of(
         get(ControlDirectives.SECRET_FILE), get(ControlDirectives.OPEN), get(DATABASE), get(BIND));
   }
 

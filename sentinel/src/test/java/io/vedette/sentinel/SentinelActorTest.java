@@ -14,7 +14,7 @@ import io.vedette.protocol.message.Vote;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
@@ -143,7 +143,7 @@ class SentinelActorTest {
               "127.0.0.1",
               7000 + 10 * i,
               i,
-              Version.NONE));
+              TopologyVersion.NONE));
     }
   }
 
@@ -182,11 +182,11 @@ class SentinelActorTest {
     stop();
     start(List.of(CONTROL, PEER));
     recovered();
-    sentinel.tell(new RequestVote(PEER, 5, Version.NONE, List.of()));
+    sentinel.tell(new RequestVote(PEER, 5, TopologyVersion.NONE, List.of()));
     for (int i = 0; i < 4_000; i++) {
       sentinel.tell(new Vote(PEER, 1, false, 1));
     }
-    RequestVote last = new RequestVote(PEER, 6, Version.NONE, List.of());
+    RequestVote last = new RequestVote(PEER, 6, TopologyVersion.NONE, List.of());
     await()
         .until(
             () -> {
@@ -205,7 +205,7 @@ class SentinelActorTest {
     }
     start();
     Topology topology = recovered().committed();
-    assertThat(topology.version()).isGreaterThanOrEqualTo(new Version(1, 1));
+    assertThat(topology.version()).isGreaterThanOrEqualTo(new TopologyVersion(1, 1));
     assertThat(topology.shard("shard-0").orElseThrow().copies())
         .extracting(CopyLocation::node)
         .containsExactly("node-1", "node-2");

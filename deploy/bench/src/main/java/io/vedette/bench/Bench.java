@@ -1,17 +1,17 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
 import io.vedette.bench.figure.BenchReport;
 import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.Workload;
+import io.vedette.bench.figure.BenchWorkload;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.local.ClusterOptions;
-import io.vedette.cluster.local.ClusterState;
+import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 public final class Bench {
   private static final int WARM_UP_ROUNDS = 3;
 
-  private final List<Workload> workloads;
+  private final List<BenchWorkload> workloads;
   private final int rounds;
   private final Consumer<String> progress;
   private final Launcher launcher = Launcher.ofCheckout();
@@ -46,17 +46,17 @@ public final class Bench {
     int pipelined = quick ? 300_000 : 1_500_000;
     this.workloads =
         List.of(
-            new Workload("SET", 1, single, 1.15),
-            new Workload("GET", 1, single, 1.15),
-            new Workload("SET", 16, pipelined, 1.0),
-            new Workload("GET", 16, pipelined, 1.0));
+            new BenchWorkload("SET", 1, single, 1.15),
+            new BenchWorkload("GET", 1, single, 1.15),
+            new BenchWorkload("SET", 16, pipelined, 1.0),
+            new BenchWorkload("GET", 16, pipelined, 1.0));
     this.rounds = rounds;
     this.progress = progress;
   }
 
   /** Runs everything: server beside redis-server, then proxy beside direct port. */
   public BenchReport run() {
-    try (Scratch scratch = new Scratch(launcher, progress)) {
+    try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
       List<BenchReport.Row> server = compareServers(scratch);
       List<BenchReport.Row> proxy = compareProxy(scratch.resolve("cluster"));
       return new BenchReport(rounds, server, proxy);
@@ -65,9 +65,9 @@ public final class Bench {
     }
   }
 
-  private List<BenchReport.Row> compareServers(Scratch scratch) {
-    try (Contender redis = scratch.redis("redis");
-        Contender vedette = scratch.vedette("vedette")) {
+  private List<BenchReport.Row> compareServers(BenchDirectory scratch) {
+    try (BenchServer redis = scratch.redis("redis");
+        BenchServer vedette = scratch.vedette("vedette")) {
       return compare(Side.of(vedette), Side.of(redis));
     }
   }
@@ -77,7 +77,7 @@ public final class Bench {
     ClusterOptions smallest =
         new ClusterOptions(1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
     progress.accept("starting a proxy and one shard");
-    ClusterState state = cluster.up(smallest, Patience.whileMoving(), progress);
+    ClusterStateFile state = cluster.up(smallest, Timeout.whileMoving(), progress);
     try {
       Address direct = ClusterView.look(state.roster()).shards().getFirst().master().address();
       ProcessId node = state.members(ProcessRole.NODE).getFirst().id();
@@ -89,7 +89,7 @@ public final class Bench {
   }
 
   private record Side(String name, Address at, ProcessId process) {
-    static Side of(Contender server) {
+    static Side of(BenchServer server) {
       return new Side(server.name(), server.at(), server.process());
     }
   }
@@ -98,14 +98,14 @@ public final class Bench {
     List<BenchReport.Row> rows = new ArrayList<>();
     progress.accept("warming up " + measured.name());
     for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-      for (Workload workload : workloads) {
+      for (BenchWorkload workload : workloads) {
         RedisBenchmark.run(measured.at(), measured.process(), workload);
         if (i == 0) {
           RedisBenchmark.run(reference.at(), reference.process(), workload);
         }
       }
     }
-    for (Workload workload : workloads) {
+    for (BenchWorkload workload : workloads) {
       progress.accept(measured.name() + " and " + reference.name() + ": " + workload.title());
       List<Round> ours = new ArrayList<>();
       List<Round> theirs = new ArrayList<>();

@@ -7,7 +7,7 @@ import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class ClusterBench {
   private static final int TIMEOUT_MS = 10_000;
   private static final int GROUP = 500;
 
-  private final Roster roster;
+  private final ClusterInventory roster;
   private final int rounds;
   private final int groupsOfClient;
   private final Consumer<String> progress;
@@ -44,7 +44,7 @@ public final class ClusterBench {
    * @param quick a fifth of the commands, for a first impression
    * @param rounds how often each workload runs
    */
-  public ClusterBench(Roster roster, boolean quick, int rounds, Consumer<String> progress) {
+  public ClusterBench(ClusterInventory roster, boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {
       throw new ClusterException("--rounds must be at least 1");
     }

@@ -1,8 +1,8 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.load.RedisBenchmark;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,14 +62,14 @@ final class CommandSuite {
           Test.range(600),
           new Test("MSET", 4, mset()));
 
-  private final Contender vedette;
-  private final Contender redis;
+  private final BenchServer vedette;
+  private final BenchServer redis;
   private final int requests;
   private final int rounds;
   private final Consumer<String> progress;
 
   CommandSuite(
-      Contender vedette, Contender redis, boolean quick, int rounds, Consumer<String> progress) {
+      BenchServer vedette, BenchServer redis, boolean quick, int rounds, Consumer<String> progress) {
     this.vedette = vedette;
     this.redis = redis;
     this.requests = (quick ? 20_000 : 150_000) / TURNS;
@@ -110,7 +110,7 @@ final class CommandSuite {
     }
   }
 
-  private double round(Contender server, Test test, int pipeline) {
+  private double round(BenchServer server, Test test, int pipeline) {
     int count = requests * (pipeline > 1 ? MORE_WITH_PIPELINE : 1) / test.weight();
     return RedisBenchmark.run(
             server.at(), server.process(), CONNECTIONS, pipeline, count, NO_RANGE, test.command())

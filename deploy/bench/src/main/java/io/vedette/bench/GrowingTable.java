@@ -1,6 +1,6 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.bench.figure.Median;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.client.RespClient;
@@ -49,7 +49,7 @@ enum GrowingTable {
    * The longest wait of a client while so many are added to an empty server: the longest that a
    * step took in the median of the rounds.
    */
-  double longestWaitMs(Contender server, int size, int rounds) throws IOException {
+  double longestWaitMs(BenchServer server, int size, int rounds) throws IOException {
     longestWaitsMs(server, WARM_UP);
     List<List<Double>> all = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
@@ -59,7 +59,7 @@ enum GrowingTable {
   }
 
   /** The longest wait in each step of one round. */
-  private List<Double> longestWaitsMs(Contender server, int size) throws IOException {
+  private List<Double> longestWaitsMs(BenchServer server, int size) throws IOException {
     List<Double> longestMs = new ArrayList<>();
     for (int i = 0; i < STEPS; i++) {
       longestMs.add(

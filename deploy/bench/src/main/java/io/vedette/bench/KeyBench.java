@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.figure.Latencies;
 import io.vedette.bench.load.KeyLoad;
 import io.vedette.cluster.ClusterException;
@@ -87,14 +87,14 @@ public final class KeyBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
+  public ResultTable run() {
     // Those of the last turn may not be gone yet.
     String[] limit = {"--maxclients", Integer.toString(2 * connections + KeyLoad.CONNECTIONS)};
-    try (Scratch scratch = new Scratch(Launcher.ofCheckout(), progress)) {
+    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
       for (int keys : sizes) {
-        try (Contender vedette = scratch.vedette("keys-" + keys, limit);
-            Contender redis = scratch.redis("r-keys-" + keys, limit)) {
-          for (Contender server : List.of(vedette, redis)) {
+        try (BenchServer vedette = scratch.vedette("keys-" + keys, limit);
+            BenchServer redis = scratch.redis("r-keys-" + keys, limit)) {
+          for (BenchServer server : List.of(vedette, redis)) {
             progress.accept(
                 String.format(Locale.ROOT, "loading %,d keys into %s", keys, server.name()));
             KeyLoad.fill(server.at(), keys);
@@ -105,10 +105,10 @@ public final class KeyBench {
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
-    return new FigureTable("RANDOM KEYS", rows);
+    return new ResultTable("RANDOM KEYS", rows);
   }
 
-  private void compare(Contender vedette, Contender redis, int keys) throws IOException {
+  private void compare(BenchServer vedette, BenchServer redis, int keys) throws IOException {
     for (int pipeline : pipelines) {
       for (Map.Entry<String, Integer> mix : MIXES.entrySet()) {
         String name =
@@ -136,7 +136,7 @@ public final class KeyBench {
   }
 
   /** What commands wait while both servers get half of what redis-server can do. */
-  private void compareWaits(Contender vedette, Contender redis, int keys) throws IOException {
+  private void compareWaits(BenchServer vedette, BenchServer redis, int keys) throws IOException {
     Load load = new Load(keys, 1, 1);
     long startedNanos = System.nanoTime();
     load.cpuMicros(redis);
@@ -173,7 +173,7 @@ public final class KeyBench {
           Math.max(connections * pipeline, (pipeline == 1 ? 40_000 : 400_000) / (quick ? 5 : 1));
     }
 
-    double cpuMicros(Contender server) throws IOException {
+    double cpuMicros(BenchServer server) throws IOException {
       try (KeyLoad load =
           new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
         // Until each was answered once, the server is busy with accepting them.
@@ -184,7 +184,7 @@ public final class KeyBench {
       }
     }
 
-    Latencies waits(Contender server, double commandsPerSecond) throws IOException {
+    Latencies waits(BenchServer server, double commandsPerSecond) throws IOException {
       try (KeyLoad load =
           new KeyLoad(server.at(), connections, keys, pipeline, writesOfFive, ++seed)) {
         load.run(connections * pipeline);

@@ -1,9 +1,9 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
-import io.vedette.bench.load.Pipeline;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
+import io.vedette.bench.load.LoadPipeline;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -18,15 +18,15 @@ final class LargeValues {
   /** The first second or two of a command are those in which it is compiled. */
   private static final int WARM_UP_ROUNDS = 3;
 
-  private final Contender vedette;
-  private final Contender redis;
+  private final BenchServer vedette;
+  private final BenchServer redis;
   private final int size;
   private final int requests;
   private final int rounds;
   private final Consumer<String> progress;
 
   LargeValues(
-      Contender vedette, Contender redis, boolean quick, int rounds, Consumer<String> progress) {
+      BenchServer vedette, BenchServer redis, boolean quick, int rounds, Consumer<String> progress) {
     this.vedette = vedette;
     this.redis = redis;
     this.size = quick ? 100_000 : 1_000_000;
@@ -36,10 +36,10 @@ final class LargeValues {
   }
 
   void run(List<Row> rows) throws IOException {
-    for (Contender server : List.of(vedette, redis)) {
+    for (BenchServer server : List.of(vedette, redis)) {
       progress.accept("filling " + server.name());
       try (RespClient client = server.connect();
-          Pipeline pipeline = new Pipeline(client)) {
+          LoadPipeline pipeline = new LoadPipeline(client)) {
         for (int i = 0; i < size; i++) {
           pipeline.send("ZADD", "z", Integer.toString(i), member(i));
           pipeline.send("HSET", "h", member(i), "value");
@@ -80,7 +80,7 @@ final class LargeValues {
   }
 
   /** Microseconds for each command, where the server is what limits. */
-  private double round(Contender server, int weight, int count, List<String> command) {
+  private double round(BenchServer server, int weight, int count, List<String> command) {
     int connections = weight > 1 ? 1 : 50;
     int pipeline = weight > 1 ? 1 : 16;
     return 1e6

@@ -1,7 +1,7 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
 import io.vedette.bench.load.KeyLoad;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
@@ -61,8 +61,8 @@ public final class LayerBench {
   public Report run() {
     Map<String, Map<String, Double>> loads = new LinkedHashMap<>();
     Launcher launcher = Launcher.ofCheckout().withJvmOptions(LayerSamples.JVM_OPTIONS);
-    try (Scratch scratch = new Scratch(launcher, progress);
-        Contender server = scratch.vedette("layers")) {
+    try (BenchDirectory scratch = new BenchDirectory(launcher, progress);
+        BenchServer server = scratch.vedette("layers")) {
       LayerSamples samples = new LayerSamples(server.process(), scratch.resolve("layers"));
       progress.accept(String.format(Locale.ROOT, "loading %,d keys", keys));
       KeyLoad.fill(server.at(), keys);
@@ -82,7 +82,7 @@ public final class LayerBench {
     return new Report(loads);
   }
 
-  private double cpuMicros(Contender server, int pipeline, boolean writes, Duration time)
+  private double cpuMicros(BenchServer server, int pipeline, boolean writes, Duration time)
       throws IOException {
     try (KeyLoad load =
         new KeyLoad(server.at(), KeyLoad.CONNECTIONS, keys, pipeline, writes ? 5 : 0, 1)) {

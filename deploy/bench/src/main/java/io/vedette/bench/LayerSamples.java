@@ -2,7 +2,7 @@ package io.vedette.bench;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ final class LayerSamples {
     List<String> command =
         Stream.concat(Stream.of(tool.toString(), Long.toString(server.pid())), Stream.of(words))
             .toList();
-    Program.Output answer = Program.run(command, PATIENCE);
+    ExternalProgram.Output answer = ExternalProgram.run(command, PATIENCE);
     if (answer.status() != 0) {
       throw new ClusterException("the JVM profiler failed: " + answer.text());
     }

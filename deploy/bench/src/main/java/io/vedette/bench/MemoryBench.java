@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.figure.MemoryPlot;
 import io.vedette.bench.load.CacheLoad;
 import io.vedette.bench.load.Churn;
@@ -52,19 +52,19 @@ public final class MemoryBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
-    try (Scratch scratch = new Scratch(Launcher.ofCheckout(), progress)) {
+  public ResultTable run() {
+    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress)) {
       String[] limit = {"--maxmemory", limitMib + "mb", "--maxmemory-policy", "allkeys-lru"};
-      try (Contender vedette = scratch.vedette("full", limit);
-          Contender redis = scratch.redis("r-full", limit)) {
+      try (BenchServer vedette = scratch.vedette("full", limit);
+          BenchServer redis = scratch.redis("r-full", limit)) {
         measureEviction(vedette, redis);
       }
-      try (Contender vedette = scratch.vedette("hits", limit);
-          Contender redis = scratch.redis("r-hits", limit)) {
+      try (BenchServer vedette = scratch.vedette("hits", limit);
+          BenchServer redis = scratch.redis("r-hits", limit)) {
         measureHits(vedette, redis);
       }
       measureChurn(scratch, limit);
-      return new FigureTable("FULL MEMORY", rows);
+      return new ResultTable("FULL MEMORY", rows);
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
@@ -75,10 +75,10 @@ public final class MemoryBench {
     return plot;
   }
 
-  private void measureEviction(Contender vedette, Contender redis) throws IOException {
+  private void measureEviction(BenchServer vedette, BenchServer redis) throws IOException {
     progress.accept("SET with eviction");
     int requests = limitMib * PAGES_PER_MIB;
-    for (Contender server : List.of(vedette, redis)) {
+    for (BenchServer server : List.of(vedette, redis)) {
       set(server, requests);
       set(server, requests);
     }
@@ -92,13 +92,13 @@ public final class MemoryBench {
             Bound.ratioAtMost(1)));
   }
 
-  private static double set(Contender server, int requests) {
+  private static double set(BenchServer server, int requests) {
     List<String> command = List.of("SET", "key:__rand_int__", "v".repeat(100));
     return RedisBenchmark.run(server.at(), server.process(), 50, 16, requests, KEYS, command)
         .cpuMicros();
   }
 
-  private void measureHits(Contender vedette, Contender redis) throws IOException {
+  private void measureHits(BenchServer vedette, BenchServer redis) throws IOException {
     progress.accept("cache hit ratio");
     int pages = limitMib * PAGES_PER_MIB;
     CacheLoad load = new CacheLoad(pages);
@@ -111,15 +111,15 @@ public final class MemoryBench {
             Bound.ratioAtLeast(0.99)));
   }
 
-  private void measureChurn(Scratch scratch, String... limit) throws IOException {
+  private void measureChurn(BenchDirectory scratch, String... limit) throws IOException {
     List<Long> ours;
     List<Long> theirs;
     progress.accept("values of 16 B to 10 MB, vedette");
-    try (Contender vedette = scratch.vedette("churn", limit)) {
+    try (BenchServer vedette = scratch.vedette("churn", limit)) {
       ours = Churn.residentBytes(vedette, seconds);
     }
     progress.accept("values of 16 B to 10 MB, redis");
-    try (Contender redis = scratch.redis("r-churn", limit)) {
+    try (BenchServer redis = scratch.redis("r-churn", limit)) {
       theirs = Churn.residentBytes(redis, seconds);
     }
     long bound = (long) (RESIDENT_FACTOR * limitMib * MIB) + RESIDENT_BYTES;

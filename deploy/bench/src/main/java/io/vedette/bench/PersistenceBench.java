@@ -1,18 +1,18 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.figure.Latencies;
 import io.vedette.bench.figure.Median;
 import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.Workload;
+import io.vedette.bench.figure.BenchWorkload;
 import io.vedette.bench.load.DurableWrites;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Folders;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -47,7 +47,7 @@ public final class PersistenceBench {
   private final Consumer<String> progress;
   private final Launcher launcher = Launcher.ofCheckout();
   private final List<Row> rows = new ArrayList<>();
-  private Scratch scratch;
+  private BenchDirectory scratch;
 
   /**
    * @param quick few commands, for a first impression
@@ -67,8 +67,8 @@ public final class PersistenceBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
-    try (Scratch folder = new Scratch(launcher, progress)) {
+  public ResultTable run() {
+    try (BenchDirectory folder = new BenchDirectory(launcher, progress)) {
       scratch = folder;
       compareWrites(
           "always", "SET, always", "requests/s", Bound.ratioAtLeast(1), Round::requestsPerSecond);
@@ -81,7 +81,7 @@ public final class PersistenceBench {
       measureDurableWrites();
       compareSnapshots();
       compareLoads();
-      return new FigureTable("DISK", rows);
+      return new ResultTable("DISK", rows);
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
@@ -94,9 +94,9 @@ public final class PersistenceBench {
     String[] directives = {
       "--appendonly", "yes", "--appendfsync", policy, "--auto-aof-rewrite-percentage", "0"
     };
-    Workload workload = new Workload("SET", 1, requests, bound.limit());
-    try (Contender ours = scratch.vedette("v-" + policy, directives);
-        Contender theirs = scratch.redis("r-" + policy, directives)) {
+    BenchWorkload workload = new BenchWorkload("SET", 1, requests, bound.limit());
+    try (BenchServer ours = scratch.vedette("v-" + policy, directives);
+        BenchServer theirs = scratch.redis("r-" + policy, directives)) {
       for (int i = 0; i < WARM_UPS; i++) {
         RedisBenchmark.run(ours.at(), ours.process(), workload);
         RedisBenchmark.run(theirs.at(), theirs.process(), workload);
@@ -118,8 +118,8 @@ public final class PersistenceBench {
     for (String policy : List.of("everysec", "always")) {
       progress.accept("WAITAOF 1 1 0, " + policy);
       String[] directives = {"--appendonly", "yes", "--appendfsync", policy};
-      try (Contender master = scratch.vedette("m-" + policy, directives);
-          Contender _ = scratch.vedette("p-" + policy, following(master, directives))) {
+      try (BenchServer master = scratch.vedette("m-" + policy, directives);
+          BenchServer _ = scratch.vedette("p-" + policy, following(master, directives))) {
         awaitReplica(master);
         List<Double> half = new ArrayList<>();
         List<Double> most = new ArrayList<>();
@@ -147,13 +147,13 @@ public final class PersistenceBench {
     rows.add(new Row(name, unit, value, Double.NaN, bound));
   }
 
-  private static String[] following(Contender master, String... directives) {
+  private static String[] following(BenchServer master, String... directives) {
     Stream<String> more =
         Stream.of("--replicaof", master.at().host(), Integer.toString(master.at().port()));
     return Stream.concat(Arrays.stream(directives), more).toArray(String[]::new);
   }
 
-  private static void awaitReplica(Contender master) throws IOException {
+  private static void awaitReplica(BenchServer master) throws IOException {
     try (RespClient client = master.connect()) {
       boolean synced =
           Await.until(
@@ -174,10 +174,10 @@ public final class PersistenceBench {
   private void compareSnapshots() throws IOException {
     List<SnapshotCost> ours = new ArrayList<>();
     List<SnapshotCost> theirs = new ArrayList<>();
-    try (Contender vedette = scratch.vedette("save")) {
+    try (BenchServer vedette = scratch.vedette("save")) {
       snapshots(vedette, ours);
     }
-    try (Contender redis = scratch.redis("r-save")) {
+    try (BenchServer redis = scratch.redis("r-save")) {
       snapshots(redis, theirs);
     }
     compare("BGSAVE, added memory", "%", Bound.atMost(10), ours, theirs, c -> c.addedShare() * 100);
@@ -185,7 +185,7 @@ public final class PersistenceBench {
         "BGSAVE, longest stall added", "ms", Bound.atMost(5), ours, theirs, SnapshotCost::stallMs);
   }
 
-  private void snapshots(Contender server, List<SnapshotCost> costs) throws IOException {
+  private void snapshots(BenchServer server, List<SnapshotCost> costs) throws IOException {
     progress.accept("BGSAVE of " + keys + " keys, " + server.name());
     try (RespClient client = server.connect()) {
       Reply filled =
@@ -223,7 +223,7 @@ public final class PersistenceBench {
     loads("load of the dump", "save");
     progress.accept("loading an append-only file of " + keys + " SETs");
     String[] directives = {"--appendonly", "yes", "--auto-aof-rewrite-percentage", "0"};
-    try (Contender redis = scratch.redis("aof", directives)) {
+    try (BenchServer redis = scratch.redis("aof", directives)) {
       RedisBenchmark.fill(redis.at(), keys, VALUE_BYTES);
     }
     loads("load of the AOF", "aof", directives);
@@ -242,13 +242,13 @@ public final class PersistenceBench {
   }
 
   /** On a copy of the folder, since a server that ends may write there. */
-  private double loadSeconds(String folder, Function<String, Contender> start) throws IOException {
+  private double loadSeconds(String folder, Function<String, BenchServer> start) throws IOException {
     String copy = folder + "-copy";
-    Folders.copy(scratch.resolve(folder), scratch.resolve(copy));
-    try (Contender server = start.apply(copy)) {
+    Directories.copy(scratch.resolve(folder), scratch.resolve(copy));
+    try (BenchServer server = start.apply(copy)) {
       return server.startMs() / 1000.0;
     } finally {
-      Folders.delete(scratch.resolve(copy));
+      Directories.delete(scratch.resolve(copy));
     }
   }
 }

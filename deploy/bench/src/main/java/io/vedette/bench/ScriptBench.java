@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.RespClient;
@@ -88,10 +88,10 @@ public final class ScriptBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
-    try (Scratch scratch = new Scratch(Launcher.ofCheckout(), progress);
-        Contender vedette = scratch.vedette("scripts");
-        Contender redis = scratch.redis("r-scripts");
+  public ResultTable run() {
+    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);
+        BenchServer vedette = scratch.vedette("scripts");
+        BenchServer redis = scratch.redis("r-scripts");
         RespClient toVedette = vedette.connect();
         RespClient toRedis = redis.connect()) {
       RedisBenchmark.fill(vedette.at(), RANGE, 3);
@@ -114,7 +114,7 @@ public final class ScriptBench {
           client -> timeMs(client, JSON, json) / JSON_PASSES);
       newScripts(toVedette, toRedis);
       held(vedette, redis, toVedette, toRedis);
-      return new FigureTable("SCRIPTS", rows);
+      return new ResultTable("SCRIPTS", rows);
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
@@ -130,7 +130,7 @@ public final class ScriptBench {
 
   /** The server's CPU time for each call. */
   private void calls(
-      String name, Contender vedette, Contender redis, int pipeline, double most, List<String> call)
+      String name, BenchServer vedette, BenchServer redis, int pipeline, double most, List<String> call)
       throws IOException {
     progress.accept(name);
     int requests = (quick ? 20_000 : 100_000) * (pipeline > 1 ? 4 : 1);
@@ -149,7 +149,7 @@ public final class ScriptBench {
             Bound.ratioAtMost(most)));
   }
 
-  private static double cpuMicros(Contender server, int pipeline, int requests, List<String> call) {
+  private static double cpuMicros(BenchServer server, int pipeline, int requests, List<String> call) {
     return RedisBenchmark.run(
             server.at(), server.process(), CONNECTIONS, pipeline, requests, RANGE, call)
         .cpuMicros();
@@ -229,7 +229,7 @@ public final class ScriptBench {
         + "end\nreturn n";
   }
 
-  private void held(Contender vedette, Contender redis, RespClient toVedette, RespClient toRedis)
+  private void held(BenchServer vedette, BenchServer redis, RespClient toVedette, RespClient toRedis)
       throws IOException {
     String name = String.format(Locale.ROOT, "scripts kept of %,d by EVAL", MANY_SCRIPTS);
     progress.accept(name);
@@ -237,7 +237,7 @@ public final class ScriptBench {
         new Row(name, "", kept(vedette, toVedette), kept(redis, toRedis), Bound.atMost(MOST_KEPT)));
   }
 
-  private double kept(Contender server, RespClient client) throws IOException {
+  private double kept(BenchServer server, RespClient client) throws IOException {
     for (int i = 0; i < MANY_SCRIPTS; i++) {
       client.require("EVAL", newScript(), "0");
     }

@@ -1,6 +1,6 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.bench.figure.Latencies;
 import io.vedette.bench.load.ClientThreads;
 import io.vedette.cluster.client.RespClient;
@@ -25,7 +25,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
   private static final int VALUE_BYTES = 64;
 
   /** Measures one BGSAVE of so many keys {@code key:0}, {@code key:1} ... that exist. */
-  static SnapshotCost measure(Contender server, int keys) throws IOException {
+  static SnapshotCost measure(BenchServer server, int keys) throws IOException {
     try (Writers _ = new Writers(server, keys);
         RespClient probe = server.connect()) {
       double baselineMs = worstWait(probe, System.nanoTime() + BASELINE_NS, () -> true);
@@ -79,13 +79,13 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
 
   /** Watches the memory of a process. */
   private static final class Growth {
-    private final Contender server;
+    private final BenchServer server;
     private final long before;
     private long most;
     private long nextLook;
     private boolean looked;
 
-    Growth(Contender server, long before) {
+    Growth(BenchServer server, long before) {
       this.server = server;
       this.before = before;
     }
@@ -112,7 +112,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
     private final ClientThreads clients;
     private volatile boolean stopped;
 
-    Writers(Contender server, int keys) {
+    Writers(BenchServer server, int keys) {
       String value = "v".repeat(VALUE_BYTES);
       clients =
           ClientThreads.start(

@@ -1,11 +1,11 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
-import io.vedette.bench.load.Filling;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
+import io.vedette.bench.load.MemoryDataset;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.RespClient;
@@ -47,10 +47,10 @@ public final class TypeBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
-    try (Scratch scratch = new Scratch(launcher, progress)) {
-      try (Contender vedette = scratch.vedette("speed");
-          Contender redis = scratch.redis("r-speed")) {
+  public ResultTable run() {
+    try (BenchDirectory scratch = new BenchDirectory(launcher, progress)) {
+      try (BenchServer vedette = scratch.vedette("speed");
+          BenchServer redis = scratch.redis("r-speed")) {
         useMemory(vedette);
         useMemory(redis);
         new CommandSuite(vedette, redis, quick, rounds, progress).run(rows);
@@ -58,7 +58,7 @@ public final class TypeBench {
       }
       measureMemory(scratch);
       measureGrowth(scratch);
-      return new FigureTable("DATA TYPES", rows);
+      return new ResultTable("DATA TYPES", rows);
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
@@ -68,7 +68,7 @@ public final class TypeBench {
    * Fills a server and empties it. A page of memory is new to a process but once, and a heap uses
    * new ones until it is collected: on a virtual machine a new page cost as much as ten commands.
    */
-  private void useMemory(Contender server) throws IOException {
+  private void useMemory(BenchServer server) throws IOException {
     progress.accept("warming up the memory of " + server.name());
     RedisBenchmark.fill(server.at(), quick ? 200_000 : 5_000_000, USED_BYTES);
     try (RespClient client = server.connect()) {
@@ -76,9 +76,9 @@ public final class TypeBench {
     }
   }
 
-  private void measureMemory(Scratch scratch) throws IOException {
+  private void measureMemory(BenchDirectory scratch) throws IOException {
     int size = quick ? 100_000 : 1_000_000;
-    for (Filling filling : Filling.values()) {
+    for (MemoryDataset filling : MemoryDataset.values()) {
       progress.accept("memory: " + filling.title(size));
       rows.add(
           Row.ofTurns(
@@ -92,17 +92,17 @@ public final class TypeBench {
   }
 
   private interface Figure {
-    double of(Contender server) throws IOException;
+    double of(BenchServer server) throws IOException;
   }
 
   /** A figure of a new server, which is ended. */
-  private static double alone(Contender server, Figure figure) throws IOException {
+  private static double alone(BenchServer server, Figure figure) throws IOException {
     try (server) {
       return figure.of(server);
     }
   }
 
-  private void measureGrowth(Scratch scratch) throws IOException {
+  private void measureGrowth(BenchDirectory scratch) throws IOException {
     int size = quick ? 1_000_000 : 10_000_000;
     for (GrowingTable table : GrowingTable.values()) {
       String title = "stall while " + table.title(size);

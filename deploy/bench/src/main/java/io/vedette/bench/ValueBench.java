@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.Contender;
-import io.vedette.bench.contender.Scratch;
-import io.vedette.bench.figure.FigureTable;
-import io.vedette.bench.figure.FigureTable.Bound;
-import io.vedette.bench.figure.FigureTable.Row;
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.contender.BenchDirectory;
+import io.vedette.bench.figure.ResultTable;
+import io.vedette.bench.figure.ResultTable.Bound;
+import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.figure.Round;
 import io.vedette.bench.load.RedisBenchmark;
 import io.vedette.cluster.ClusterException;
@@ -49,11 +49,11 @@ public final class ValueBench {
   }
 
   /** Runs everything. */
-  public FigureTable run() {
+  public ResultTable run() {
     List<Row> rows = new ArrayList<>();
-    try (Scratch scratch = new Scratch(Launcher.ofCheckout(), progress);
-        Contender vedette = scratch.vedette("values");
-        Contender redis = scratch.redis("r-values")) {
+    try (BenchDirectory scratch = new BenchDirectory(Launcher.ofCheckout(), progress);
+        BenchServer vedette = scratch.vedette("values");
+        BenchServer redis = scratch.redis("r-values")) {
       for (int size : SIZES) {
         for (String command : List.of("SET", "GET")) {
           compare(vedette, redis, command, size, rows);
@@ -62,11 +62,11 @@ public final class ValueBench {
     } catch (IOException e) {
       throw new ClusterException("the benchmark failed: " + e.getMessage(), e);
     }
-    return new FigureTable("VALUES", rows);
+    return new ResultTable("VALUES", rows);
   }
 
   private void compare(
-      Contender vedette, Contender redis, String command, int size, List<Row> rows) {
+      BenchServer vedette, BenchServer redis, String command, int size, List<Row> rows) {
     String name = command + " of " + size / 1000 + " kB";
     progress.accept(name);
     for (int i = 0; i < WARM_UPS; i++) {
@@ -100,7 +100,7 @@ public final class ValueBench {
         bound);
   }
 
-  private Round round(Contender server, String command, int size) {
+  private Round round(BenchServer server, String command, int size) {
     int requests = Math.clamp(roundBytes / size, 20, MAX_REQUESTS);
     List<String> words =
         List.of("-d", Integer.toString(size), "-t", command.toLowerCase(Locale.ROOT));

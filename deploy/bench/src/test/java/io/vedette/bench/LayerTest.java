@@ -13,7 +13,7 @@ class LayerTest {
             "java.util.Arrays",
             "io.vedette.store.keyspace.Segment",
             "io.vedette.store.type.string.GetCommands",
-            "io.vedette.node.engine.CommandCalls");
+            "io.vedette.node.engine.CommandInvoker");
     assertThat(Layer.of(classes, false)).isEqualTo(Layer.KEY_SPACE);
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.drill;
 
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.ChaosTarget;
 import io.vedette.drill.report.ChaosOptions;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class ChaosCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
   @Mixin private ReportOutput output;
 
   @Option(

@@ -17,7 +17,7 @@ import io.vedette.drill.report.ChaosReport;
 import io.vedette.drill.workload.ChaosKeys;
 import io.vedette.drill.workload.ChaosLoad;
 import io.vedette.drill.workload.Statistics;
-import io.vedette.drill.workload.Workload;
+import io.vedette.drill.workload.ChaosWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -117,7 +117,7 @@ public final class ChaosDrill {
   private void warmUp() {
     while (!isStopRequested()
         && elapsedMs() < MAX_WARM_UP_MS
-        && Arrays.stream(Workload.values())
+        && Arrays.stream(ChaosWorkload.values())
             .anyMatch(one -> statistics.count(one, Outcome.CONFIRMED) < WARM_UP_OPERATIONS)) {
       sleep(POLL_MS);
     }
@@ -162,7 +162,7 @@ public final class ChaosDrill {
   /** The reasons why the drill did too little for a green verdict. */
   static List<Violation> coverageGaps(Statistics statistics, List<Event> events) {
     List<Violation> gaps = new ArrayList<>();
-    for (Workload workload : Workload.values()) {
+    for (ChaosWorkload workload : ChaosWorkload.values()) {
       long confirmed = statistics.count(workload, Outcome.CONFIRMED);
       if (confirmed < MIN_OPERATIONS) {
         gaps.add(

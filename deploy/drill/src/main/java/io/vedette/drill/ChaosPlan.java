@@ -4,7 +4,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.cluster.view.SlotMoves;
+import io.vedette.cluster.view.ReshardClient;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.ChaosTarget;
 import io.vedette.drill.report.ChaosOptions;
@@ -30,7 +30,7 @@ record ChaosPlan(
           "the chaos drill tests cross-shard transactions, but this cluster has one shard. Add"
               + " shards with 'vedette reshard --shards 3', or run 'vedette drill kill-master'");
     }
-    if (!new SlotMoves(view.roster(), _ -> {}).now().isEmpty()) {
+    if (!new ReshardClient(view.roster(), _ -> {}).now().isEmpty()) {
       throw new ClusterException("a reshard is in progress; run the drill after it has finished");
     }
     Address proxy =

@@ -9,16 +9,16 @@ import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.drill.fault.Blow;
+import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.load.ClientRoute;
-import io.vedette.drill.load.Confirming;
-import io.vedette.drill.load.Ledger;
+import io.vedette.drill.load.ConfirmationMode;
+import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.LoadClient;
-import io.vedette.drill.load.Registers;
+import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.ShardKeys;
-import io.vedette.drill.load.StayingClient;
+import io.vedette.drill.load.PinnedClient;
 import io.vedette.drill.load.Write;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
@@ -60,8 +60,8 @@ public final class Drill {
   private static final int READ_BACK_BATCH = 500;
   private static final int READ_BACK_TIMEOUT_MS = 10_000;
 
-  private final Supplier<Roster> cluster;
-  private final Blow.Hand hand;
+  private final Supplier<ClusterInventory> cluster;
+  private final FaultInjector.Hand hand;
   private final DrillOptions options;
   private final Consumer<String> progress;
 
@@ -70,12 +70,12 @@ public final class Drill {
 
   /** On a cluster that {@code up} started here. */
   public Drill(LocalCluster cluster, DrillOptions options, Consumer<String> progress) {
-    this(cluster, Blow.on(Optional.of(cluster)), options, progress);
+    this(cluster, FaultInjector.on(Optional.of(cluster)), options, progress);
   }
 
   /** The same with faults that others carry out. */
   public Drill(
-      LocalCluster cluster, Blow.Hand hand, DrillOptions options, Consumer<String> progress) {
+      LocalCluster cluster, FaultInjector.Hand hand, DrillOptions options, Consumer<String> progress) {
     this(() -> cluster.require().roster(), hand, options, progress);
   }
 
@@ -86,7 +86,7 @@ public final class Drill {
    * @param hand who can carry out the fault
    */
   public Drill(
-      Supplier<Roster> cluster, Blow.Hand hand, DrillOptions options, Consumer<String> progress) {
+      Supplier<ClusterInventory> cluster, FaultInjector.Hand hand, DrillOptions options, Consumer<String> progress) {
     this.cluster = cluster;
     this.hand = hand;
     this.options = options;
@@ -176,9 +176,9 @@ public final class Drill {
 
   private DrillReport underLoad(ClusterView before, ShardView target, Address proxy)
       throws IOException, InterruptedException {
-    Roster roster = before.roster();
+    ClusterInventory roster = before.roster();
     ClientAccess access = roster.access();
-    Blow blow =
+    FaultInjector blow =
         hand.blow(options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
     String shardName = target.name();
     Address oldMaster = target.master().address();
@@ -188,8 +188,8 @@ public final class Drill {
             before.shards().stream()
                 .map(shard -> isForProxies ? lastSlots(shard) : shard.slots())
                 .toList());
-    Ledger viaProxy = Ledger.ofClients("via the proxy", PROXY_CLIENTS);
-    Ledger viaSentinels = Ledger.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
+    WriteLog viaProxy = WriteLog.ofClients("via the proxy", PROXY_CLIENTS);
+    WriteLog viaSentinels = WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
     List<LoadClient> proxyClients =
         clients(viaProxy, ClientRoute.fixed(proxy), access, keys, allShards(before));
     List<LoadClient> sentinelClients =
@@ -199,9 +199,9 @@ public final class Drill {
             access,
             keys,
             List.of(options.shard()));
-    Ledger atOldMaster = Ledger.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
-    List<StayingClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
-    List<Consumer<SentinelWatch.Event>> reconnecting =
+    WriteLog atOldMaster = WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
+    List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
+    List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(
             event -> {
               if (event.channel().equals("+switch-master") && event.names(shardName)) {
@@ -212,14 +212,14 @@ public final class Drill {
     long struckNanos;
     long healNanos;
     OptionalLong rejoinedNanos;
-    try (SentinelWatch watch = SentinelWatch.of(roster.sentinels(), access, reconnecting)) {
+    try (SentinelEventRecorder watch = SentinelEventRecorder.of(roster.sentinels(), access, reconnecting)) {
       List<Thread> threads =
           Stream.of(proxyClients, sentinelClients, stayingClients)
               .flatMap(List::stream)
               .map(client -> Thread.ofPlatform().daemon().start(client))
               .toList();
-      Registers registers =
-          new Registers(
+      RegisterWorkload registers =
+          new RegisterWorkload(
               proxy,
               access,
               keys,
@@ -227,7 +227,7 @@ public final class Drill {
               run,
               roster.replicas(),
               options.databaseConfirms());
-      Registers.Verdict order;
+      RegisterWorkload.Verdict order;
       long start = System.nanoTime();
       try {
         progress.accept(
@@ -259,7 +259,7 @@ public final class Drill {
       } finally {
         proxyClients.forEach(LoadClient::stop);
         sentinelClients.forEach(LoadClient::stop);
-        stayingClients.forEach(StayingClient::stop);
+        stayingClients.forEach(PinnedClient::stop);
         for (Thread thread : threads) {
           thread.join(Duration.ofSeconds(20));
         }
@@ -275,7 +275,7 @@ public final class Drill {
       readBack(
           proxy,
           access,
-          Stream.of(viaProxy, viaSentinels, atOldMaster).flatMap(Ledger::writes).toList());
+          Stream.of(viaProxy, viaSentinels, atOldMaster).flatMap(WriteLog::writes).toList());
       return new DrillReport(
           options,
           oldMaster.toString(),
@@ -300,35 +300,35 @@ public final class Drill {
     return slots.last(Math.max(1, slots.size() / MOST_SHARDS)).toString();
   }
 
-  private static java.util.function.Predicate<SentinelWatch.Event> on(
+  private static java.util.function.Predicate<SentinelEventRecorder.Event> on(
       String channel, String master) {
     return event -> event.channel().equals(channel) && event.names(master);
   }
 
   private List<LoadClient> clients(
-      Ledger ledger, ClientRoute route, ClientAccess access, ShardKeys keys, List<Integer> shards) {
+      WriteLog ledger, ClientRoute route, ClientAccess access, ShardKeys keys, List<Integer> shards) {
     List<LoadClient> clients = new ArrayList<>();
-    for (Ledger.Page page : ledger.pages()) {
+    for (WriteLog.Page page : ledger.pages()) {
       String name = run + "." + ledger.initial() + clients.size();
-      Confirming confirming =
+      ConfirmationMode confirming =
           options.databaseConfirms()
-              ? Confirming.BY_DATABASE
-              : clients.size() % 2 == 1 ? Confirming.BY_WAIT : Confirming.NOT;
+              ? ConfirmationMode.BY_DATABASE
+              : clients.size() % 2 == 1 ? ConfirmationMode.BY_WAIT : ConfirmationMode.NOT;
       clients.add(
           new LoadClient(name, route, access, shards, keys, intervalNanos(), confirming, page));
     }
     return clients;
   }
 
-  private List<StayingClient> staying(
-      Ledger ledger, Address server, ClientAccess access, ShardKeys keys) {
+  private List<PinnedClient> staying(
+      WriteLog ledger, Address server, ClientAccess access, ShardKeys keys) {
     boolean mayRead = options.databaseConfirms() && options.fault().showsInClocks();
-    List<String> shared = Registers.keys(keys, options.shard(), run);
-    List<StayingClient> clients = new ArrayList<>();
-    for (Ledger.Page page : ledger.pages()) {
+    List<String> shared = RegisterWorkload.keys(keys, options.shard(), run);
+    List<PinnedClient> clients = new ArrayList<>();
+    for (WriteLog.Page page : ledger.pages()) {
       String name = run + "." + ledger.initial() + clients.size();
       clients.add(
-          new StayingClient(
+          new PinnedClient(
               name,
               server,
               access,

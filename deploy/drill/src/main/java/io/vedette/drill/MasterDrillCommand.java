@@ -1,12 +1,12 @@
 package io.vedette.drill;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Folders;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.drill.fault.Blow;
+import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.power.PoweredCluster;
+import io.vedette.drill.power.PowerLossCluster;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillPage;
 import io.vedette.drill.report.DrillReport;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 public final class MasterDrillCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
   @Mixin private ReportOutput output;
 
   @Parameters(
@@ -130,7 +130,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
   /** On the cluster that there is. */
   private DrillReport inUse(DrillOptions options) {
     return new Drill(
-            cluster::roster, Blow.on(cluster.local()), options, MasterDrillCommand::progress)
+            cluster::roster, FaultInjector.on(cluster.local()), options, MasterDrillCommand::progress)
         .run();
   }
 
@@ -143,8 +143,8 @@ public final class MasterDrillCommand implements Callable<Integer> {
     }
     Path folder = folder();
     DrillReport report;
-    try (PoweredCluster powered =
-        PoweredCluster.start(folder, Launcher.ofCheckout(), MasterDrillCommand::progress)) {
+    try (PowerLossCluster powered =
+        PowerLossCluster.start(folder, Launcher.ofCheckout(), MasterDrillCommand::progress)) {
       // Whoever breaks the drill off shall find no disks and processes of it.
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(powered::close));
       report = new Drill(powered.cluster(), powered, options, MasterDrillCommand::progress).run();
@@ -167,7 +167,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
 
   private static void delete(Path folder) {
     try {
-      Folders.delete(folder);
+      Directories.delete(folder);
     } catch (IOException e) {
       progress("cannot delete " + folder + ": " + e.getMessage());
     }

@@ -7,7 +7,7 @@ import io.vedette.drill.check.Violation;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.FaultRunner.Event;
 import io.vedette.drill.workload.Statistics;
-import io.vedette.drill.workload.Workload;
+import io.vedette.drill.workload.ChaosWorkload;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -19,10 +19,10 @@ import picocli.CommandLine;
 class ChaosDrillTest {
   private static List<String> gaps(Outcome ofRenames, String faultError) {
     Statistics statistics = new Statistics(() -> 0);
-    for (Workload workload : Workload.values()) {
+    for (ChaosWorkload workload : ChaosWorkload.values()) {
       for (int i = 0; i < ChaosDrill.MIN_OPERATIONS; i++) {
         statistics.addOperation(
-            workload, workload == Workload.RENAME ? ofRenames : Outcome.CONFIRMED);
+            workload, workload == ChaosWorkload.RENAME ? ofRenames : Outcome.CONFIRMED);
       }
     }
     List<Event> events = List.of(new Event(ChaosFault.HANDOVER, "shard-0", 0, 1, faultError));

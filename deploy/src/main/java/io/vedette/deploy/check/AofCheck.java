@@ -87,7 +87,7 @@ public final class AofCheck {
       Path path = folder.resolve(one.name());
       boolean last = one.equals(files.getLast());
       if (one.kind() == AofFile.Kind.BASE) {
-        boolean rdb = Files.isRegularFile(path) && IncrementCheck.isRdb(path);
+        boolean rdb = Files.isRegularFile(path) && IncrAofCheck.isRdb(path);
         out.printf(Locale.ROOT, "Start to check BASE AOF (%s format).%n", rdb ? "RDB" : "AOF");
         checkFile(path, one.name(), "BASE AOF", last);
       } else {
@@ -112,13 +112,13 @@ public final class AofCheck {
       out.printf(Locale.ROOT, "%s %s is empty%n", kind, name);
       return;
     }
-    long from = IncrementCheck.isRdb(path) ? checkPreamble(path, name) : 0;
+    long from = IncrAofCheck.isRdb(path) ? checkPreamble(path, name) : 0;
     long until = untilUnixSeconds > 0 ? untilUnixSeconds : Long.MAX_VALUE;
-    IncrementCheck whole = IncrementCheck.scan(path, from, Long.MAX_VALUE);
+    IncrAofCheck whole = IncrAofCheck.scan(path, from, Long.MAX_VALUE);
     if (whole.isGood()) {
       checkOffsets(whole, name, from);
-      IncrementCheck wanted =
-          until == Long.MAX_VALUE ? whole : IncrementCheck.scan(path, from, until);
+      IncrAofCheck wanted =
+          until == Long.MAX_VALUE ? whole : IncrAofCheck.scan(path, from, until);
       if (!wanted.isGood()) {
         cutLater(wanted, name, last);
         return;
@@ -151,7 +151,7 @@ public final class AofCheck {
     return rdb.rdbBytes();
   }
 
-  private void checkOffsets(IncrementCheck file, String name, long from) {
+  private void checkOffsets(IncrAofCheck file, String name, long from) {
     if (from > 0 || !file.isChecksummed()) {
       return;
     }
@@ -167,9 +167,9 @@ public final class AofCheck {
     expectedOffset = file.endOffset();
   }
 
-  private void analyzed(IncrementCheck file, Path path, String name, long from, long size)
+  private void analyzed(IncrAofCheck file, Path path, String name, long from, long size)
       throws IOException {
-    CommandLines lines = CommandLines.walk(path, from);
+    AofLineCounter lines = AofLineCounter.walk(path, from);
     if (lines.problem() != null) {
       boolean formatError = lines.problem().equals("format error");
       out.println(formatError ? "AOF " + name + " format error" : lines.problem());
@@ -187,7 +187,7 @@ public final class AofCheck {
         size - file.goodBytes());
   }
 
-  private void repair(IncrementCheck file, String name, long size, boolean last)
+  private void repair(IncrAofCheck file, String name, long size, boolean last)
       throws IOException {
     if (!fix) {
       out.printf(
@@ -217,7 +217,7 @@ public final class AofCheck {
     out.printf(Locale.ROOT, "Successfully truncated AOF %s%n", name);
   }
 
-  private void cutLater(IncrementCheck file, String name, boolean last) throws IOException {
+  private void cutLater(IncrAofCheck file, String name, boolean last) throws IOException {
     if (file.goodBytes() == 0) {
       out.printf(
           Locale.ROOT,

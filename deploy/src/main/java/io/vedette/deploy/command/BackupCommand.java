@@ -2,11 +2,11 @@ package io.vedette.deploy.command;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.cluster.view.SlotMoves;
+import io.vedette.cluster.view.ReshardClient;
 import io.vedette.deploy.backup.Backup;
 import io.vedette.deploy.backup.Backup.Source;
 import io.vedette.deploy.backup.BackupException;
@@ -42,7 +42,7 @@ final class BackupCommand implements Callable<Integer> {
       description = "Back up a single server (Vedette or Redis) instead of a cluster.")
   private String from;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
@@ -56,7 +56,7 @@ final class BackupCommand implements Callable<Integer> {
         backup.make(server, cluster.access());
         System.out.println("backed up to " + folder);
       } else {
-        Roster roster = cluster.roster();
+        ClusterInventory roster = cluster.roster();
         backup.make(shards(roster), roster.access());
         System.out.println("backed up to " + folder);
       }
@@ -66,13 +66,13 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private static List<Source> shards(Roster roster) {
+  private static List<Source> shards(ClusterInventory roster) {
     List<Source> sources = new ArrayList<>();
     List<ShardView> shards = ClusterView.look(roster).shards();
     if (shards.isEmpty()) {
       throw new ClusterException("0 of " + roster.shards() + " shards have a master");
     }
-    if (!new SlotMoves(roster, line -> {}).now().isEmpty()) {
+    if (!new ReshardClient(roster, line -> {}).now().isEmpty()) {
       throw new ClusterException(
           "cannot back up during a slot migration, because some keys exist on two shards;"
               + " wait for the reshard to finish, or run 'vedette reshard --cancel'");

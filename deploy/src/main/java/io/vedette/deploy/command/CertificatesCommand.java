@@ -1,7 +1,7 @@
 package io.vedette.deploy.command;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.certificate.HostFolders;
+import io.vedette.cluster.certificate.CertificateDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -54,7 +54,7 @@ final class CertificatesCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      new HostFolders(folder, installed, Duration.ofDays(days))
+      new CertificateDirectories(folder, installed, Duration.ofDays(days))
           .make(hosts)
           .forEach(
               made ->

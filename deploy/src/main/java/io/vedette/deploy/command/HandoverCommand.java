@@ -1,9 +1,9 @@
 package io.vedette.deploy.command;
 
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.NodeHandover;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,16 +29,16 @@ final class HandoverCommand implements Callable<Integer> {
       description = "Timeout in seconds (default: 30).")
   private int timeoutSeconds = 30;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
-    Roster roster = cluster.roster();
+    ClusterInventory roster = cluster.roster();
     if (roster.replicas() == 0) {
       System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;
     }
-    Patience patience = Patience.atMost(Duration.ofSeconds(timeoutSeconds));
+    Timeout patience = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     List<String> shards = new NodeHandover(roster, patience, System.out::println).run(node);
     System.out.println(
         shards.isEmpty()

@@ -3,13 +3,13 @@ package io.vedette.deploy.command;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.option.CertificateFiles;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
-import io.vedette.deploy.migration.Migration;
-import io.vedette.deploy.migration.Migration.End;
-import io.vedette.deploy.migration.Migration.Wish;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.deploy.migration.Importer;
+import io.vedette.deploy.migration.Importer.End;
+import io.vedette.deploy.migration.Importer.Wish;
 import io.vedette.deploy.migration.SourceUrl;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -106,7 +106,7 @@ final class ImportCommand implements Callable<Integer> {
   @Option(names = "--from-key", paramLabel = "FILE", description = "Private key for --from-cert.")
   private Path fromKey;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
@@ -123,7 +123,7 @@ final class ImportCommand implements Callable<Integer> {
     Address target;
     ClientAccess access;
     if (to == null) {
-      Roster roster = cluster.roster();
+      ClusterInventory roster = cluster.roster();
       target =
           ClusterView.look(roster)
               .proxy()
@@ -136,8 +136,8 @@ final class ImportCommand implements Callable<Integer> {
       target = address(to);
       access = cluster.access();
     }
-    try (Migration migration =
-        new Migration(source, sourceAccess, target, access, wish, System.out::println)) {
+    try (Importer migration =
+        new Importer(source, sourceAccess, target, access, wish, System.out::println)) {
       return migration.run() ? 0 : 1;
     }
   }

@@ -1,9 +1,9 @@
 package io.vedette.deploy.command;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.local.ClusterState;
-import io.vedette.cluster.option.ClusterFolder;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.option.ClusterDirectory;
 import io.vedette.deploy.hosts.HostJoin;
 import io.vedette.deploy.hosts.HostJoin.Joined;
 import io.vedette.deploy.hosts.HostStart;
@@ -80,7 +80,7 @@ final class JoinCommand implements Callable<Integer> {
     if (host != null || noStart || noWait) {
       throw new ClusterException("--host, --no-start and --no-wait require a MEMBER argument");
     }
-    ClusterState state = ClusterFolder.cluster(dir).join(Patience.whileMoving(), JoinCommand::tell);
+    ClusterStateFile state = ClusterDirectory.cluster(dir).join(Timeout.whileMoving(), JoinCommand::tell);
     System.out.println(
         state.processes().getLast().member().name() + " joined; the cluster is ready");
     return 0;

@@ -1,7 +1,7 @@
 package io.vedette.deploy.command;
 
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.NodeLeave;
 import java.time.Duration;
 import java.util.Locale;
@@ -38,14 +38,14 @@ final class LeaveCommand implements Callable<Integer> {
       description = "Timeout in seconds (default: wait while there is progress).")
   private Integer timeoutSeconds;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
-    Patience patience =
+    Timeout patience =
         timeoutSeconds == null
-            ? Patience.whileMoving()
-            : Patience.atMost(Duration.ofSeconds(timeoutSeconds));
+            ? Timeout.whileMoving()
+            : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     NodeLeave leave = new NodeLeave(cluster.roster(), patience, System.out::println);
     if (cancels) {
       leave.cancel(node);

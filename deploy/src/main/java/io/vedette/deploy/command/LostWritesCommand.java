@@ -2,19 +2,19 @@ package io.vedette.deploy.command;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.deploy.client.Database;
-import io.vedette.deploy.loss.LostFile;
+import io.vedette.deploy.client.DatabaseClient;
+import io.vedette.deploy.loss.LostWritesFile;
 import io.vedette.deploy.loss.LostWrite;
 import io.vedette.deploy.loss.NewerWrites;
-import io.vedette.deploy.loss.Replay;
-import io.vedette.deploy.loss.ShownText;
-import io.vedette.deploy.loss.Survey;
-import io.vedette.deploy.loss.Today;
+import io.vedette.deploy.loss.LostWritesReplay;
+import io.vedette.deploy.loss.EscapedText;
+import io.vedette.deploy.loss.LostWritesReport;
+import io.vedette.deploy.loss.CurrentState;
 import io.vedette.protocol.text.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       LostWritesCommand.PlayBack.class
     })
 final class LostWritesCommand implements Callable<Integer> {
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
@@ -63,8 +63,8 @@ final class LostWritesCommand implements Callable<Integer> {
     return writes + (writes == 1 ? " write" : " writes");
   }
 
-  private static int list(AnyCluster cluster, boolean json) {
-    List<LostFile> files = LostFile.below(cluster.dir());
+  private static int list(ClusterSelection cluster, boolean json) {
+    List<LostWritesFile> files = LostWritesFile.below(cluster.dir());
     if (json) {
       System.out.println(Json.write(files.stream().map(LostWritesCommand::fileJson).toList()));
     } else if (files.isEmpty()) {
@@ -72,7 +72,7 @@ final class LostWritesCommand implements Callable<Integer> {
     } else {
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("FILE", "COPY", "WRITES", "NOT SAVED", "NEW MASTER"));
-      for (LostFile file : files) {
+      for (LostWritesFile file : files) {
         long missing = file.head().missingBytes();
         rows.add(
             List.of(
@@ -87,7 +87,7 @@ final class LostWritesCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static Map<String, Object> fileJson(LostFile file) {
+  private static Map<String, Object> fileJson(LostWritesFile file) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("file", file.path().toString());
     json.put("copy", file.copy());
@@ -104,7 +104,7 @@ final class LostWritesCommand implements Callable<Integer> {
           "List the lost-writes files. A shard copy creates one each time it loses writes.",
       mixinStandardHelpOptions = true)
   static final class ListFiles implements Callable<Integer> {
-    @Mixin private AnyCluster cluster;
+    @Mixin private ClusterSelection cluster;
 
     @Option(names = "--json", description = "Print the output as JSON.")
     private boolean json;
@@ -135,35 +135,35 @@ final class LostWritesCommand implements Callable<Integer> {
         description = "Proxy or server to connect to (default: the cluster's proxy).")
     private String at;
 
-    @Mixin private AnyCluster cluster;
+    @Mixin private ClusterSelection cluster;
 
-    private List<LostFile> files() {
-      List<LostFile> all = LostFile.below(cluster.dir());
+    private List<LostWritesFile> files() {
+      List<LostWritesFile> all = LostWritesFile.below(cluster.dir());
       if (names.isEmpty()) {
-        return LostFile.distinct(all);
+        return LostWritesFile.distinct(all);
       }
-      List<LostFile> chosen = new ArrayList<>();
+      List<LostWritesFile> chosen = new ArrayList<>();
       for (String name : names) {
-        List<LostFile> named = all.stream().filter(file -> file.name().equals(name)).toList();
+        List<LostWritesFile> named = all.stream().filter(file -> file.name().equals(name)).toList();
         if (named.isEmpty() && !Files.isRegularFile(Path.of(name))) {
           throw new ClusterException("no lost-writes file named " + name + " in " + cluster.dir());
         }
-        chosen.addAll(named.isEmpty() ? List.of(LostFile.read(Path.of(name))) : named);
+        chosen.addAll(named.isEmpty() ? List.of(LostWritesFile.read(Path.of(name))) : named);
       }
-      return LostFile.distinct(chosen);
+      return LostWritesFile.distinct(chosen);
     }
 
     /** The database, and who can tell what has been written since. */
-    private record Present(Database database, NewerWrites newer) {}
+    private record Present(DatabaseClient database, NewerWrites newer) {}
 
-    private Survey survey(Optional<Present> present) {
+    private LostWritesReport survey(Optional<Present> present) {
       Set<String> wanted =
           keys.stream()
               .map(
                   key ->
                       new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
               .collect(Collectors.toSet());
-      return new Survey(
+      return new LostWritesReport(
           files(),
           wanted,
           present.map(Present::database),
@@ -176,13 +176,13 @@ final class LostWritesCommand implements Callable<Integer> {
         try {
           Address server = Address.parse(at);
           return new Present(
-              Database.connect(server, cluster.access()),
+              DatabaseClient.connect(server, cluster.access()),
               new NewerWrites(_ -> Optional.of(server), cluster.access()));
         } catch (IllegalArgumentException e) {
           throw new ClusterException(e.getMessage(), e);
         }
       }
-      Roster roster = cluster.roster();
+      ClusterInventory roster = cluster.roster();
       ClusterView view = ClusterView.look(roster);
       Address proxy =
           view.proxy()
@@ -194,7 +194,7 @@ final class LostWritesCommand implements Callable<Integer> {
           view.shards().stream()
               .collect(Collectors.toMap(ShardView::name, shard -> shard.master().address()));
       return new Present(
-          Database.connect(proxy, roster.access()),
+          DatabaseClient.connect(proxy, roster.access()),
           new NewerWrites(file -> Optional.ofNullable(masters.get(file.shard())), roster.access()));
     }
   }
@@ -228,7 +228,7 @@ final class LostWritesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       Optional<Choice.Present> present = present();
-      Map<Today, Long> counts = new EnumMap<>(Today.class);
+      Map<CurrentState, Long> counts = new EnumMap<>(CurrentState.class);
       choice
           .survey(present)
           .show(
@@ -241,7 +241,7 @@ final class LostWritesCommand implements Callable<Integer> {
                   System.out.println(line(write, today, value));
                 }
               });
-      present.map(Choice.Present::database).ifPresent(Database::close);
+      present.map(Choice.Present::database).ifPresent(DatabaseClient::close);
       if (json) {
         System.out.println(before.equals("[") ? "[]" : "]");
       } else {
@@ -260,16 +260,16 @@ final class LostWritesCommand implements Callable<Integer> {
       }
     }
 
-    private static String line(LostWrite write, Today today, String value) {
+    private static String line(LostWrite write, CurrentState today, String value) {
       StringBuilder line = new StringBuilder();
       line.append(time(write).orElse("-"));
       line.append(" ".repeat(22 - line.length())).append(today.word());
-      line.append(" ".repeat(32 - line.length())).append(ShownText.command(write.arguments()));
+      line.append(" ".repeat(32 - line.length())).append(EscapedText.command(write.arguments()));
       if (write.database() != 0) {
         line.append("  (database ").append(write.database()).append(')');
       }
-      if (!value.isEmpty() && today != Today.SAME) {
-        line.append("  (current ").append(ShownText.shortened(value)).append(')');
+      if (!value.isEmpty() && today != CurrentState.SAME) {
+        line.append("  (current ").append(EscapedText.shortened(value)).append(')');
       }
       return line.toString();
     }
@@ -280,18 +280,18 @@ final class LostWritesCommand implements Callable<Integer> {
           : Optional.of(Instant.ofEpochSecond(write.notBeforeSeconds()).toString());
     }
 
-    private static String sum(Map<Today, Long> counts) {
+    private static String sum(Map<CurrentState, Long> counts) {
       long all = counts.values().stream().mapToLong(Long::longValue).sum();
       String each =
           counts.entrySet().stream()
-              .filter(count -> count.getKey() != Today.UNKNOWN)
+              .filter(count -> count.getKey() != CurrentState.UNKNOWN)
               .map(count -> count.getValue() + " " + count.getKey().word())
               .collect(Collectors.joining(", "));
       return count(all) + (each.isEmpty() ? "" : ": " + each);
     }
 
     private static Map<String, Object> json(
-        LostFile file, LostWrite write, Today today, String value) {
+        LostWritesFile file, LostWrite write, CurrentState today, String value) {
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("file", file.name());
       json.put("copy", file.copy());
@@ -306,7 +306,7 @@ final class LostWritesCommand implements Callable<Integer> {
 
     /** JSON has no bytes: what is no text says so. */
     private static Object text(String bytes) {
-      String text = ShownText.utf8(bytes);
+      String text = EscapedText.utf8(bytes);
       return text != null
           ? text
           : Map.of(
@@ -342,9 +342,9 @@ final class LostWritesCommand implements Callable<Integer> {
         throw new ClusterException("specify either --only KEY or --all");
       }
       Choice.Present present = choice.connect();
-      try (Database database = present.database()) {
-        Replay.Result result =
-            new Replay(database, this::mayReplace, System.err::println)
+      try (DatabaseClient database = present.database()) {
+        LostWritesReplay.Result result =
+            new LostWritesReplay(database, this::mayReplace, System.err::println)
                 .run(choice.survey(Optional.of(present)));
         System.out.println(count(result.played()) + " replayed");
         tell(result.left(), "skipped because the current value may be newer");
@@ -367,7 +367,7 @@ final class LostWritesCommand implements Callable<Integer> {
         return true;
       }
       System.out.println("These keys may have changed after the lost writes:");
-      keys.stream().limit(KEYS_SHOWN).forEach(key -> System.out.println("  " + ShownText.of(key)));
+      keys.stream().limit(KEYS_SHOWN).forEach(key -> System.out.println("  " + EscapedText.of(key)));
       if (keys.size() > KEYS_SHOWN) {
         System.out.println("  and " + (keys.size() - KEYS_SHOWN) + " more");
       }

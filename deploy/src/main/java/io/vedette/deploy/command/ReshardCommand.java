@@ -1,7 +1,7 @@
 package io.vedette.deploy.command;
 
-import io.vedette.cluster.option.AnyCluster;
-import io.vedette.cluster.view.SlotMoves;
+import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.ReshardClient;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -44,11 +44,11 @@ final class ReshardCommand implements Callable<Integer> {
       description = "Return immediately; use 'status' to follow the progress.")
   private boolean returnsAtOnce;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {
-    SlotMoves moves = new SlotMoves(cluster.roster(), System.out::println);
+    ReshardClient moves = new ReshardClient(cluster.roster(), System.out::println);
     long startNs = System.nanoTime();
     if (wish.cancels) {
       moves.cancel();

@@ -1,8 +1,8 @@
 package io.vedette.deploy.command;
 
-import io.vedette.cluster.Patience;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.LocalCluster;
-import io.vedette.cluster.option.ClusterFolder;
+import io.vedette.cluster.option.ClusterDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class RestartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private ClusterFolder folder;
+  @Mixin private ClusterDirectory folder;
 
   @Parameters(
       arity = "0..*",
@@ -52,10 +52,10 @@ final class RestartCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "specify either process names or --all");
     }
     LocalCluster cluster = folder.cluster();
-    Patience patience =
+    Timeout patience =
         timeoutSeconds == null
-            ? Patience.whileMoving()
-            : Patience.atMost(Duration.ofSeconds(timeoutSeconds));
+            ? Timeout.whileMoving()
+            : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     long startNs = System.nanoTime();
     cluster.restart(names, patience, line -> System.out.println("  " + line));
     System.out.printf(Locale.ROOT, "ready after %.1f s%n", (System.nanoTime() - startNs) / 1e9);

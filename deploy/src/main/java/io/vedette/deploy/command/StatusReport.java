@@ -8,9 +8,9 @@ import io.vedette.cluster.view.ClusterView.ProxyView;
 import io.vedette.cluster.view.ClusterView.SentinelView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.MemberView;
-import io.vedette.cluster.view.Roster.Entry;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.cluster.view.SlotMoves;
+import io.vedette.cluster.view.ReshardClient;
 import io.vedette.protocol.text.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,12 +50,12 @@ final class StatusReport {
     return json;
   }
 
-  private static List<SlotMoves.Move> moves(ClusterView view) {
+  private static List<ReshardClient.Move> moves(ClusterView view) {
     boolean isAnswered = view.sentinels().stream().anyMatch(SentinelView::reachable);
-    return isAnswered ? new SlotMoves(view.roster(), line -> {}).now() : List.of();
+    return isAnswered ? new ReshardClient(view.roster(), line -> {}).now() : List.of();
   }
 
-  private static Map<String, Object> moveJson(SlotMoves.Move move) {
+  private static Map<String, Object> moveJson(ReshardClient.Move move) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("slots", move.slots());
     json.put("from", move.from());
@@ -94,7 +94,7 @@ final class StatusReport {
           .append('\n');
     }
     out.append('\n').append(shards(view)).append('\n');
-    List<SlotMoves.Move> moves = moves(view);
+    List<ReshardClient.Move> moves = moves(view);
     moves.forEach(move -> out.append(move.text()).append('\n'));
     out.append(moves.isEmpty() ? "" : "\n").append(processes(view));
     List<String> missing = view.missing();

@@ -14,9 +14,9 @@ import picocli.CommandLine.ParameterException;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
-      ClusterCommands.Up.class,
-      ClusterCommands.Status.class,
-      ClusterCommands.Down.class,
+      LocalClusterCommands.Up.class,
+      LocalClusterCommands.Status.class,
+      LocalClusterCommands.Down.class,
       RestartCommand.class,
       HandoverCommand.class,
       LeaveCommand.class,
@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
       CertificatesCommand.class,
       CheckAofCommand.class,
       CheckRdbCommand.class,
-      ClusterCommands.Train.class,
+      LocalClusterCommands.Train.class,
     },
     footer = {
       "",

@@ -2,17 +2,17 @@ package io.vedette.deploy.hosts;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
-import io.vedette.cluster.certificate.HostFolders;
+import io.vedette.cluster.certificate.CertificateDirectories;
 import io.vedette.cluster.client.Address;
 import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.control.ProcessLine;
-import io.vedette.protocol.control.SentinelSearch;
+import io.vedette.protocol.control.ProcessDescriptor;
+import io.vedette.protocol.control.SentinelDiscovery;
 import io.vedette.protocol.control.SharedConfiguration;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives;
 import io.vedette.protocol.wire.ControlDirectives.Openness;
-import io.vedette.protocol.wire.Inquiry;
+import io.vedette.protocol.wire.JoinQuery;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -67,23 +67,23 @@ public final class HostJoin {
               file(role) + " already exists: this machine is, or was, a host of a cluster");
         }
       }
-      List<Endpoint> members = SentinelSearch.members(List.of(member));
+      List<Endpoint> members = SentinelDiscovery.members(List.of(member));
       String host =
           said.isPresent()
               ? HostNames.parse(List.of(said.get())).getFirst()
               : ownAddress(members.getFirst());
       Endpoint self = new Endpoint(host, ControlDirectives.USUAL_PORTS.getFirst());
-      Inquiry inquiry = new Inquiry(self, admission());
-      List<Endpoint> sentinels = new SentinelSearch(inquiry, Optional.empty()).find(members);
-      List<ProcessLine> processes =
-          ProcessLine.parse(first(inquiry, sentinels, ProcessLine.SUBJECT));
+      JoinQuery inquiry = new JoinQuery(self, admission());
+      List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
+      List<ProcessDescriptor> processes =
+          ProcessDescriptor.parse(first(inquiry, sentinels, ProcessDescriptor.SUBJECT));
       return write(inquiry, host, processes);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
     }
   }
 
-  private Joined write(Inquiry inquiry, String host, List<ProcessLine> processes)
+  private Joined write(JoinQuery inquiry, String host, List<ProcessDescriptor> processes)
       throws IOException {
     int number = freeNumber(processes);
     List<String> names = new ArrayList<>();
@@ -92,7 +92,7 @@ public final class HostJoin {
       List<Endpoint> alike =
           processes.stream()
               .filter(one -> one.role().equals(role) && one.isAlive())
-              .map(ProcessLine::control)
+              .map(ProcessDescriptor::control)
               .toList();
       if (alike.isEmpty()) {
         throw new ClusterException(
@@ -109,7 +109,7 @@ public final class HostJoin {
               .lines());
     }
     if (Files.exists(folder.resolve(KEY)) && !Files.exists(folder.resolve(CLOSED))) {
-      own(folder.resolve(CLOSED), HostFolders.configuration(folder));
+      own(folder.resolve(CLOSED), CertificateDirectories.configuration(folder));
     }
     for (int i = 0; i < ROLES.size(); i++) {
       requireFiles(configurations.get(i));
@@ -129,7 +129,7 @@ public final class HostJoin {
     return folder.resolve(role + ".conf");
   }
 
-  private Admission admission() throws ConfigException {
+  private PeerAuthentication admission() throws ConfigException {
     Path secret = folder.resolve(HostPlan.SECRET);
     if (!Files.exists(secret)) {
       throw new ClusterException(
@@ -137,7 +137,7 @@ public final class HostJoin {
               + " is missing; copy it from a host of the cluster or from the output of 'vedette"
               + " init'");
     }
-    return Admission.of(secret.toString(), Openness.NO, database, List.of("127.0.0.1"));
+    return PeerAuthentication.of(secret.toString(), Openness.NO, database, List.of("127.0.0.1"));
   }
 
   /** Nothing is sent: the system only looks up the way. */
@@ -152,7 +152,7 @@ public final class HostJoin {
     }
   }
 
-  private static String first(Inquiry inquiry, List<Endpoint> members, String subject)
+  private static String first(JoinQuery inquiry, List<Endpoint> members, String subject)
       throws IOException {
     IOException failure = null;
     for (Endpoint member : members) {
@@ -166,9 +166,9 @@ public final class HostJoin {
   }
 
   /** Behind all that there are: that of a process that is gone belongs to whoever replaces it. */
-  static int freeNumber(List<ProcessLine> processes) {
+  static int freeNumber(List<ProcessDescriptor> processes) {
     int last = 0;
-    for (ProcessLine process : processes) {
+    for (ProcessDescriptor process : processes) {
       String number = process.name().replaceFirst("^(node|proxy)-(\\d{1,8})$", "$2");
       if (!number.equals(process.name())) {
         last = Math.max(last, Integer.parseInt(number));

@@ -2,7 +2,7 @@ package io.vedette.deploy.hosts;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
-import io.vedette.protocol.config.ConfigWords;
+import io.vedette.protocol.config.ConfigTokenizer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +144,7 @@ public record HostPlan(
       lines.add("control-secret-file " + quoted(installedOn(host).resolve(SECRET)));
     }
     lines.add("sentinels " + sentinelAddresses());
-    lines.add("requirepass " + ConfigWords.quoteIfNeeded(password));
+    lines.add("requirepass " + ConfigTokenizer.quoteIfNeeded(password));
     return lines;
   }
 
@@ -166,6 +166,6 @@ public record HostPlan(
   /** Configurations are read one char a byte. */
   private static String quoted(Path path) {
     byte[] bytes = path.toString().getBytes(StandardCharsets.UTF_8);
-    return ConfigWords.quoteIfNeeded(new String(bytes, StandardCharsets.ISO_8859_1));
+    return ConfigTokenizer.quoteIfNeeded(new String(bytes, StandardCharsets.ISO_8859_1));
   }
 }

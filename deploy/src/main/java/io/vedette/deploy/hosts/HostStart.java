@@ -1,15 +1,15 @@
 package io.vedette.deploy.hosts;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.CopySpread;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.PlacementStatus;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.deploy.hosts.HostJoin.Joined;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ public final class HostStart {
   /** As services where the package has made these, else in the background. */
   public void start() {
     if (folder.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
-      Program.Output output =
-          Program.run(
+      ExternalProgram.Output output =
+          ExternalProgram.run(
               List.of("systemctl", "enable", "--now", "vedette-node", "vedette-proxy"), START);
       if (output.status() != 0) {
         throw new ClusterException("cannot start the services: " + output.text().strip());
@@ -81,10 +81,10 @@ public final class HostStart {
                   + Launcher.endOf(one.log()));
         }
       }
-      ClusterView view = ClusterView.look(Roster.of(joined.sentinels(), access));
+      ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
       String missing = missing(view, joined.names());
       if (missing.isEmpty()) {
-        CopySpread.complete(view.roster(), progress);
+        PlacementStatus.complete(view.roster(), progress);
         return;
       }
       if (!missing.equals(told)) {
@@ -100,7 +100,7 @@ public final class HostStart {
                 + missing
                 + ". The processes are still running");
       }
-      Pause.ms(POLL_MS);
+      PollInterval.ms(POLL_MS);
     }
   }
 

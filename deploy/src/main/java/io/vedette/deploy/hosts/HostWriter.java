@@ -2,7 +2,7 @@ package io.vedette.deploy.hosts;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
-import io.vedette.cluster.certificate.HostFolders;
+import io.vedette.cluster.certificate.CertificateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class HostWriter {
       PrivateFile.writeSecret(folder.resolve(HostPlan.SECRET));
       for (String host : plan.hosts()) {
         if (plan.tls()) {
-          new HostFolders(folder, plan.installedOn(host), CERTIFICATES).make(List.of(host));
+          new CertificateDirectories(folder, plan.installedOn(host), CERTIFICATES).make(List.of(host));
         }
         Path own = Files.createDirectories(folder.resolve(host));
         PrivateFile.write(

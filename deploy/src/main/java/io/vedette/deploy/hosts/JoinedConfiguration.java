@@ -1,6 +1,6 @@
 package io.vedette.deploy.hosts;
 
-import io.vedette.protocol.config.ConfigWords;
+import io.vedette.protocol.config.ConfigTokenizer;
 import io.vedette.protocol.control.SharedConfiguration;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ record JoinedConfiguration(SharedConfiguration theirs, String host, Path folder,
     List<String> lines = new ArrayList<>();
     boolean isAnnounced = HostNames.isAddress(host);
     for (String line : theirs.lines()) {
-      List<String> words = ConfigWords.split(line).orElse(List.of());
+      List<String> words = ConfigTokenizer.split(line).orElse(List.of());
       String directive = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
       switch (directive) {
         case "name" -> lines.add("name " + name);

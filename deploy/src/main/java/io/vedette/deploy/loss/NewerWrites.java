@@ -5,7 +5,7 @@ import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofScanner;
-import io.vedette.protocol.aof.SingleCommands;
+import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.resp.CommandBatch;
 import java.io.IOException;
 import java.util.HashMap;
@@ -24,14 +24,14 @@ public final class NewerWrites {
   private static final int TIMEOUT_MS = 30_000;
   private static final int PIECE_BYTES = 64 * 1024;
 
-  private final Function<LostFile, Optional<Address>> masters;
+  private final Function<LostWritesFile, Optional<Address>> masters;
   private final ClientAccess access;
-  private final Map<LostFile, Optional<Set<String>>> known = new HashMap<>();
+  private final Map<LostWritesFile, Optional<Set<String>>> known = new HashMap<>();
 
   /**
    * @param masters says who is the master now of the shard that a file is of
    */
-  public NewerWrites(Function<LostFile, Optional<Address>> masters, ClientAccess access) {
+  public NewerWrites(Function<LostWritesFile, Optional<Address>> masters, ClientAccess access) {
     this.masters = masters;
     this.access = access;
   }
@@ -45,13 +45,13 @@ public final class NewerWrites {
    * Whether something has been written to a place of the write since; empty: the stream that would
    * tell is no longer kept, or not for us.
    */
-  Optional<Boolean> has(LostFile file, LostWrite write) {
+  Optional<Boolean> has(LostWritesFile file, LostWrite write) {
     return known
         .computeIfAbsent(file, this::read)
         .map(places -> write.places().stream().anyMatch(places::contains));
   }
 
-  private Optional<Set<String>> read(LostFile file) {
+  private Optional<Set<String>> read(LostWritesFile file) {
     return masters
         .apply(file)
         .flatMap(
@@ -87,7 +87,7 @@ public final class NewerWrites {
       return Optional.empty();
     }
     Places places = new Places();
-    AofScanner scanner = new AofScanner(new SingleCommands(places, 0), sharedBytes);
+    AofScanner scanner = new AofScanner(new AofCommandSplitter(places, 0), sharedBytes);
     for (long left = endBytes - sharedBytes; left > 0; ) {
       byte[] piece = client.input().readNBytes((int) Math.min(PIECE_BYTES, left));
       if (piece.length == 0) {
@@ -104,7 +104,7 @@ public final class NewerWrites {
     return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
   }
 
-  private static final class Places implements SingleCommands.Listener {
+  private static final class Places implements AofCommandSplitter.Listener {
     private final Set<String> written = new HashSet<>();
 
     /** Something concerned more than the keys that it named. */

@@ -1,7 +1,7 @@
 package io.vedette.deploy.migration;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.deploy.client.ReplicaConnection;
@@ -198,7 +198,7 @@ final class MasterFeed implements Closeable {
       } catch (IOException e) {
         last = e;
       }
-      Pause.ms(RETRY_MS);
+      PollInterval.ms(RETRY_MS);
     }
     throw last;
   }

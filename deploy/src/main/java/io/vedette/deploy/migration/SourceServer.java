@@ -4,7 +4,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
-import io.vedette.deploy.client.Database;
+import io.vedette.deploy.client.DatabaseClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,16 +17,16 @@ final class SourceServer implements AutoCloseable {
 
   private final Address address;
   private final ClientAccess access;
-  private final Database database;
+  private final DatabaseClient database;
 
-  private SourceServer(Address address, ClientAccess access, Database database) {
+  private SourceServer(Address address, ClientAccess access, DatabaseClient database) {
     this.address = address;
     this.access = access;
     this.database = database;
   }
 
   static SourceServer connect(Address address, ClientAccess access) {
-    return new SourceServer(address, access, Database.connect(address, access));
+    return new SourceServer(address, access, DatabaseClient.connect(address, access));
   }
 
   Address address() {
@@ -37,7 +37,7 @@ final class SourceServer implements AutoCloseable {
     return access;
   }
 
-  Database database() {
+  DatabaseClient database() {
     return database;
   }
 

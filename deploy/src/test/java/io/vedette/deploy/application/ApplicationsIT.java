@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.deploy.process.TestDeployment;
 import io.vedette.deploy.process.TestServer;
 import io.vedette.protocol.slot.Slots;

@@ -1,9 +1,9 @@
 package io.vedette.deploy.application;
 
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.deploy.process.RealTools;
-import io.vedette.deploy.process.TestFolder;
+import io.vedette.deploy.process.TestDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class JavaScript {
   private static Path install() {
     RealTools.require("node", "nodejs");
     RealTools.require("npm", "npm");
-    Path folder = TestFolder.of("applications-javascript");
+    Path folder = TestDirectory.of("applications-javascript");
     try {
       Files.createDirectories(folder.resolve("scripted"));
       for (String file : FILES) {
@@ -52,8 +52,8 @@ final class JavaScript {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Program.Output output =
-        Program.run(
+    ExternalProgram.Output output =
+        ExternalProgram.run(
             List.of(
                 "npm",
                 "ci",

@@ -59,7 +59,7 @@ final class JedisSession implements AutoCloseable {
       close();
       throw e;
     } catch (JedisDataException e) {
-      if (!PassingErrors.isPassing(e.getMessage())) {
+      if (!RetryableErrors.isPassing(e.getMessage())) {
         throw new AssertionError(e.getMessage(), e);
       }
       errors.incrementAndGet();

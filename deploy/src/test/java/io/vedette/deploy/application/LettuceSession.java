@@ -72,7 +72,7 @@ final class LettuceSession implements AutoCloseable {
     try {
       return action.apply(connection.sync());
     } catch (RedisCommandExecutionException e) {
-      if (!PassingErrors.isPassing(e.getMessage())) {
+      if (!RetryableErrors.isPassing(e.getMessage())) {
         throw new AssertionError(e.getMessage(), e);
       }
       errors.incrementAndGet();

@@ -31,7 +31,7 @@ final class RedissonObjects {
     RedissonClient ann = connect(at);
     RedissonClient bob = connect(at);
     try {
-      int turns = LockTurns.take(List.of(ann.getLock("lock"), bob.getLock("lock")));
+      int turns = LockContention.take(List.of(ann.getLock("lock"), bob.getLock("lock")));
       useLock(ann.getLock("other"), bob.getLock("other"));
       useMaps(ann, bob);
       RRateLimiter limiter = ann.getRateLimiter("limiter");

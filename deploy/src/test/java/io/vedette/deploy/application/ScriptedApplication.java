@@ -3,7 +3,7 @@ package io.vedette.deploy.application;
 import static io.vedette.deploy.process.Servers.PATIENCE;
 
 import io.vedette.cluster.client.Address;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.deploy.process.RealTools;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ enum ScriptedApplication {
   private static String program(Address at, String... command) {
     List<String> whole = new ArrayList<>(List.of(command));
     whole.add(Integer.toString(at.port()));
-    Program.Output output = Program.run(whole, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(whole, PATIENCE);
     String text = output.text().strip();
     return output.status() == 0 ? text.lines().reduce("", (before, last) -> last) : text;
   }

@@ -38,7 +38,7 @@ final class SpringLocks {
       lock.lock();
       assertThat(bob.obtain("other").tryLock()).isFalse();
       lock.unlock();
-      return LockTurns.take(List.of(ann.obtain("lock"), bob.obtain("lock")));
+      return LockContention.take(List.of(ann.obtain("lock"), bob.obtain("lock")));
     } finally {
       ann.destroy();
       bob.destroy();

@@ -35,7 +35,7 @@ final class Differential implements Closeable {
   private final CommandMix mix;
   private final long seed;
   private final Draw draw;
-  private final History history;
+  private final CommandHistory history;
   private final List<String> differences = new ArrayList<>();
   private int protocol = 2;
 
@@ -63,7 +63,7 @@ final class Differential implements Closeable {
     this.mix = mix;
     this.seed = seed;
     this.draw = draw;
-    this.history = new History(draw.keys());
+    this.history = new CommandHistory(draw.keys());
   }
 
   /** Runs so many commands, fewer after some differences; returns a report for each of these. */
@@ -142,7 +142,7 @@ final class Differential implements Closeable {
             seed,
             history.size() - 1,
             protocol,
-            History.shown(command),
+            CommandHistory.shown(command),
             fromRedis,
             fromVedette,
             history.before(command)));
@@ -166,7 +166,7 @@ final class Differential implements Closeable {
       byte[][] type = {Draw.bytes("TYPE"), key};
       if (!redis.call(ofKey).equals(content.call(ofKey))) {
         report.append(
-            String.format(Locale.ROOT, "  %s %s%n", redis.call(type), History.shown(type)));
+            String.format(Locale.ROOT, "  %s %s%n", redis.call(type), CommandHistory.shown(type)));
         report.append(history.before(type));
       }
     }
@@ -220,7 +220,7 @@ final class Differential implements Closeable {
                 mix.name(),
                 seed,
                 answer,
-                History.shown(restore)));
+                CommandHistory.shown(restore)));
       }
     }
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.deploy.process.RealRedis;
 import io.vedette.deploy.process.Seed;
-import io.vedette.lua.LuaWorld;
+import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaTable;
@@ -21,7 +21,7 @@ class LuaProgramIT {
   void programsEndAsInRedis() throws IOException {
     long seed = Seed.choose();
     Random random = new Random(seed);
-    LuaWorld world = new LuaWorld(() -> {});
+    LuaEnvironment world = new LuaEnvironment(() -> {});
     world.globals().set("KEYS", new LuaTable());
     world.seal();
     try (RealRedis redis = RealRedis.start("lua-programs");
@@ -44,7 +44,7 @@ class LuaProgramIT {
         .replaceFirst("^ERR Error compiling script \\(new function\\): ", "ERR ");
   }
 
-  private static String run(LuaWorld world, String program) {
+  private static String run(LuaEnvironment world, String program) {
     try {
       byte[] source = program.getBytes(StandardCharsets.ISO_8859_1);
       return LuaFunction.first(world.call(world.compile(source, "@user_script"))).toString();

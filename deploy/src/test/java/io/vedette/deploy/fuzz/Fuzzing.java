@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.process.Launcher;
 import io.vedette.deploy.process.Seed;
-import io.vedette.deploy.process.TestFolder;
+import io.vedette.deploy.process.TestDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class Fuzzing {
 
   Fuzzing(Class<?> target) throws IOException {
     this.target = target;
-    folder = TestFolder.of("fuzz-" + target.getSimpleName());
+    folder = TestDirectory.of("fuzz-" + target.getSimpleName());
     seeds = Files.createDirectories(folder.resolve("seeds"));
   }
 

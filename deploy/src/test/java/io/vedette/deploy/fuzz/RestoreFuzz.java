@@ -24,7 +24,7 @@ public final class RestoreFuzz {
       return;
     }
     byte[] payload = DumpPayload.of(input[0] & 0xff, out -> out.raw(input, 1, input.length - 1));
-    LoneKeyspace keys = new LoneKeyspace();
+    StandaloneKeyspace keys = new StandaloneKeyspace();
     RespReply restored = keys.run("RESTORE", "k", "0", text(payload));
     if (restored.isError()) {
       require(restored.text().equals(REFUSED), restored.text());
@@ -44,7 +44,7 @@ public final class RestoreFuzz {
     }
   }
 
-  private static void isWhole(LoneKeyspace keys, String type) {
+  private static void isWhole(StandaloneKeyspace keys, String type) {
     switch (type) {
       case "string" -> sameCount(keys.run("STRLEN", "k"), keys.run("GET", "k").text().length());
       case "list" -> sameCount(keys.run("LLEN", "k"), told(keys, 1, "LRANGE", "k", "0", "-1"));
@@ -79,7 +79,7 @@ public final class RestoreFuzz {
     };
   }
 
-  private static void comesBack(LoneKeyspace keys) {
+  private static void comesBack(StandaloneKeyspace keys) {
     RespReply dump = keys.run("DUMP", "k");
     RespReply restored = keys.run("RESTORE", "copy", "0", dump.text(), "REPLACE");
     require(!restored.isError(), "its own dump is refused: " + restored.text());
@@ -88,7 +88,7 @@ public final class RestoreFuzz {
     require(parts.length == 2 && parts[0].equals(parts[1]), "comes back as another: " + digests);
   }
 
-  private static void change(LoneKeyspace keys, String type) {
+  private static void change(StandaloneKeyspace keys, String type) {
     switch (type) {
       case "string" -> keys.run("SETRANGE", "k", "3", "new");
       case "list" -> {
@@ -119,12 +119,12 @@ public final class RestoreFuzz {
     }
   }
 
-  private static int told(LoneKeyspace keys, int each, String... command) {
+  private static int told(StandaloneKeyspace keys, int each, String... command) {
     return keys.run(command).items().size() / each;
   }
 
   /** How many first ones of each group there are, which must differ from each other. */
-  private static int different(LoneKeyspace keys, int each, String... command) {
+  private static int different(StandaloneKeyspace keys, int each, String... command) {
     List<RespReply> all = keys.run(command).items();
     List<String> names = new ArrayList<>();
     for (int i = 0; i < all.size(); i += each) {

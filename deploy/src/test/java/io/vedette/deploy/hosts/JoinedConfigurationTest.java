@@ -2,7 +2,7 @@ package io.vedette.deploy.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.control.ProcessLine;
+import io.vedette.protocol.control.ProcessDescriptor;
 import io.vedette.protocol.control.SharedConfiguration;
 import io.vedette.protocol.topology.Endpoint;
 import java.nio.file.Path;
@@ -53,9 +53,9 @@ class JoinedConfigurationTest {
     assertThat(
             HostJoin.freeNumber(
                 List.of(
-                    new ProcessLine("node", "node-2", at, at, true),
-                    new ProcessLine("node", "node-7", at, at, false),
-                    new ProcessLine("proxy", "front", at, at, true))))
+                    new ProcessDescriptor("node", "node-2", at, at, true),
+                    new ProcessDescriptor("node", "node-7", at, at, false),
+                    new ProcessDescriptor("proxy", "front", at, at, true))))
         .isEqualTo(8);
   }
 }

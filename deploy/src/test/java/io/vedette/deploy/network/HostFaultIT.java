@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.deploy.process.RealTools;
-import io.vedette.deploy.process.TestFolder;
+import io.vedette.deploy.process.TestDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class HostFaultIT {
     RealTools.require("ip", "iproute2");
     RealTools.skipUnless(
         System.getProperty("user.name").equals("root"), "network namespaces need root");
-    hosts = TestHosts.create(TestFolder.of("host-fault"));
+    hosts = TestHosts.create(TestDirectory.of("host-fault"));
   }
 
   @AfterAll
@@ -85,14 +85,14 @@ class HostFaultIT {
     hosts.addOperator(3);
     // Every process hears of the new user, one after the other.
     assertThat(Await.until(START, () -> isToldReady(1))).isTrue();
-    Program.Output drill = hosts.vedette(2, "drill", "handover", "--seconds", "6", "--rate", "200");
+    ExternalProgram.Output drill = hosts.vedette(2, "drill", "handover", "--seconds", "6", "--rate", "200");
     System.out.println(drill.text());
     assertThat(drill.status()).isZero();
   }
 
   private static boolean isToldReady(int byHost) {
     try {
-      Program.Output status = hosts.vedette(byHost, "status");
+      ExternalProgram.Output status = hosts.vedette(byHost, "status");
       return status.status() == 0
           && status.text().contains(TestHosts.name(3) + ":")
           && status.text().contains("ready");
@@ -188,7 +188,7 @@ class HostFaultIT {
   /** The replica that is left needs a moment to find its new master, writes do not wait for it. */
   private static boolean isMissed(int lostHost, int byHost) {
     try {
-      Program.Output status = hosts.vedette(byHost, "status");
+      ExternalProgram.Output status = hosts.vedette(byHost, "status");
       return status.status() == 1
           && status.text().contains("sentinel at " + TestHosts.name(lostHost))
           && status.text().contains("1 of 2 replicas in sync");

@@ -4,7 +4,7 @@ import static io.vedette.deploy.process.Servers.PATIENCE;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.Folders;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
@@ -13,7 +13,7 @@ import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.deploy.command.VedetteCommand;
 import io.vedette.protocol.transport.tls.ClientIdentity;
 import java.io.IOException;
@@ -114,7 +114,7 @@ final class TestHosts implements AutoCloseable {
   private void ip(String arguments) {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(List.of(arguments.split(" ")));
-    Program.Output output = Program.run(command, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(command, PATIENCE);
     if (output.status() != 0) {
       throw new IllegalStateException("ip " + arguments + ": " + output.text());
     }
@@ -176,7 +176,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Takes all from a host that does not run, as if another machine stood in its place. */
   void empty(int host) throws IOException {
-    Folders.delete(folder.resolve("data").resolve(name(host)));
+    Directories.delete(folder.resolve("data").resolve(name(host)));
   }
 
   private Path config(int host, String role) {
@@ -190,7 +190,7 @@ final class TestHosts implements AutoCloseable {
   }
 
   /** Runs a command on the clients' host that finds the cluster by one host's sentinel. */
-  Program.Output vedette(int host, String... arguments) throws IOException {
+  ExternalProgram.Output vedette(int host, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(there(CLIENT)));
     command.add("VEDETTE_BUILD=never");
     command.add("REDISCLI_AUTH=" + password);
@@ -198,7 +198,7 @@ final class TestHosts implements AutoCloseable {
     command.addAll(List.of(arguments));
     command.addAll(List.of("--sentinel", new Address(name(host), SENTINEL_PORT).toString()));
     command.addAll(List.of("--tls", "--cacert", authority.toString(), "--user", OPERATOR));
-    return Program.run(command, PATIENCE);
+    return ExternalProgram.run(command, PATIENCE);
   }
 
   /** Starts all processes of these hosts, as after a power cut. */
@@ -332,10 +332,10 @@ final class TestHosts implements AutoCloseable {
       names.close();
     }
     for (int host : new int[] {1, 2, 3, CLIENT}) {
-      Folders.delete(resolver(host));
+      Directories.delete(resolver(host));
     }
     for (String name : List.of("1", "2", "3", Integer.toString(CLIENT), "sw")) {
-      Program.run(List.of("ip", "netns", "del", prefix + name), PATIENCE);
+      ExternalProgram.run(List.of("ip", "netns", "del", prefix + name), PATIENCE);
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.fault.ChaosTarget;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class ChaosDrillIT {
               "--faults=refuse-writes,reshard,kill-node",
               "--report=" + page);
 
-      Program.Output drill = Launcher.ofCheckout().run(DRILL_TIMEOUT, command);
+      ExternalProgram.Output drill = Launcher.ofCheckout().run(DRILL_TIMEOUT, command);
 
       System.out.println(drill.text());
       assertThat(drill.status()).as(drill.text()).isZero();

@@ -13,7 +13,7 @@ import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.vedette.cluster.client.Address;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.view.ShardView;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -88,7 +88,7 @@ class ClientLibrariesIT {
   @Test
   void pythonWorksThroughTheProxy() throws IOException {
     CommandLineClients.walkWithPython(
-        cluster.proxy(), TestFolder.of("client-libraries-python-walk"));
+        cluster.proxy(), TestDirectory.of("client-libraries-python-walk"));
   }
 
   @Test
@@ -159,7 +159,7 @@ class ClientLibrariesIT {
   @Test
   void pythonRedisFollowsAFailover() throws IOException {
     RealTools.requirePythonRedis();
-    Path script = TestFolder.of("client-libraries-python").resolve("follow.py");
+    Path script = TestDirectory.of("client-libraries-python").resolve("follow.py");
     Files.writeString(script, pythonThatFollows());
     Process python =
         new ProcessBuilder(RealTools.PYTHON, script.toString()).redirectErrorStream(true).start();

@@ -15,7 +15,7 @@ import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ClusterView;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,7 +123,7 @@ class ClusterClientsIT {
   }
 
   private static void run(String... words) {
-    Program.Output output = Launcher.ofCheckout().run(PATIENCE, List.of(words));
+    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, List.of(words));
     assertThat(output.status()).as(output.text()).isZero();
   }
 

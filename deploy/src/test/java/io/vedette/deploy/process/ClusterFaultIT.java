@@ -11,9 +11,9 @@ import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
@@ -92,7 +92,7 @@ class ClusterFaultIT {
   void aNodeHandsItsMastersOverWhenAsked() {
     Running node = cluster.nodeOfMaster(0);
     String sentinel = cluster.sentinels().getFirst().toString();
-    Program.Output output =
+    ExternalProgram.Output output =
         Launcher.ofCheckout()
             .run(PATIENCE, List.of("handover", node.member().name(), "--sentinel", sentinel));
     assertThat(output.text()).contains("handed over " + SHARD);

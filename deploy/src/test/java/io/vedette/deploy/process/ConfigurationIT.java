@@ -30,7 +30,7 @@ class ConfigurationIT {
 
   @Test
   void changesPlacesWithRedisOnItsFiles() throws IOException {
-    Path folder = TestFolder.of("configuration-places");
+    Path folder = TestDirectory.of("configuration-places");
     int port = Servers.ports(1);
     Path file =
         Files.writeString(
@@ -80,7 +80,7 @@ class ConfigurationIT {
 
   @Test
   void listensWhereItIsToldAndKnowsAllOfRedissDirectives() throws IOException {
-    Path folder = TestFolder.of("configuration-addresses");
+    Path folder = TestDirectory.of("configuration-addresses");
     Path socket = folder.resolve("redis.sock");
     try (TestServer ours =
             TestServer.startIn(
@@ -125,7 +125,7 @@ class ConfigurationIT {
 
   @Test
   void goesToTheBackgroundWhenItServes() throws IOException {
-    Path folder = TestFolder.of("configuration-daemon");
+    Path folder = TestDirectory.of("configuration-daemon");
     int port = Servers.ports(1);
     Path pidFile = folder.resolve("redis.pid");
     List<String> arguments =

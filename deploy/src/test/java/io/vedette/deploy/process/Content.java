@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import io.vedette.cluster.Folders;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -69,9 +69,9 @@ final class Content {
 
   /** A copy of a server's folder for another one to start from. */
   static Path copyOf(Path folder, String name) {
-    Path copy = TestFolder.of(name);
+    Path copy = TestDirectory.of(name);
     try {
-      Folders.copy(folder, copy);
+      Directories.copy(folder, copy);
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

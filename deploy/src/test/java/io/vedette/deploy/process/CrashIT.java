@@ -16,6 +16,6 @@ class CrashIT {
   void whatSurvivesIsAPrefixWithAllThatWasPromised(String policy) throws Exception {
     long seed = Seed.choose();
     System.out.println("CrashIT: -Dvedette.seed=" + seed);
-    new Survival(TestFolder.of("crash-" + policy), policy, seed).prove(RUNS, TestServer::kill);
+    new Survival(TestDirectory.of("crash-" + policy), policy, seed).prove(RUNS, TestServer::kill);
   }
 }

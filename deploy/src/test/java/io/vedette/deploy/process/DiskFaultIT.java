@@ -22,7 +22,7 @@ class DiskFaultIT {
   @Test
   void nothingIsAcknowledgedByAFailedFsyncAndTheWayBackIsAutomatic() throws Exception {
     Strace.require();
-    Path folder = TestFolder.of("fault-fsync");
+    Path folder = TestDirectory.of("fault-fsync");
     String[] directives = {"--appendonly", "yes", "--appendfsync", "always", "--save", ""};
     List<String> acknowledged = new ArrayList<>();
     TestServer server = TestServer.startIn(folder, directives);
@@ -70,7 +70,7 @@ class DiskFaultIT {
   @Test
   void aSlowDiskDelaysNoReads() throws Exception {
     Strace.require();
-    Path folder = TestFolder.of("fault-slow");
+    Path folder = TestDirectory.of("fault-slow");
     try (TestServer server =
             TestServer.startIn(
                 folder, "--appendonly", "yes", "--appendfsync", "everysec", "--save", "");
@@ -112,7 +112,7 @@ class DiskFaultIT {
 
   @Test
   void aFullDiskStopsWritesAndNotReadsUntilThereIsRoom() throws Exception {
-    Path folder = TestFolder.of("fault-full");
+    Path folder = TestDirectory.of("fault-full");
     Path disk = Files.createDirectory(folder.resolve("disk"));
     RealTools.skipUnless(
         RealTools.run(List.of("mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", disk.toString()))

@@ -4,13 +4,13 @@ import static io.vedette.deploy.process.Servers.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.Folders;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
-import io.vedette.cluster.local.ClusterState;
+import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EarlierFilesIT {
   /** A copy of what a release wrote, since a start changes it. */
   private static Path copy(String released) throws IOException {
-    Path folder = TestFolder.of("earlier-files/" + released);
-    Folders.copy(
+    Path folder = TestDirectory.of("earlier-files/" + released);
+    Directories.copy(
         Launcher.checkout().resolve("deploy/src/test/resources/released").resolve(released),
         folder);
     return folder;
@@ -86,7 +86,7 @@ class EarlierFilesIT {
   }
 
   private interface Check {
-    void run(ClusterState cluster, Address proxy) throws IOException;
+    void run(ClusterStateFile cluster, Address proxy) throws IOException;
   }
 
   private static void withCluster(String released, Check check) throws IOException {
@@ -105,9 +105,9 @@ class EarlierFilesIT {
     Launcher launcher = Launcher.ofCheckout();
     LocalCluster cluster = new LocalCluster(dir, launcher);
     try {
-      Program.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
+      ExternalProgram.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
       assertThat(up.status()).as(up.text()).isZero();
-      ClusterState state = ClusterState.load(dir).orElseThrow();
+      ClusterStateFile state = ClusterStateFile.load(dir).orElseThrow();
       check.run(state, state.proxy());
     } finally {
       cluster.destroy();

@@ -3,7 +3,7 @@ package io.vedette.deploy.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class EarlierRelease {
     if (!Files.exists(home.resolve("deploy/target/.built"))) {
       String git = "git -C '" + checkout + "' ";
       RealTools.skipUnless(
-          Program.run(shell(git + "cat-file -e " + COMMIT + "^{commit}"), GIT).status() == 0,
+          ExternalProgram.run(shell(git + "cat-file -e " + COMMIT + "^{commit}"), GIT).status() == 0,
           "this clone lacks commit "
               + COMMIT
               + ", from which the earlier release is built: git fetch --unshallow");
@@ -53,7 +53,7 @@ final class EarlierRelease {
   }
 
   private static void succeed(String command, Duration bound) {
-    Program.Output output = Program.run(shell(command), bound);
+    ExternalProgram.Output output = ExternalProgram.run(shell(command), bound);
     assertThat(output.status()).as(output.text()).isZero();
   }
 

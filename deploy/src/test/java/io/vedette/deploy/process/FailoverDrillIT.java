@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.drill.Drill;
-import io.vedette.drill.fault.Blow;
+import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives.Openness;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,11 +71,11 @@ class FailoverDrillIT {
   @Test
   void aMasterHandsOverWithoutLoss() {
     List<Address> sentinel = List.of(cluster.sentinels().getLast());
-    Supplier<Roster> anywhere = () -> Roster.of(sentinel, ClientAccess.OPEN);
+    Supplier<ClusterInventory> anywhere = () -> ClusterInventory.of(sentinel, ClientAccess.OPEN);
     assertGreen(
         new Drill(
             anywhere,
-            Blow.on(Optional.empty()),
+            FaultInjector.on(Optional.empty()),
             options(MasterFault.HANDOVER),
             System.out::println));
   }
@@ -84,14 +84,14 @@ class FailoverDrillIT {
   @Test
   void aMasterThatIsCutOffIsReplacedWithoutLoss() throws Exception {
     Path secret = cluster.cluster().dir().resolve("config/control.secret");
-    Admission members =
-        Admission.of(secret.toString(), Openness.NO, "vedette", List.of("127.0.0.1"));
+    PeerAuthentication members =
+        PeerAuthentication.of(secret.toString(), Openness.NO, "vedette", List.of("127.0.0.1"));
     ClientAccess member = ClientAccess.password(members.login(""));
-    Supplier<Roster> anywhere = () -> Roster.of(cluster.sentinels(), member);
+    Supplier<ClusterInventory> anywhere = () -> ClusterInventory.of(cluster.sentinels(), member);
     assertGreen(
         new Drill(
             anywhere,
-            Blow.on(Optional.empty()),
+            FaultInjector.on(Optional.empty()),
             options(MasterFault.CUT_MASTER),
             System.out::println));
   }

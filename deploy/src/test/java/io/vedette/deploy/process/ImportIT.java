@@ -8,7 +8,7 @@ import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class ImportIT {
   private static String importFrom(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
     words.addAll(List.of(options));
-    Program.Output output = Launcher.ofCheckout().run(PATIENCE, words);
+    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, words);
     assertThat(output.status()).as(output.text()).isZero();
     return output.text();
   }

@@ -4,17 +4,17 @@ import static io.vedette.deploy.process.Servers.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.NobodyAnswersException;
+import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class JoinIT {
   private static final String NAME = "node-9";
 
-  private final Path folder = TestFolder.of("join-newcomer");
+  private final Path folder = TestDirectory.of("join-newcomer");
   private TestDeployment cluster;
   private int port;
   private ProcessId newcomer = ProcessId.NONE;
@@ -95,13 +95,13 @@ class JoinIT {
 
   /** What the sentinel knows, of whoever there is. */
   private ClusterView view() {
-    return ClusterView.look(Roster.of(cluster.sentinels(), cluster.state().access()));
+    return ClusterView.look(ClusterInventory.of(cluster.sentinels(), cluster.state().access()));
   }
 
   private void awaitState(String state) {
     await(state)
         .atMost(PATIENCE)
-        .ignoreException(NobodyAnswersException.class)
+        .ignoreException(NoSentinelReachableException.class)
         .until(
             () -> {
               ClusterView view = view();
@@ -113,7 +113,7 @@ class JoinIT {
 
   /** The sentinel starts again meanwhile. */
   private void awaitCopy() {
-    await().atMost(PATIENCE).ignoreException(NobodyAnswersException.class).until(this::hasCopy);
+    await().atMost(PATIENCE).ignoreException(NoSentinelReachableException.class).until(this::hasCopy);
   }
 
   private boolean hasCopy() {

@@ -6,16 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ClusterView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes leave a database and come back, while clients use it. */
 class LeaveIT {
-  private static Program.Output leave(TestDeployment cluster, String node) {
+  private static ExternalProgram.Output leave(TestDeployment cluster, String node) {
     return Launcher.ofCheckout()
         .run(
             PATIENCE,
@@ -45,7 +45,7 @@ class LeaveIT {
       SteadyWriter writer = SteadyWriter.start(cluster.proxy());
       writer.awaitMore(100);
       assertThat(client.call("CONFIG", "SET", "replicas", "1").is("OK")).isTrue();
-      Program.Output left = leave(cluster, name);
+      ExternalProgram.Output left = leave(cluster, name);
       assertThat(left.status()).as(left.text()).isZero();
       assertThat(node.id().isAlive()).isFalse();
       awaitCopies(cluster, name, 0);

@@ -9,12 +9,12 @@ import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState;
+import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -144,13 +144,13 @@ class LocalClusterIT {
   @Test
   void aSentinelIsEnoughToWorkOnAnyCluster() {
     String sentinel = cluster.sentinels().getLast().toString();
-    Path elsewhere = TestFolder.of("local-cluster-elsewhere");
+    Path elsewhere = TestDirectory.of("local-cluster-elsewhere");
     // Another test's process may just have left, and sentinels take three seconds to notice.
     assertThat(
             Await.until(
                 PATIENCE,
                 () ->
-                    ClusterView.look(Roster.of(cluster.sentinels(), ClientAccess.OPEN))
+                    ClusterView.look(ClusterInventory.of(cluster.sentinels(), ClientAccess.OPEN))
                         .missing()
                         .isEmpty()))
         .isTrue();
@@ -224,13 +224,13 @@ class LocalClusterIT {
   @Test
   void aSecondUpSaysWhatRuns() {
     assertThat(vedette("up").ofSuccess()).contains("running in", "already", "shard-0");
-    assertThat(cluster.cluster().running().map(ClusterState::processes))
+    assertThat(cluster.cluster().running().map(ClusterStateFile::processes))
         .contains(cluster.state().processes());
   }
 
   @Test
   void upRefusesATakenPortAndBadNumbers() throws IOException {
-    Path other = TestFolder.of("local-cluster-refused");
+    Path other = TestDirectory.of("local-cluster-refused");
     try (ServerSocket taken = new ServerSocket(0)) {
       assertThat(vedetteIn(other, "up", "--port", Integer.toString(taken.getLocalPort())).text())
           .contains("in use");
@@ -242,7 +242,7 @@ class LocalClusterIT {
 
   @Test
   void upNamesTheProcessThatCannotStart() {
-    Path other = TestFolder.of("local-cluster-bad-directive");
+    Path other = TestDirectory.of("local-cluster-bad-directive");
     RealTools.Output output =
         vedetteIn(
             other,
@@ -253,13 +253,13 @@ class LocalClusterIT {
             "no-such-directive=1");
     assertThat(output.status()).isEqualTo(1);
     assertThat(output.text()).contains("node-").contains("no-such-directive");
-    assertThat(ClusterState.load(other)).isEmpty();
+    assertThat(ClusterStateFile.load(other)).isEmpty();
   }
 
   @Test
   void downEndsEveryProcessOfItsOwnCluster() {
     try (TestDeployment other = TestDeployment.startSmall("local-cluster-down", 1)) {
-      ClusterState state = other.state();
+      ClusterStateFile state = other.state();
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");
       assertThat(state.processes()).noneMatch(one -> one.id().isAlive());
       assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess())

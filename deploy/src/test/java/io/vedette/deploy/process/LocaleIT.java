@@ -20,7 +20,7 @@ class LocaleIT {
     Launcher launcher =
         Launcher.ofCheckout()
             .withJvmOptions("-Duser.language=" + part[0] + " -Duser.country=" + part[1]);
-    Path folder = TestFolder.of("locale-" + locale);
+    Path folder = TestDirectory.of("locale-" + locale);
     try (TestServer server = TestServer.startIn(launcher, folder)) {
       try (RespClient client = server.connect()) {
         assertThat(client.call("set", "bit", "1").text()).isEqualTo("OK");

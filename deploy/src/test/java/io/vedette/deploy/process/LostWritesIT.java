@@ -10,10 +10,10 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
-import io.vedette.deploy.loss.LostFile;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.deploy.loss.LostWritesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,16 +32,16 @@ class LostWritesIT {
   private static final String FILLER = "x".repeat(1 << 20);
   private static final int SMALL = 50;
 
-  private static Program.Output lostWrites(Path folder, Address at, String... words) {
+  private static ExternalProgram.Output lostWrites(Path folder, Address at, String... words) {
     List<String> arguments = new ArrayList<>(List.of("lost-writes"));
     arguments.addAll(List.of(words));
     arguments.addAll(List.of("--dir", folder.toString(), "--at", at.toString()));
     return Launcher.ofCheckout().run(PATIENCE, arguments);
   }
 
-  private static LostFile awaitFile(Path folder) {
-    await().atMost(PATIENCE).until(() -> !LostFile.below(folder).isEmpty());
-    return LostFile.below(folder).getLast();
+  private static LostWritesFile awaitFile(Path folder) {
+    await().atMost(PATIENCE).until(() -> !LostWritesFile.below(folder).isEmpty());
+    return LostWritesFile.below(folder).getLast();
   }
 
   @Test
@@ -83,7 +83,7 @@ class LostWritesIT {
   }
 
   private static void assertShownAndPlayedBack(TestServer old, TestServer next) throws IOException {
-    LostFile file = awaitFile(old.folder());
+    LostWritesFile file = awaitFile(old.folder());
     assertThat(file.head().writes()).isEqualTo(4);
     assertThat(file.head().missingBytes()).isZero();
     assertThat(lostWrites(old.folder(), next.address(), "show").text())
@@ -92,7 +92,7 @@ class LostWritesIT {
         .containsPattern("gone +SET order paid")
         .containsPattern("adds +INCR visits +\\(current 5\\)")
         .contains("4 writes: 1 gone, 1 older, 1 newer, 1 adds");
-    Program.Output replay = lostWrites(old.folder(), next.address(), "replay", "--all");
+    ExternalProgram.Output replay = lostWrites(old.folder(), next.address(), "replay", "--all");
     assertThat(replay.status()).as(replay.text()).isEqualTo(1);
     assertThat(call(next.address(), "MGET", "balance", "stock", "order", "visits").items())
         .extracting(Reply::text)
@@ -131,7 +131,7 @@ class LostWritesIT {
       Path folder = cluster.cluster().dir();
       await()
           .atMost(PATIENCE)
-          .until(() -> LostFile.below(folder).stream().anyMatch(file -> isOf(file, old)));
+          .until(() -> LostWritesFile.below(folder).stream().anyMatch(file -> isOf(file, old)));
       cluster.awaitReady();
       Set<String> gone = new TreeSet<>();
       try (RespClient client = cluster.connect()) {
@@ -143,11 +143,11 @@ class LostWritesIT {
       }
       assertThat(gone).hasSizeGreaterThanOrEqualTo(SMALL);
       Set<String> kept = new TreeSet<>();
-      LostFile.below(folder).stream()
+      LostWritesFile.below(folder).stream()
           .filter(file -> isOf(file, old))
           .forEach(file -> file.each(write -> kept.addAll(write.keys())));
       assertThat(kept).isEqualTo(gone);
-      Program.Output replay = lostWrites(folder, cluster.proxy(), "replay", "--all");
+      ExternalProgram.Output replay = lostWrites(folder, cluster.proxy(), "replay", "--all");
       assertThat(replay.status()).as(replay.text()).isZero();
       assertThat(call(cluster.proxy(), "GET", "key-" + FILLERS))
           .isEqualTo(new Reply.Text("key-" + FILLERS));
@@ -155,7 +155,7 @@ class LostWritesIT {
     }
   }
 
-  private static boolean isOf(LostFile file, Running node) {
+  private static boolean isOf(LostWritesFile file, Running node) {
     return file.path().toString().contains("/" + node.member().name() + "/");
   }
 }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -8,9 +8,9 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ class MixedReleasesIT {
 
   @Test
   void aClusterIsReplacedProcessByProcess() throws Exception {
-    Path dir = TestFolder.of("mixed-releases");
-    Program.Output up = earlier.run(PATIENCE, up(dir));
+    Path dir = TestDirectory.of("mixed-releases");
+    ExternalProgram.Output up = earlier.run(PATIENCE, up(dir));
     assertThat(up.status()).as(up.text()).isZero();
     cluster = TestDeployment.of(dir);
     try {

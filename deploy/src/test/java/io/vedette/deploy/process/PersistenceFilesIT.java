@@ -21,7 +21,7 @@ class PersistenceFilesIT {
   @Test
   void redisAcceptsOurFiles() throws IOException {
     RealTools.require("redis-check-aof", "redis-tools");
-    Path folder = TestFolder.of("files-ours");
+    Path folder = TestDirectory.of("files-ours");
     Map<String, String> expected;
     try (TestServer ours = TestServer.startIn(folder, AOF_ONLY);
         RespClient client = ours.connect()) {
@@ -45,7 +45,7 @@ class PersistenceFilesIT {
         RespClient client = redis.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
-    Path dump = TestFolder.of("dump-to-redis");
+    Path dump = TestDirectory.of("dump-to-redis");
     Files.copy(folder.resolve("dump.rdb"), dump.resolve("dump.rdb"));
     try (RealRedis redis = RealRedis.startIn(dump);
         RespClient client = redis.connect()) {
@@ -59,7 +59,7 @@ class PersistenceFilesIT {
 
   @Test
   void weAcceptTheFilesOfRedis() throws IOException {
-    Path folder = TestFolder.of("files-redis");
+    Path folder = TestDirectory.of("files-redis");
     Map<String, String> expected;
     Map<String, String> saved;
     try (RealRedis redis =
@@ -95,7 +95,7 @@ class PersistenceFilesIT {
         RespClient client = again.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
-    Path dump = TestFolder.of("dump-to-us");
+    Path dump = TestDirectory.of("dump-to-us");
     Files.copy(folder.resolve("dump.rdb"), dump.resolve("dump.rdb"));
     try (TestServer ours = TestServer.startIn(dump, "--save", "");
         RespClient client = ours.connect()) {
@@ -106,7 +106,7 @@ class PersistenceFilesIT {
   @Test
   void aBackupOfEitherLoadsInTheOther() throws IOException {
     Map<String, String> expected;
-    Path ofOurs = TestFolder.of("backup-ours");
+    Path ofOurs = TestDirectory.of("backup-ours");
     try (TestServer ours = TestServer.start("backup-from", "--save", "");
         RespClient client = ours.connect()) {
       client.call("CONFIG", "SET", "requirepass", "pw");
@@ -114,7 +114,7 @@ class PersistenceFilesIT {
       expected = Content.of(client);
       backUp(ofOurs, ours.address(), "pw");
     }
-    Path ofRedis = TestFolder.of("backup-redis");
+    Path ofRedis = TestDirectory.of("backup-redis");
     try (RealRedis redis = RealRedis.startIn(ofOurs);
         RespClient client = redis.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);

@@ -20,7 +20,7 @@ class PowerCutIT {
     Assumptions.assumeTrue(RUNS > 0, "cuts the power only with -Dvedette.powercut.runs=N");
     long seed = Seed.choose();
     System.out.println("PowerCutIT: -Dvedette.seed=" + seed);
-    try (LoopDisk disk = LoopDisk.mount(TestFolder.of("powercut-" + policy))) {
+    try (LoopDisk disk = LoopDisk.mount(TestDirectory.of("powercut-" + policy))) {
       new Survival(disk.root(), policy, seed)
           .prove(
               RUNS,

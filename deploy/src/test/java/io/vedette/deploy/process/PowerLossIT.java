@@ -7,7 +7,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.power.LoopDisk;
-import io.vedette.drill.power.PoweredCluster;
+import io.vedette.drill.power.PowerLossCluster;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
@@ -28,18 +28,18 @@ class PowerLossIT {
   private static final int WRITES_PER_SECOND = 500;
   private static final int SECONDS = 6;
 
-  private static PoweredCluster cluster;
+  private static PowerLossCluster cluster;
 
   @BeforeAll
   static void start() {
     RealTools.require("mkfs.xfs", "xfsprogs");
-    Path folder = TestFolder.of("power-loss");
+    Path folder = TestDirectory.of("power-loss");
     try (LoopDisk probe = LoopDisk.mount(folder.resolve("probe"))) {
       assertThat(probe.root()).isDirectory();
     } catch (ClusterException e) {
       Assumptions.abort(e.getMessage());
     }
-    cluster = PoweredCluster.start(folder, Launcher.ofCheckout(), System.out::println);
+    cluster = PowerLossCluster.start(folder, Launcher.ofCheckout(), System.out::println);
   }
 
   @AfterAll

@@ -25,7 +25,7 @@ public final class RealRedis implements AutoCloseable {
 
   /** Starts it on a free port; the running test is skipped where it is not installed. */
   public static RealRedis start(String name, String... directives) {
-    return startIn(TestFolder.of(name), directives);
+    return startIn(TestDirectory.of(name), directives);
   }
 
   /** The same in a folder that may hold data already. */

@@ -3,7 +3,7 @@ package io.vedette.deploy.process;
 import static io.vedette.deploy.process.Servers.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class RealTools {
 
   /** Runs a command to its end, with patience. */
   static Output run(List<String> command) {
-    Program.Output output = Program.run(command, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(command, PATIENCE);
     return new Output(output.status(), output.text().strip());
   }
 }

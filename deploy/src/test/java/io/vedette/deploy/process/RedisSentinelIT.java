@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class RedisSentinelIT {
   /** A master and its replicas, which know from their files who they are. */
   private void startServers(String name) throws IOException {
     RealTools.require("redis-server", "redis-server");
-    folder = TestFolder.of(name);
+    folder = TestDirectory.of(name);
     firstPort = Servers.ports(2 * SERVERS);
     for (int i = 0; i < SERVERS; i++) {
       RealRedis server = startServer(i);
@@ -232,14 +232,14 @@ class RedisSentinelIT {
 
   @Test
   void aDaemonKeepsItsUsersAndOutlastsAFileThatCannotBeWritten() throws Exception {
-    folder = TestFolder.of("redis-sentinel-daemon");
+    folder = TestDirectory.of("redis-sentinel-daemon");
     firstPort = Servers.ports(SERVERS + 1);
     Path file = sentinelFile(0);
     Files.write(
         file,
         List.of("daemonize yes", "protected-mode yes", "pidfile pid", "logfile log"),
         StandardOpenOption.APPEND);
-    Program.Output start =
+    ExternalProgram.Output start =
         Launcher.ofCheckout().run(PATIENCE, List.of("sentinel", file.toString()));
     assertThat(start.status()).as(start.text()).isZero();
     ProcessId daemon =

@@ -254,7 +254,7 @@ class ReplicationIT {
   void aSnapshotPassesRedisCheckRdb() throws IOException {
     RealTools.require("redis-check-rdb", "redis-tools");
     populate(vedette.address());
-    Path snapshot = TestFolder.of("replication-snapshot").resolve("dump.rdb");
+    Path snapshot = TestDirectory.of("replication-snapshot").resolve("dump.rdb");
     RealTools.run(List.of("redis-cli", "-p", vedette.port(), "--rdb", snapshot.toString()))
         .ofSuccess();
     assertThat(RealTools.run(List.of("redis-check-rdb", snapshot.toString())).ofSuccess())

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.ShardView;
@@ -59,7 +59,7 @@ class ReshardIT {
     List<String> words = new ArrayList<>(List.of("reshard"));
     words.addAll(List.of(options));
     words.addAll(List.of("--sentinel", cluster.sentinels().getFirst().toString()));
-    Program.Output output = Launcher.ofCheckout().run(PATIENCE, words);
+    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, words);
     assertThat(output.status()).as(output.text()).isZero();
   }
 

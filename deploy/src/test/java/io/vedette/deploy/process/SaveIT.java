@@ -6,7 +6,7 @@ import static io.vedette.deploy.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.cluster.Folders;
+import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -201,7 +201,7 @@ class SaveIT {
   void aSaveThatFailsStopsWritesAndKeepsTheProcess() throws IOException {
     try (RespClient client = start("fails", "--save", "900 1")) {
       Path away = dump.getParent().resolveSibling("save-fails-away");
-      Folders.delete(away);
+      Directories.delete(away);
       Files.move(dump.getParent(), away);
       assertThat(client.call("SHUTDOWN").text())
           .isEqualTo("ERR Errors trying to SHUTDOWN. Check logs.");

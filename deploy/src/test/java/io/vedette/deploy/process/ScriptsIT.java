@@ -12,7 +12,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -77,7 +77,7 @@ class ScriptsIT {
 
   @Test
   void filesHoldFunctionsForEither() throws IOException {
-    Path folder = TestFolder.of("scripts-files");
+    Path folder = TestDirectory.of("scripts-files");
     // Ends by a kill: what was answered is in the file.
     String[] kept = {"--appendonly", "yes", "--appendfsync", "always"};
     String sha;

@@ -64,7 +64,7 @@ class ServerIT {
 
   @Test
   void servesPythonRedis() throws IOException {
-    CommandLineClients.walkWithPython(server.address(), TestFolder.of("server-python"));
+    CommandLineClients.walkWithPython(server.address(), TestDirectory.of("server-python"));
   }
 
   @ParameterizedTest
@@ -102,7 +102,7 @@ class ServerIT {
   void outlivesItsTerminalAndLeavesOnSigint() throws IOException {
     Launcher script =
         Launcher.ofCheckout().behind("sh", "-c", "trap '' INT; exec \"$@\"", "script");
-    Path folder = TestFolder.of("server-signals");
+    Path folder = TestDirectory.of("server-signals");
     try (TestServer another = TestServer.startIn(script, folder)) {
       assertThat(Await.until(PATIENCE, () -> another.log().contains("Ready to accept"))).isTrue();
       another.process().signal("HUP");
@@ -147,7 +147,7 @@ class ServerIT {
 
   @Test
   void refusesAnUnknownDirectiveWithFileAndLine() throws IOException {
-    Path folder = TestFolder.of("server-unknown-directive");
+    Path folder = TestDirectory.of("server-unknown-directive");
     Path file = folder.resolve("redis.conf");
     Files.writeString(file, "# comment\nport " + Servers.ports(1) + "\nno-such-directive yes\n");
     assertThat(refusal("server-unknown-directive-log", List.of("server", file.toString())))
@@ -158,7 +158,7 @@ class ServerIT {
 
   /** What a process prints that must not start. */
   private static String refusal(String name, List<String> arguments) {
-    Path log = TestFolder.of(name).resolve("server.log");
+    Path log = TestDirectory.of(name).resolve("server.log");
     ProcessId process = Launcher.ofCheckout().start(log, arguments);
     try {
       assertThat(Await.until(PATIENCE, () -> !process.isAlive())).as("refuses to start").isTrue();

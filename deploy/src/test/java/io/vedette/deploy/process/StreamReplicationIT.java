@@ -84,7 +84,7 @@ class StreamReplicationIT {
     List<String> before = content(vedette.address(), Set.of());
     call(vedette.address(), "DEBUG", "RELOAD");
     assertThat(content(vedette.address(), Set.of())).isEqualTo(before);
-    Path snapshot = TestFolder.of("streams-snapshot").resolve("dump.rdb");
+    Path snapshot = TestDirectory.of("streams-snapshot").resolve("dump.rdb");
     RealTools.run(List.of("redis-cli", "-p", vedette.port(), "--rdb", snapshot.toString()))
         .ofSuccess();
     assertThat(RealTools.run(List.of("redis-check-rdb", snapshot.toString())).ofSuccess())

@@ -4,14 +4,14 @@ import static io.vedette.deploy.process.Servers.PATIENCE;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.cluster.Patience;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
-import io.vedette.cluster.local.ClusterState;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterView;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 public final class TestDeployment implements AutoCloseable {
 
   private final LocalCluster cluster;
-  private ClusterState state;
+  private ClusterStateFile state;
 
-  private TestDeployment(LocalCluster cluster, ClusterState state) {
+  private TestDeployment(LocalCluster cluster, ClusterStateFile state) {
     this.cluster = cluster;
     this.state = state;
   }
@@ -51,7 +51,7 @@ public final class TestDeployment implements AutoCloseable {
 
   private static TestDeployment start(
       int port, String name, int nodes, int shards, int sentinels, String... settings) {
-    Path dir = TestFolder.of(name);
+    Path dir = TestDirectory.of(name);
     ClusterOptions options =
         new ClusterOptions(
             nodes,
@@ -63,7 +63,7 @@ public final class TestDeployment implements AutoCloseable {
             Stream.of(settings).map(Setting::parse).toList());
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(
-        cluster, cluster.up(options, Patience.whileMoving(), System.out::println));
+        cluster, cluster.up(options, Timeout.whileMoving(), System.out::println));
   }
 
   /** A cluster that somebody else started in this folder. */
@@ -76,7 +76,7 @@ public final class TestDeployment implements AutoCloseable {
     return cluster;
   }
 
-  ClusterState state() {
+  ClusterStateFile state() {
     return state;
   }
 
@@ -146,14 +146,14 @@ public final class TestDeployment implements AutoCloseable {
 
   /** As {@code vedette restart NAMES} does it. */
   void restart(List<String> names) {
-    state = cluster.restart(names, Patience.whileMoving(), System.out::println);
+    state = cluster.restart(names, Timeout.whileMoving(), System.out::println);
   }
 
   /** Waits until every shard has a master, and its replicas are in sync. */
   public void awaitReady() {
     // A drill starts processes anew as well.
-    state = ClusterState.load(cluster.dir()).orElse(state);
-    cluster.awaitReady(state, Patience.whileMoving(), System.out::println);
+    state = ClusterStateFile.load(cluster.dir()).orElse(state);
+    cluster.awaitReady(state, Timeout.whileMoving(), System.out::println);
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class TestServer implements AutoCloseable {
   public static TestServer start(String name, String... directives) {
     // With both compilers, as for users: long runs of commands shall meet the code that those get.
     Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4");
-    return startIn(launcher, TestFolder.of(name), directives);
+    return startIn(launcher, TestDirectory.of(name), directives);
   }
 
   /** The same in a folder that may hold data already. */

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.deploy.process.TransactionHistory.Transaction;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,12 +5,12 @@ import io.vedette.deploy.simulation.server.SimCluster;
 import io.vedette.deploy.simulation.server.SimProxy;
 import io.vedette.deploy.simulation.workload.AppendWorkload;
 import io.vedette.deploy.simulation.workload.History;
-import io.vedette.deploy.simulation.workload.Operation;
-import io.vedette.deploy.simulation.workload.Outcome;
-import io.vedette.deploy.simulation.workload.RespConnection;
+import io.vedette.deploy.simulation.workload.SimOperation;
+import io.vedette.deploy.simulation.workload.SimOutcome;
+import io.vedette.deploy.simulation.workload.SimRespConnection;
 import io.vedette.deploy.simulation.workload.SimClients;
-import io.vedette.deploy.simulation.workload.Violation;
-import io.vedette.protocol.topology.Version;
+import io.vedette.deploy.simulation.workload.SimViolation;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,20 +40,20 @@ final class AvailabilityProbe {
 
   /** Requires prompt replies to write commands on all shards except the given ones. */
   void checkUnrelatedKeys(SimProxy proxy, Set<String> unavailableShards) {
-    Version before = cluster.topology().version();
+    TopologyVersion before = cluster.topology().version();
     List<List<String>> writes =
         UNRELATED_KEYS.stream()
             .filter(key -> !unavailableShards.contains(cluster.shardOf(key).name()))
             .map(key -> List.of("DEL", key))
             .toList();
-    RespConnection connection = new RespConnection(clients, proxy.address());
+    SimRespConnection connection = new SimRespConnection(clients, proxy.address());
     Optional<List<Reply>> replies = connection.call(writes, UNRELATED_KEY_TIMEOUT_MS);
     connection.close();
     boolean isServed =
         replies.filter(all -> all.stream().allMatch(r -> r instanceof Reply.Number)).isPresent();
     if (!isServed && cluster.topology().version().equals(before)) {
       history.report(
-          Violation.Kind.UNRELATED_KEY_STALLED,
+          SimViolation.Kind.UNRELATED_KEY_STALLED,
           proxy.host()
               + " at "
               + clients.scheduler().nowMs()
@@ -64,14 +64,14 @@ final class AvailabilityProbe {
 
   /** Requires that every key that transactions use becomes writable in bounded time. */
   void checkLocksEnd(SimProxy proxy) {
-    Version before = cluster.topology().version();
-    RespConnection connection = new RespConnection(clients, proxy.address());
-    List<Operation> writes =
+    TopologyVersion before = cluster.topology().version();
+    SimRespConnection connection = new SimRespConnection(clients, proxy.address());
+    List<SimOperation> writes =
         appends.keys().stream().map(key -> appends.append(connection, key)).toList();
     clients.scheduler().runUntil(() -> writes.getLast().isComplete(), LOCK_TIMEOUT_MS);
-    for (Operation write : writes) {
-      if (write.outcome() != Outcome.EXECUTED && cluster.topology().version().equals(before)) {
-        history.report(Violation.Kind.KEY_STAYS_LOCKED, "with a frozen proxy: " + write);
+    for (SimOperation write : writes) {
+      if (write.outcome() != SimOutcome.EXECUTED && cluster.topology().version().equals(before)) {
+        history.report(SimViolation.Kind.KEY_STAYS_LOCKED, "with a frozen proxy: " + write);
       }
     }
   }

@@ -3,9 +3,9 @@ package io.vedette.deploy.simulation;
 import io.vedette.cluster.client.Reply;
 import io.vedette.deploy.simulation.server.SimCluster;
 import io.vedette.deploy.simulation.workload.History;
-import io.vedette.deploy.simulation.workload.RespConnection;
+import io.vedette.deploy.simulation.workload.SimRespConnection;
 import io.vedette.deploy.simulation.workload.SimClients;
-import io.vedette.deploy.simulation.workload.Violation;
+import io.vedette.deploy.simulation.workload.SimViolation;
 import io.vedette.deploy.simulation.world.Scheduler;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -40,7 +40,7 @@ final class FinalState {
 
   /** Requires that the lock and commit record tables of all copies become empty. */
   void checkTablesEmpty() {
-    eventually(Violation.Kind.TABLES_NOT_EMPTY, this::findTableEntries);
+    eventually(SimViolation.Kind.TABLES_NOT_EMPTY, this::findTableEntries);
   }
 
   private Optional<String> findTableEntries() {
@@ -71,7 +71,7 @@ final class FinalState {
     List<Reply> replies = requireSuccess(cluster.proxies().getFirst().address(), reads(keys));
     Map<String, List<String>> lists = new LinkedHashMap<>();
     for (int i = 0; i < keys.size(); i++) {
-      lists.put(keys.get(i), RespConnection.texts(replies.get(i)));
+      lists.put(keys.get(i), SimRespConnection.texts(replies.get(i)));
     }
     return lists;
   }
@@ -84,8 +84,8 @@ final class FinalState {
       long size = own.stream().filter(key -> !lists.get(key).isEmpty()).count();
       for (CopyLocation copy : shard.copies()) {
         String name = shard.name() + " on " + copy.node();
-        eventually(Violation.Kind.REPLICA_DIFFERS, () -> findDifference(name, copy, own, lists));
-        eventually(Violation.Kind.STRAY_KEYS, () -> findStrayKeys(name, copy, size));
+        eventually(SimViolation.Kind.REPLICA_DIFFERS, () -> findDifference(name, copy, own, lists));
+        eventually(SimViolation.Kind.STRAY_KEYS, () -> findStrayKeys(name, copy, size));
       }
     }
   }
@@ -95,7 +95,7 @@ final class FinalState {
     List<Reply> replies = own.isEmpty() ? List.of() : call(copy.endpoint(), reads(own));
     for (int i = 0; i < own.size(); i++) {
       List<String> expected = lists.get(own.get(i));
-      if (!RespConnection.texts(replies.get(i)).equals(expected)) {
+      if (!SimRespConnection.texts(replies.get(i)).equals(expected)) {
         return Optional.of(
             name + " has " + own.get(i) + " = " + replies.get(i) + " instead of " + expected);
       }
@@ -105,7 +105,7 @@ final class FinalState {
 
   private Optional<String> findStrayKeys(String name, CopyLocation copy, long expectedKeys) {
     List<String> found =
-        RespConnection.texts(call(copy.endpoint(), List.of(List.of("KEYS", "*"))).getFirst());
+        SimRespConnection.texts(call(copy.endpoint(), List.of(List.of("KEYS", "*"))).getFirst());
     return found.size() > expectedKeys
         ? Optional.of(name + " should have " + expectedKeys + " keys, but has " + found)
         : Optional.empty();
@@ -115,7 +115,7 @@ final class FinalState {
     return keys.stream().map(key -> List.of("LRANGE", key, "0", "-1")).toList();
   }
 
-  private void eventually(Violation.Kind kind, Supplier<Optional<String>> findProblem) {
+  private void eventually(SimViolation.Kind kind, Supplier<Optional<String>> findProblem) {
     Scheduler scheduler = clients.scheduler();
     long endMs = scheduler.nowMs() + TIMEOUT_MS;
     Optional<String> problem = findProblem.get();
@@ -131,19 +131,19 @@ final class FinalState {
     for (int i = 0; i < replies.size(); i++) {
       if (replies.get(i) instanceof Reply.Failure error) {
         throw new SimulationAborted(
-            Violation.Kind.KEY_STAYS_LOCKED, commands.get(i) + " got " + error.message());
+            SimViolation.Kind.KEY_STAYS_LOCKED, commands.get(i) + " got " + error.message());
       }
     }
     return replies;
   }
 
   private List<Reply> call(Endpoint server, List<List<String>> commands) {
-    RespConnection connection = new RespConnection(clients, server);
+    SimRespConnection connection = new SimRespConnection(clients, server);
     Optional<List<Reply>> replies = connection.call(commands, TIMEOUT_MS);
     connection.close();
     return replies.orElseThrow(
         () ->
             new SimulationAborted(
-                Violation.Kind.KEY_STAYS_LOCKED, server + " does not answer " + commands));
+                SimViolation.Kind.KEY_STAYS_LOCKED, server + " does not answer " + commands));
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.simulation;
 
-import io.vedette.deploy.simulation.server.ClusterLayout;
+import io.vedette.deploy.simulation.server.SimClusterLayout;
 import io.vedette.deploy.simulation.world.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,30 +19,30 @@ record Scenario(
     int shards,
     int maxNetworkLatencyUs,
     int maxDiskLatencyUs,
-    List<Fault> faults) {
+    List<SimFault> faults) {
   private static final int FAULTS_PER_RUN = 4;
   private static final String OFF = "off";
 
   /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
   static Scenario draw(Scheduler scheduler) {
-    List<Fault> mix =
+    List<SimFault> mix =
         new ArrayList<>(
-            choices("sim.faults", Stream.of(Fault.values()).map(Fault::name).toList()).stream()
-                .map(Fault::valueOf)
+            choices("sim.faults", Stream.of(SimFault.values()).map(SimFault::name).toList()).stream()
+                .map(SimFault::valueOf)
                 .toList());
     String policy =
         scheduler.pick(choices("sim.policies", List.of("no", "majority", "majority-disk")));
-    boolean needsDisk = policy.equals("majority-disk") || mix.equals(List.of(Fault.POWER_LOSS));
+    boolean needsDisk = policy.equals("majority-disk") || mix.equals(List.of(SimFault.POWER_LOSS));
     String appendFsync =
         needsDisk || scheduler.random().nextBoolean()
             ? scheduler.pick(List.of("no", "everysec", "always"))
             : OFF;
     // These faults threaten atomicity most, so they are drawn more often.
-    Stream.of(Fault.LOST_TAIL, Fault.POWER_LOSS, Fault.RESHARD, Fault.RESHARD)
+    Stream.of(SimFault.LOST_TAIL, SimFault.POWER_LOSS, SimFault.RESHARD, SimFault.RESHARD)
         .filter(List.copyOf(mix)::contains)
         .forEach(mix::add);
     if (appendFsync.equals(OFF)) {
-      mix.removeIf(fault -> fault == Fault.POWER_LOSS);
+      mix.removeIf(fault -> fault == SimFault.POWER_LOSS);
     }
     return new Scenario(
         policy,
@@ -73,7 +73,7 @@ record Scenario(
     return policy.equals("majority-disk");
   }
 
-  ClusterLayout layout() {
+  SimClusterLayout layout() {
     List<String> directives = new ArrayList<>();
     directives.addAll(List.of("confirm-writes", policy));
     directives.addAll(List.of("appendonly", isAppendOnly() ? "yes" : "no"));
@@ -81,6 +81,6 @@ record Scenario(
     directives.addAll(List.of("protected-mode", "no"));
     // Both features start actors, which the simulation does not have.
     directives.addAll(List.of("save", "", "lost-writes-max-bytes", "0"));
-    return new ClusterLayout(nodes, shards, directives, maxDiskLatencyUs);
+    return new SimClusterLayout(nodes, shards, directives, maxDiskLatencyUs);
   }
 }

@@ -6,11 +6,11 @@ import io.vedette.deploy.simulation.server.SimProxy;
 import io.vedette.deploy.simulation.workload.AppendWorkload;
 import io.vedette.deploy.simulation.workload.History;
 import io.vedette.deploy.simulation.workload.QueueWorkload;
-import io.vedette.deploy.simulation.workload.RespConnection;
+import io.vedette.deploy.simulation.workload.SimRespConnection;
 import io.vedette.deploy.simulation.workload.SimClients;
 import io.vedette.deploy.simulation.workload.TransferWorkload;
-import io.vedette.deploy.simulation.workload.Violation;
-import io.vedette.deploy.simulation.workload.Workload;
+import io.vedette.deploy.simulation.workload.SimViolation;
+import io.vedette.deploy.simulation.workload.SimWorkload;
 import io.vedette.deploy.simulation.world.Scheduler;
 import io.vedette.deploy.simulation.world.SimNetwork;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Simulation {
       long seed,
       Scenario scenario,
       List<String> faults,
-      List<Violation> violations,
+      List<SimViolation> violations,
       int operations,
       int crossShardCommits,
       long durationMs,
@@ -66,8 +66,8 @@ final class Simulation {
   private final SimClients clients;
   private final History history;
   private final AppendWorkload appends;
-  private final List<Workload> workloads;
-  private final FaultInjector faults;
+  private final List<SimWorkload> workloads;
+  private final SimFaultInjector faults;
 
   private Simulation(long seed) {
     scheduler = new Scheduler(seed);
@@ -84,7 +84,7 @@ final class Simulation {
             TransferWorkload.moves(scheduler, history),
             TransferWorkload.renames(scheduler, history));
     AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
-    faults = new FaultInjector(scenario, cluster, clients, probe);
+    faults = new SimFaultInjector(scenario, cluster, clients, probe);
   }
 
   static Result run(long seed) {
@@ -99,7 +99,7 @@ final class Simulation {
       history.report(e.kind(), e.getMessage());
     } catch (RuntimeException | AssertionError e) {
       history.report(
-          Violation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
+          SimViolation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
     }
     return new Result(
         seed,
@@ -127,7 +127,7 @@ final class Simulation {
     awaitStable();
     writeInitialData();
     // Half of all operations are appends, because their history is checked most strictly.
-    List<Workload> mix = new ArrayList<>(workloads);
+    List<SimWorkload> mix = new ArrayList<>(workloads);
     mix.addAll(List.of(appends, appends));
     clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix);
     scheduler.runFor(200);
@@ -139,11 +139,11 @@ final class Simulation {
     commands.add(
         List.of("CLIENT", "CONFIRM", scenario.isAppendOnly() ? "majority-disk" : "majority"));
     workloads.forEach(workload -> commands.addAll(workload.initialData()));
-    RespConnection connection = new RespConnection(clients, cluster.proxies().getFirst().address());
+    SimRespConnection connection = new SimRespConnection(clients, cluster.proxies().getFirst().address());
     List<Reply> replies = connection.call(commands, TIMEOUT_MS).orElseThrow();
     connection.close();
     if (replies.stream().anyMatch(reply -> reply instanceof Reply.Failure)) {
-      throw new SimulationAborted(Violation.Kind.UNEXPECTED_REPLY, "initial data: " + replies);
+      throw new SimulationAborted(SimViolation.Kind.UNEXPECTED_REPLY, "initial data: " + replies);
     }
   }
 
@@ -153,11 +153,11 @@ final class Simulation {
     int wanted = Math.max(MIN_CROSS_SHARD_COMMITS, history.crossShardCommits() + 5);
     if (!scheduler.runUntil(() -> history.crossShardCommits() >= wanted, TIMEOUT_MS)) {
       history.report(
-          Violation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
+          SimViolation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
     }
     if (!clients.finish(TIMEOUT_MS)) {
       history.report(
-          Violation.Kind.CLIENT_HANGS,
+          SimViolation.Kind.CLIENT_HANGS,
           history.operations().stream().filter(op -> !op.isComplete()).toList().toString());
     }
     scheduler.runFor(QUIET_MS);
@@ -180,7 +180,7 @@ final class Simulation {
         () -> cluster.topology().moves().isEmpty() && cluster.problem(sinceMs).isEmpty();
     if (!scheduler.runUntil(isStable, TIMEOUT_MS)) {
       throw new SimulationAborted(
-          Violation.Kind.NO_RECOVERY,
+          SimViolation.Kind.NO_RECOVERY,
           cluster.problem(sinceMs).orElse("slots still move: " + cluster.topology().moves()));
     }
   }

@@ -1,19 +1,19 @@
 package io.vedette.deploy.simulation;
 
-import io.vedette.deploy.simulation.workload.Violation;
+import io.vedette.deploy.simulation.workload.SimViolation;
 
 /** Ends a run after a violation that makes the remaining checks impossible. */
 final class SimulationAborted extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  private final Violation.Kind kind;
+  private final SimViolation.Kind kind;
 
-  SimulationAborted(Violation.Kind kind, String detail) {
+  SimulationAborted(SimViolation.Kind kind, String detail) {
     super(detail);
     this.kind = kind;
   }
 
-  Violation.Kind kind() {
+  SimViolation.Kind kind() {
     return kind;
   }
 }

@@ -20,8 +20,8 @@ public final class ProxyAccess {
   public ProxyAccess(ProxyConfig config, ProxyCore core, String runId, Executor loop) {
     this.core = core;
     this.registry = new ClientRegistry(config.maxClients());
-    ProxyFacts facts =
-        new ProxyFacts(
+    ProxyProcessInfo facts =
+        new ProxyProcessInfo(
             config,
             registry,
             runId,
@@ -30,7 +30,7 @@ public final class ProxyAccess {
             0,
             new ProxySettings(config, Map.of(), registry),
             new LongAdder(),
-            new CommandCount(),
+            new CommandCounter(),
             config::port);
     this.local = new LocalCommands(core, facts, loop);
     this.router = new CommandRouter(core, CommandTable.standard(), local);

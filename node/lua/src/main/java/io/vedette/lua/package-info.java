@@ -3,7 +3,7 @@
  * nothing of commands and keys; what a script can reach outside itself, the host puts in.
  *
  * <pre>{@code
- * LuaWorld world = new LuaWorld(host);
+ * LuaEnvironment world = new LuaEnvironment(host);
  * LuaTable redis = new LuaTable();
  * redis.set("call", new JavaFunction(arguments -> reply(arguments)));
  * world.globals().set("redis", redis);
@@ -31,7 +31,7 @@
  * raises a Lua error by {@link io.vedette.lua.runtime.LuaError}: with a table or string as its
  * value, or by {@link io.vedette.lua.runtime.LuaError#here} with the script's position before the
  * text. Any other exception ends the script and reaches who called {@link
- * io.vedette.lua.LuaWorld#call}, past every {@code pcall}.
+ * io.vedette.lua.LuaEnvironment#call}, past every {@code pcall}.
  *
  * <p>A script runs on the caller's thread. {@link io.vedette.lua.runtime.LuaHost#onInterval} is
  * where it can be paused or ended.

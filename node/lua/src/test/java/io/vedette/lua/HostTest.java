@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a host and its scripts see of each other. */
 class HostTest {
-  private final TestWorld lua = new TestWorld();
+  private final TestEnvironment lua = new TestEnvironment();
 
   private void define(String name, JavaFunction.Body body) {
     lua.world.globals().set(name, new JavaFunction(body));

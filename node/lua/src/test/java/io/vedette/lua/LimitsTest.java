@@ -27,8 +27,8 @@ class LimitsTest {
       })
   void theHostEndsWhatWouldNotEnd(String script) {
     int[] intervals = {0};
-    TestWorld lua =
-        new TestWorld(
+    TestEnvironment lua =
+        new TestEnvironment(
             () -> {
               if (++intervals[0] == 3) {
                 throw new Killed();
@@ -48,7 +48,7 @@ class LimitsTest {
         "return string.rep('x', 2^31 - 1)"
       })
   void aScriptThatGrowsGetsAnError(String script) {
-    TestWorld lua = new TestWorld();
+    TestEnvironment lua = new TestEnvironment();
     assertThatThrownBy(() -> lua.run(script)).hasMessage("not enough memory");
     assertThat(lua.run("return (pcall(function() " + script + " end))")).containsExactly(false);
   }
@@ -57,12 +57,12 @@ class LimitsTest {
   void whatWasFreedDoesNotCount() {
     String script =
         "local n = 0 for i = 1, 3000 do local s = string.rep('x', 100000) n = n + #s end return n";
-    assertThat(new TestWorld().run(script)).containsExactly(3e8);
+    assertThat(new TestEnvironment().run(script)).containsExactly(3e8);
   }
 
   @Test
   void recursionEndsWithAnError() {
-    TestWorld lua = new TestWorld();
+    TestEnvironment lua = new TestEnvironment();
     String endless = "local function f() return 1 + f() end ";
     assertThatThrownBy(() -> lua.run(endless + "f()")).hasMessage("user_script:1: stack overflow");
     assertThat(lua.text(endless + "return select(2, pcall(f))"))
@@ -76,7 +76,7 @@ class LimitsTest {
   @Test
   void aFunctionTooLongForTheJvmIsAnError() {
     String script = "local t = {} " + "t[#t + 1] = t ".repeat(20_000);
-    assertThatThrownBy(() -> new TestWorld().run(script))
+    assertThatThrownBy(() -> new TestEnvironment().run(script))
         .isInstanceOf(LuaError.class)
         .hasMessageContaining("too long");
   }

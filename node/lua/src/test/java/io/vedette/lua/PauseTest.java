@@ -36,7 +36,7 @@ class PauseTest {
             + " return deep(100) == 45000150000"
       })
   void pausesAndGoesOn(String script) {
-    TestWorld lua = new TestWorld(SCOPE::pause);
+    TestEnvironment lua = new TestEnvironment(SCOPE::pause);
     LuaFunction function = lua.compile(WORK + script);
     Object[][] results = new Object[1][];
     Fiber fiber = new Fiber(SCOPE, () -> results[0] = LuaFunction.all(lua.world.call(function)));

@@ -30,7 +30,7 @@ class RedisAnswersTest {
   @ParameterizedTest
   @ValueSource(strings = {"language", "libraries", "json", "packing"})
   void givesTheSameAnswers(String file) {
-    TestWorld lua = new TestWorld();
+    TestEnvironment lua = new TestEnvironment();
     lua.world.globals().set("KEYS", new LuaTable());
     lua.world.globals().set("ARGV", new LuaTable());
     lua.world.seal();
@@ -52,7 +52,7 @@ class RedisAnswersTest {
     }
   }
 
-  private static String answer(TestWorld lua, String script) {
+  private static String answer(TestEnvironment lua, String script) {
     String source = script.startsWith("?") ? SHOW + script.substring(1) + ")" : script;
     try {
       byte[] bytes = source.getBytes(StandardCharsets.ISO_8859_1);

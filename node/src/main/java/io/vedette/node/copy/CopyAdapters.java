@@ -1,7 +1,7 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.part.aof.AofDisk;
-import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.recovery.LoadingState;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.ReplicationPort;
 import io.vedette.node.part.snapshot.SnapshotPorts;
@@ -25,7 +25,7 @@ public record CopyAdapters(
     Optional<PeerConnector> peers,
     Optional<SnapshotPorts> snapshotFiles,
     Optional<AofDisk> aofFiles,
-    Optional<Loading.Port> loader) {
+    Optional<LoadingState.Port> loader) {
   /** Replaces nothing. */
   public static final CopyAdapters REAL =
       new CopyAdapters(

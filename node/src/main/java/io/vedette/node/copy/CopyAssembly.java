@@ -1,53 +1,53 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.engine.ClientPause;
-import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Part;
-import io.vedette.node.engine.ScriptTurn;
-import io.vedette.node.engine.Serving;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.ScriptScheduler;
+import io.vedette.node.engine.CommandPipeline;
 import io.vedette.node.engine.ShardCore;
-import io.vedette.node.engine.ShardDuties;
+import io.vedette.node.engine.ShardMessageHandler;
 import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.engine.blocking.BlockedClients;
-import io.vedette.node.figures.ProcessFacts;
-import io.vedette.node.part.access.AccessPart;
-import io.vedette.node.part.aof.AofPart;
-import io.vedette.node.part.aof.AppendOnly;
-import io.vedette.node.part.client.ClientPart;
-import io.vedette.node.part.cluster.ClusterPart;
-import io.vedette.node.part.confirm.ConfirmPart;
-import io.vedette.node.part.control.ControlPart;
-import io.vedette.node.part.control.Membership;
-import io.vedette.node.part.debug.DebugPart;
-import io.vedette.node.part.drill.DrillPart;
-import io.vedette.node.part.keyspace.KeyspacePart;
-import io.vedette.node.part.loss.LossPart;
+import io.vedette.node.figures.ProcessInfo;
+import io.vedette.node.part.access.AccessSubsystem;
+import io.vedette.node.part.aof.AofSubsystem;
+import io.vedette.node.part.aof.AppendOnlyFile;
+import io.vedette.node.part.client.ClientSubsystem;
+import io.vedette.node.part.cluster.ClusterSubsystem;
+import io.vedette.node.part.confirm.ConfirmSubsystem;
+import io.vedette.node.part.control.ControlSubsystem;
+import io.vedette.node.part.control.CopyMembership;
+import io.vedette.node.part.debug.DebugSubsystem;
+import io.vedette.node.part.drill.DrillSubsystem;
+import io.vedette.node.part.keyspace.KeyspaceSubsystem;
+import io.vedette.node.part.loss.LostWritesSubsystem;
 import io.vedette.node.part.memory.MemoryLimit;
-import io.vedette.node.part.memory.MemoryPart;
+import io.vedette.node.part.memory.MemorySubsystem;
 import io.vedette.node.part.memory.MemoryShare;
-import io.vedette.node.part.observe.Observation;
-import io.vedette.node.part.observe.ObservePart;
+import io.vedette.node.part.observe.CommandRecorder;
+import io.vedette.node.part.observe.DiagnosticsSubsystem;
 import io.vedette.node.part.pubsub.PubSub;
-import io.vedette.node.part.pubsub.PubSubPart;
-import io.vedette.node.part.recovery.Loading;
-import io.vedette.node.part.recovery.RecoveryPart;
+import io.vedette.node.part.pubsub.PubSubSubsystem;
+import io.vedette.node.part.recovery.LoadingState;
+import io.vedette.node.part.recovery.RecoverySubsystem;
 import io.vedette.node.part.replication.Replication;
-import io.vedette.node.part.replication.ReplicationPart;
-import io.vedette.node.part.script.ScriptPart;
-import io.vedette.node.part.server.ServerPart;
-import io.vedette.node.part.shutdown.ShutdownPart;
+import io.vedette.node.part.replication.ReplicationSubsystem;
+import io.vedette.node.part.script.ScriptSubsystem;
+import io.vedette.node.part.server.ServerSubsystem;
+import io.vedette.node.part.shutdown.ShutdownSubsystem;
 import io.vedette.node.part.slots.CommandPath;
-import io.vedette.node.part.slots.SlotsPart;
+import io.vedette.node.part.slots.SlotsSubsystem;
 import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.Saves;
-import io.vedette.node.part.snapshot.SnapshotPart;
-import io.vedette.node.part.standalone.StandalonePart;
-import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.snapshot.RdbSaver;
+import io.vedette.node.part.snapshot.SnapshotSubsystem;
+import io.vedette.node.part.standalone.StandaloneSubsystem;
+import io.vedette.node.part.tracking.TrackingSubsystem;
 import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.node.part.transaction.PeerConnector;
-import io.vedette.node.part.transaction.TransactionPart;
+import io.vedette.node.part.transaction.TransactionSubsystem;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.topology.SlotSet;
@@ -64,81 +64,81 @@ import java.util.function.BooleanSupplier;
  * a supplier; neither may be used during construction.
  */
 public final class CopyAssembly {
-  private final Copy copy;
+  private final ShardCopyContext copy;
   private final CopyEnvironment environment;
 
   /** The subsystems, in the order in which their hooks run. */
-  private final List<Part> parts = new ArrayList<>();
+  private final List<Subsystem> parts = new ArrayList<>();
 
   private final Replication replication;
   private final FileSnapshots snapshots;
-  private final AppendOnly appendOnly;
-  private final RecoveryPart recovery;
+  private final AppendOnlyFile appendOnly;
+  private final RecoverySubsystem recovery;
   private final SlotGuard slotGuard;
-  private final Serving serving;
-  private final ScriptTurn turn;
+  private final CommandPipeline serving;
+  private final ScriptScheduler turn;
   private final ShardCore core;
 
   // Null outside a cluster.
-  private ControlPart control;
-  private SlotsPart slots;
-  private TransactionPart transactions;
+  private ControlSubsystem control;
+  private SlotsSubsystem slots;
+  private TransactionSubsystem transactions;
 
   /** Creates and connects all subsystems. The copy does nothing until {@link #start}. */
-  public CopyAssembly(Copy copy, CopyEnvironment environment, CopyAdapters adapters) {
+  public CopyAssembly(ShardCopyContext copy, CopyEnvironment environment, CopyAdapters adapters) {
     this.copy = copy;
     this.environment = environment;
-    CopyPlace place = environment.place();
-    Membership membership = environment.membership().orElse(null);
+    CopyDescriptor place = environment.place();
+    CopyMembership membership = environment.membership().orElse(null);
     BooleanSupplier scriptPaused = this::isScriptPaused;
 
     // Keys and clients.
-    add(new KeyspacePart(copy));
-    AccessPart access =
-        add(new AccessPart(copy, environment.port(), environment.accounts(), this::slotGuard));
-    ClientPause pause = add(new ClientPart(copy, environment.port(), this::blockedClients)).pause();
-    Observation observation = add(new ObservePart(copy)).observation();
-    ConfirmPart confirm = add(new ConfirmPart(copy));
+    add(new KeyspaceSubsystem(copy));
+    AccessSubsystem access =
+        add(new AccessSubsystem(copy, environment.port(), environment.accounts(), this::slotGuard));
+    ClientPause pause = add(new ClientSubsystem(copy, environment.port(), this::blockedClients)).pause();
+    CommandRecorder observation = add(new DiagnosticsSubsystem(copy)).observation();
+    ConfirmSubsystem confirm = add(new ConfirmSubsystem(copy));
 
     // Replication and persistence.
-    ReplicationPart replicationPart =
+    ReplicationSubsystem replicationPart =
         add(
-            new ReplicationPart(
+            new ReplicationSubsystem(
                 copy, place, observation, environment.sockets(), adapters.replication()));
     replication = replicationPart.replication();
-    SnapshotPart snapshotPart =
+    SnapshotSubsystem snapshotPart =
         add(
-            new SnapshotPart(
+            new SnapshotSubsystem(
                 copy, place, replication, replicationPart.snapshots(), adapters.snapshotFiles()));
     snapshots = snapshotPart.snapshots();
-    Saves saves = snapshotPart.saves();
-    AofPart aof = add(new AofPart(copy, place, replication, snapshots, adapters.aofFiles()));
+    RdbSaver saves = snapshotPart.saves();
+    AofSubsystem aof = add(new AofSubsystem(copy, place, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
-    add(new LossPart(copy, place, replication, aof));
-    recovery = add(new RecoveryPart(copy, place, environment.host(), adapters.loader()));
-    Loading loading = recovery.loading();
-    DebugPart debug = add(new DebugPart(copy, place, replication, loading, saves, appendOnly));
+    add(new LostWritesSubsystem(copy, place, replication, aof));
+    recovery = add(new RecoverySubsystem(copy, place, environment.host(), adapters.loader()));
+    LoadingState loading = recovery.loading();
+    DebugSubsystem debug = add(new DebugSubsystem(copy, place, replication, loading, saves, appendOnly));
 
     // Memory, messages and shutdown.
-    ProcessFacts process = environment.process();
+    ProcessInfo process = environment.process();
     MemoryShare share = environment.memory();
     MemoryLimit memory =
-        add(new MemoryPart(copy, share, process, replication, appendOnly, scriptPaused)).limit();
-    PubSub pubSub = add(new PubSubPart(copy)).pubSub();
-    add(new TrackingPart(copy, place));
-    ShutdownPart shutdown =
+        add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused)).limit();
+    PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
+    add(new TrackingSubsystem(copy, place));
+    ShutdownSubsystem shutdown =
         add(
-            new ShutdownPart(
+            new ShutdownSubsystem(
                 copy, replication, appendOnly, snapshots, saves, loading, scriptPaused));
 
     // The copy's role and slots.
     if (membership == null) {
-      add(new StandalonePart(copy, replication, saves));
+      add(new StandaloneSubsystem(copy, replication, saves));
       slotGuard = SlotGuard.NONE;
     } else {
       control =
           add(
-              new ControlPart(
+              new ControlSubsystem(
                   copy,
                   membership,
                   replicationPart,
@@ -149,7 +149,7 @@ public final class CopyAssembly {
                   this::slotGuard));
       slots =
           add(
-              new SlotsPart(
+              new SlotsSubsystem(
                   copy,
                   membership,
                   replication,
@@ -161,7 +161,7 @@ public final class CopyAssembly {
                   adapters.imports(),
                   new SlotsCommandPath()));
       slotGuard = slots.guard();
-      add(new DrillPart(copy, appendOnly));
+      add(new DrillSubsystem(copy, appendOnly));
       add(DatabaseConfigCommand.of(copy.commands(), copy.settings().config()));
     }
 
@@ -186,19 +186,19 @@ public final class CopyAssembly {
     AccessGuard acl = access.guard();
     serving =
         add(
-            new Serving(
+            new CommandPipeline(
                 copy, replication, acl, slotGuard, observation, confirm, isolation.hooks()));
-    ScriptPart script =
-        add(new ScriptPart(copy, replication, acl, serving.calls(), isolation, copy.clock()));
+    ScriptSubsystem script =
+        add(new ScriptSubsystem(copy, replication, acl, serving.calls(), isolation, copy.clock()));
     add(
-        new ServerPart(
+        new ServerSubsystem(
             copy,
             process,
             replication,
             slotGuard,
             environment.configFile(),
             environment.shutdowns()));
-    turn = new ScriptTurn(script.scripts(), serving.calls(), copy.clock(), copy.ports());
+    turn = new ScriptScheduler(script.scripts(), serving.calls(), copy.clock(), copy.ports());
     core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
 
     // Dependencies on subsystems that were created later.
@@ -209,10 +209,10 @@ public final class CopyAssembly {
     if (membership != null) {
       control.connect(serving.blocking().proxied());
       slots.connect();
-      ClusterPart cluster =
-          new ClusterPart(copy, membership, replication, control, slots.moving(), pubSub);
+      ClusterSubsystem cluster =
+          new ClusterSubsystem(copy, membership, replication, control, slots.moving(), pubSub);
       transactions =
-          new TransactionPart(
+          new TransactionSubsystem(
               copy,
               membership.shard(),
               replication,
@@ -230,18 +230,18 @@ public final class CopyAssembly {
     copy.install(parts);
   }
 
-  private <P extends Part> P add(P part) {
+  private <P extends Subsystem> P add(P part) {
     parts.add(part);
     return part;
   }
 
   private PeerConnector peerConnector() {
-    return TransactionPart.connector(copy, environment.sockets(), replication);
+    return TransactionSubsystem.connector(copy, environment.sockets(), replication);
   }
 
   /** Starts to load the copy's data files and returns the handler of its messages. */
-  public ShardDuties start() {
-    return new ShardDuties(copy, core, turn, replication, environment.host(), recovery);
+  public ShardMessageHandler start() {
+    return new ShardMessageHandler(copy, core, turn, replication, environment.host(), recovery);
   }
 
   // ---- the receivers of the events that replaced adapters produce
@@ -254,21 +254,21 @@ public final class CopyAssembly {
     return snapshots;
   }
 
-  public AppendOnly appendOnly() {
+  public AppendOnlyFile appendOnly() {
     return appendOnly;
   }
 
-  public Loading loading() {
+  public LoadingState loading() {
     return recovery.loading();
   }
 
   /** Returns null outside a cluster. */
-  public ControlPart control() {
+  public ControlSubsystem control() {
     return control;
   }
 
   /** Returns null outside a cluster. */
-  public SlotsPart slots() {
+  public SlotsSubsystem slots() {
     return slots;
   }
 

@@ -34,14 +34,14 @@ public final class CopyDirectives {
   /** These and those that a kind of process adds. */
   public static Directives with(List<Directive<?>> more) {
     List<Directive<?>> all = new ArrayList<>();
-    CopyParts.all().forEach(part -> all.addAll(part.directives()));
+    CopySubsystems.all().forEach(part -> all.addAll(part.directives()));
     all.addAll(TlsDirectives.all());
     all.addAll(WebDirectives.all());
     all.add(Watchdog.EXIT);
-    all.addAll(IdleDirectives.all());
-    all.addAll(RefusedDirectives.all());
-    all.addAll(ForeignDirectives.all());
+    all.addAll(NoOpDirectives.all());
+    all.addAll(UnsupportedDirectives.all());
+    all.addAll(ValkeyDirectives.all());
     all.addAll(more);
-    return Directives.of(all).alsoNamed(ForeignDirectives.NAMES);
+    return Directives.of(all).alsoNamed(ValkeyDirectives.NAMES);
   }
 }

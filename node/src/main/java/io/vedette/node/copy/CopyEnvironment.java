@@ -1,14 +1,14 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.engine.CopyHost;
-import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.socket.PortSettings;
-import io.vedette.node.figures.ProcessFacts;
-import io.vedette.node.part.control.Membership;
+import io.vedette.node.figures.ProcessInfo;
+import io.vedette.node.part.control.CopyMembership;
 import io.vedette.node.part.memory.MemoryShare;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.shutdown.ProcessCommands;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.config.ConfigFile;
 import java.util.Optional;
 
@@ -28,13 +28,13 @@ import java.util.Optional;
  * @param membership present if the copy belongs to a cluster
  */
 public record CopyEnvironment(
-    CopyPlace place,
+    CopyDescriptor place,
     CopyHost host,
     PortSettings port,
     MasterLink.Sockets sockets,
-    SharedAccounts accounts,
+    UserReplication accounts,
     MemoryShare memory,
-    ProcessFacts process,
+    ProcessInfo process,
     ProcessCommands.Shutdowns shutdowns,
     Optional<ConfigFile> configFile,
-    Optional<Membership> membership) {}
+    Optional<CopyMembership> membership) {}

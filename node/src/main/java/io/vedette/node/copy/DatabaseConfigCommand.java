@@ -1,6 +1,6 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.engine.Part;
+import io.vedette.node.engine.Subsystem;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.InvalidValueException;
 import io.vedette.store.command.CommandError;
@@ -14,7 +14,7 @@ import java.util.List;
  * The answer has the directives' proper names: sentinels, who know none, ask for them before they
  * tell all others.
  */
-public final class DatabaseConfigCommand implements Part {
+public final class DatabaseConfigCommand implements Subsystem {
   private final ConfigSet config;
 
   private DatabaseConfigCommand(ConfigSet config) {

@@ -1,6 +1,6 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.part.slots.SlotsPart;
+import io.vedette.node.part.slots.SlotsSubsystem;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.config.Directives;
@@ -38,7 +38,7 @@ public final class DatabaseSettings {
 
   /** Loaded when somebody asks. */
   private static final class Known {
-    static final Directives DIRECTIVES = CopyDirectives.with(List.of(SlotsPart.CLUSTER_CLIENTS));
+    static final Directives DIRECTIVES = CopyDirectives.with(List.of(SlotsSubsystem.CLUSTER_CLIENTS));
   }
 
   private final ConfigSet config;

@@ -1,20 +1,20 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.Part;
+import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.SlotGuard;
-import io.vedette.node.part.aof.AppendOnly;
-import io.vedette.node.part.confirm.ConfirmPart;
-import io.vedette.node.part.control.CopyControl;
+import io.vedette.node.part.aof.AppendOnlyFile;
+import io.vedette.node.part.confirm.ConfirmSubsystem;
+import io.vedette.node.part.control.CopyRoleController;
 import io.vedette.node.part.debug.Reload;
 import io.vedette.node.part.memory.MemoryLimit;
-import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.recovery.LoadingState;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.shutdown.CopyShutdown;
 import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.Saves;
+import io.vedette.node.part.snapshot.RdbSaver;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
@@ -23,7 +23,7 @@ import io.vedette.store.command.Session;
  * What a copy may do at present: its place in replication, its disk, and the sentinels' word say
  * it. Whoever had to wait and need not any more goes on.
  */
-public final class ServingState implements CopyState, Part {
+public final class ServingState implements CopyState, Subsystem {
   /** Sentinels give a handover up sooner; where none is left, clients are to hear of it. */
   static final int SUCCESSOR_MS = 10_000;
 
@@ -32,14 +32,14 @@ public final class ServingState implements CopyState, Part {
   private final Replication replication;
 
   /** Null where no sentinels decide the copy's role. */
-  private final CopyControl control;
+  private final CopyRoleController control;
 
   private final SlotGuard slots;
-  private final ConfirmPart confirm;
-  private final Loading loading;
-  private final AppendOnly aof;
+  private final ConfirmSubsystem confirm;
+  private final LoadingState loading;
+  private final AppendOnlyFile aof;
   private final FileSnapshots snapshots;
-  private final Saves saves;
+  private final RdbSaver saves;
   private final Reload reload;
   private final CopyShutdown shutdown;
   private final MemoryLimit memory;
@@ -51,15 +51,15 @@ public final class ServingState implements CopyState, Part {
   private long successorDueMs = NEVER;
 
   ServingState(
-      Copy copy,
+      ShardCopyContext copy,
       Replication replication,
-      CopyControl control,
+      CopyRoleController control,
       SlotGuard slots,
-      ConfirmPart confirm,
-      Loading loading,
-      AppendOnly aof,
+      ConfirmSubsystem confirm,
+      LoadingState loading,
+      AppendOnlyFile aof,
       FileSnapshots snapshots,
-      Saves saves,
+      RdbSaver saves,
       Reload reload,
       CopyShutdown shutdown,
       MemoryLimit memory) {

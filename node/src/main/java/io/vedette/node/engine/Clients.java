@@ -37,7 +37,7 @@ public final class Clients {
           + "default user. NOTE: You only need to do one of the above things in order for the "
           + "server to start accepting connections from the outside.";
 
-  private final Map<Long, Client> byId = new TreeMap<>();
+  private final Map<Long, ClientInputQueue> byId = new TreeMap<>();
   private final ClientPolicy policy;
   private final Authenticator authenticator;
   private final CopyStats stats;
@@ -65,7 +65,7 @@ public final class Clients {
     ready = ready.andThen(action);
   }
 
-  void writable(Client client) {
+  void writable(ClientInputQueue client) {
     ready.accept(client.session());
   }
 
@@ -74,7 +74,7 @@ public final class Clients {
     leaving.accept(session);
   }
 
-  void connected(Client client) {
+  void connected(ClientInputQueue client) {
     stats.connected();
     String refusal = refusal(client.session());
     if (refusal != null) {
@@ -104,7 +104,7 @@ public final class Clients {
    * @param nowMs milliseconds since 1970
    */
   void closeIdleAndSlow(long nowMs) {
-    for (Client client : List.copyOf(byId.values())) {
+    for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
       boolean idle =
           policy.timeoutMs > 0
@@ -119,7 +119,7 @@ public final class Clients {
   }
 
   /** Closes the client's connection if it is over its hard limit for replies. */
-  void closeIfTooSlow(Client client, long nowMs) {
+  void closeIfTooSlow(ClientInputQueue client, long nowMs) {
     if (isTooSlow(client, nowMs)) {
       client.session().socket().abort();
     }
@@ -130,7 +130,7 @@ public final class Clients {
     return hardBytes > 0 && bytes > hardBytes;
   }
 
-  private boolean isTooSlow(Client client, long nowMs) {
+  private boolean isTooSlow(ClientInputQueue client, long nowMs) {
     Session session = client.session();
     ReaderLimit limit =
         session.isMonitor() ? policy.outputLimits.pubsub() : policy.outputLimits.of(session.kind());
@@ -142,7 +142,7 @@ public final class Clients {
    * The connection has closed; returns the client, for which something may be left to execute: what
    * it sent before it left is executed all the same.
    */
-  Client disconnected(Client client) {
+  ClientInputQueue disconnected(ClientInputQueue client) {
     client.closed();
     if (!client.hasEnded() || client.isGone() || client.isDone()) {
       forget(client);
@@ -156,7 +156,7 @@ public final class Clients {
    * counts of what it sent is executed. Its connection closes when its replies have left, and is
    * listed until then, but nobody tells it anything more.
    */
-  void leaveIfDone(Client client) {
+  void leaveIfDone(ClientInputQueue client) {
     boolean leaves = client.hasEnded() || client.session().closeAfterReply();
     if (!leaves || client.isGone() || !client.isDone()) {
       return;
@@ -171,7 +171,7 @@ public final class Clients {
     }
   }
 
-  private void forget(Client client) {
+  private void forget(ClientInputQueue client) {
     client.session().watches().clear();
     leaving.accept(client.session());
     client.gone();
@@ -181,7 +181,7 @@ public final class Clients {
    * Closes the session's connection if it is over its hard limit, or too long over its soft one.
    */
   void closeIfTooSlow(Session session, long nowMs) {
-    Client client = byId.get(session.id());
+    ClientInputQueue client = byId.get(session.id());
     if (client != null) {
       closeIfTooSlow(client, nowMs);
     }
@@ -196,7 +196,7 @@ public final class Clients {
       session.socket().abort();
       return;
     }
-    Client client = byId.get(session.id());
+    ClientInputQueue client = byId.get(session.id());
     if (client != null) {
       forget(client);
       byId.remove(session.id());
@@ -236,15 +236,15 @@ public final class Clients {
 
   /** Makes a client's further commands wait. */
   public void block(Session session) {
-    Client client = byId.get(session.id());
+    ClientInputQueue client = byId.get(session.id());
     if (client != null) {
       client.blocked(true);
     }
   }
 
   /** Answers a waiting client; returns it so that it goes on, or null if it is gone. */
-  public Client unblock(Session session, byte[] reply) {
-    Client client = byId.get(session.id());
+  public ClientInputQueue unblock(Session session, byte[] reply) {
+    ClientInputQueue client = byId.get(session.id());
     if (client != null && client.isBlocked()) {
       client.blocked(false);
       if (reply.length > 0) {
@@ -256,13 +256,13 @@ public final class Clients {
   }
 
   /** The client of a session; null if its connection has closed. */
-  public Client of(Session session) {
+  public ClientInputQueue of(Session session) {
     return byId.get(session.id());
   }
 
   /** Clients with commands that wait, or waited, though nothing blocks them. */
-  List<Client> stalled() {
-    return byId.values().stream().filter(Client::isStalled).toList();
+  List<ClientInputQueue> stalled() {
+    return byId.values().stream().filter(ClientInputQueue::isStalled).toList();
   }
 
   /**
@@ -273,7 +273,7 @@ public final class Clients {
    * @param guided whether clients stay, since what they ask for tells them whom to ask
    */
   public void sendAway(boolean guided) {
-    for (Client client : List.copyOf(byId.values())) {
+    for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
       if (session.kind() == ClientKind.NORMAL && session.proxy() != null) {
         session.proxy().demoted();
@@ -290,7 +290,7 @@ public final class Clients {
    * they know it before anything else of theirs is executed.
    */
   public void appointedAnew() {
-    for (Client client : byId.values()) {
+    for (ClientInputQueue client : byId.values()) {
       ProxySocket proxy = client.session().proxy();
       if (proxy != null) {
         proxy.appointedAnew();
@@ -304,7 +304,7 @@ public final class Clients {
 
   /** The client of that id, or null if there is none that can be told anything. */
   Session session(long id) {
-    Client client = byId.get(id);
+    ClientInputQueue client = byId.get(id);
     return client == null || client.isGone() ? null : client.session();
   }
 
@@ -330,6 +330,6 @@ public final class Clients {
 
   /** All sessions in order of their ids. */
   public Collection<Session> sessions() {
-    return byId.values().stream().map(Client::session).toList();
+    return byId.values().stream().map(ClientInputQueue::session).toList();
   }
 }

@@ -62,7 +62,7 @@ final class ExpiryPropagation implements ExpiryListener {
       append(database, key, keyspace.lazyFree().expired ? UNLINK : DELETE, key);
     } catch (RuntimeException | VirtualMachineError e) {
       // Even where a mere read met the key.
-      throw HalfDoneError.of("the deletion of an expired key", e);
+      throw PartialWriteError.of("the deletion of an expired key", e);
     }
   }
 
@@ -88,7 +88,7 @@ final class ExpiryPropagation implements ExpiryListener {
         append(database, key, words.toArray(byte[][]::new));
       }
     } catch (RuntimeException | VirtualMachineError e) {
-      throw HalfDoneError.of("the deletion of expired fields", e);
+      throw PartialWriteError.of("the deletion of expired fields", e);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.engine.HeldQueue.Held;
+import io.vedette.node.engine.HeldReplyQueue.Held;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.OrderedSocket;
@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 
 /**
  * Replies that wait until what they tell of is safe: on this copy's disk with {@code appendfsync
- * always}, and wherever a {@link Confirmation} wants it. However many wait for the same, one fsync
+ * always}, and wherever a {@link WriteConfirmation} wants it. However many wait for the same, one fsync
  * or one answer of a replica lets all go that it covers; none waits for what only others need.
  * Confined to the shard's thread.
  */
 public final class HeldReplies {
-  private final HeldQueue[] queues =
-      Arrays.stream(ConfirmPolicy.values()).map(HeldQueue::new).toArray(HeldQueue[]::new);
+  private final HeldReplyQueue[] queues =
+      Arrays.stream(ConfirmPolicy.values()).map(HeldReplyQueue::new).toArray(HeldReplyQueue[]::new);
   private final BooleanSupplier mayAcknowledge;
-  private final Consumer<Client> resume;
-  private Confirmation confirmation = Confirmation.NONE;
+  private final Consumer<ClientInputQueue> resume;
+  private WriteConfirmation confirmation = WriteConfirmation.NONE;
   private long durableOffset = Durability.NOTHING;
 
   /** The time that has passed, as it was said: no clock is read for a reply. */
@@ -33,17 +33,17 @@ public final class HeldReplies {
    * @param mayAcknowledge whether a write may be acknowledged at this very moment
    * @param resume goes on with a client whose commands may have waited
    */
-  public HeldReplies(BooleanSupplier mayAcknowledge, Consumer<Client> resume) {
+  public HeldReplies(BooleanSupplier mayAcknowledge, Consumer<ClientInputQueue> resume) {
     this.mayAcknowledge = mayAcknowledge;
     this.resume = resume;
   }
 
   /** Says who confirms what is written. */
-  public void confirmedBy(Confirmation now) {
+  public void confirmedBy(WriteConfirmation now) {
     confirmation = now;
   }
 
-  private HeldQueue of(ConfirmPolicy policy) {
+  private HeldReplyQueue of(ConfirmPolicy policy) {
     return queues[policy.ordinal()];
   }
 
@@ -94,20 +94,20 @@ public final class HeldReplies {
 
   /** Keeps what was written until everything up to the offset is safe. */
   void hold(
-      Client client, ReplyBuffer reply, long offset, boolean untilDurable, ConfirmPolicy policy) {
+      ClientInputQueue client, ReplyBuffer reply, long offset, boolean untilDurable, ConfirmPolicy policy) {
     byte[] all = reply.hasLongParts() ? reply.toByteArray() : reply.bytes();
     hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
   }
 
   /** Keeps a reply until everything up to the offset is safe. */
   void hold(
-      Client client,
+      ClientInputQueue client,
       byte[] reply,
       int length,
       long offset,
       boolean untilDurable,
       ConfirmPolicy policy) {
-    HeldQueue queue = of(policy);
+    HeldReplyQueue queue = of(policy);
     try {
       OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
       queue.add(new Held(client, part, offset, untilDurable, nowMs));
@@ -120,10 +120,10 @@ public final class HeldReplies {
   }
 
   /** Keeps what a client is told of the command that runs, until what that writes is confirmed. */
-  void holdPush(Client client, byte[] bytes, int offset, int length) {
+  void holdPush(ClientInputQueue client, byte[] bytes, int offset, int length) {
     byte[] push = new byte[length];
     System.arraycopy(bytes, offset, push, 0, length);
-    hold(client, push, length, HeldQueue.OPEN, false, confirmation.ofPushes());
+    hold(client, push, length, HeldReplyQueue.OPEN, false, confirmation.ofPushes());
   }
 
   /**
@@ -132,7 +132,7 @@ public final class HeldReplies {
    * @param writtenOffset where its last write ends
    */
   public void settle(long writtenOffset) {
-    for (HeldQueue queue : queues) {
+    for (HeldReplyQueue queue : queues) {
       if (queue.settle(writtenOffset)) {
         request(queue);
         release(queue);
@@ -140,7 +140,7 @@ public final class HeldReplies {
     }
   }
 
-  private void request(HeldQueue queue) {
+  private void request(HeldReplyQueue queue) {
     if (queue.isAwaited()) {
       confirmation.request(queue.policy);
     }
@@ -151,7 +151,7 @@ public final class HeldReplies {
   /** Everything up to the offset is on this copy's disk. */
   public void durable(long offset) {
     durableOffset = offset;
-    for (HeldQueue queue : queues) {
+    for (HeldReplyQueue queue : queues) {
       release(queue);
     }
   }
@@ -167,7 +167,7 @@ public final class HeldReplies {
     return of(policy).isAwaited();
   }
 
-  private void release(HeldQueue queue) {
+  private void release(HeldReplyQueue queue) {
     if (!queue.hasSafe(durableOffset)) {
       return;
     }
@@ -184,7 +184,7 @@ public final class HeldReplies {
     }
   }
 
-  private void goOn(Client client) {
+  private void goOn(ClientInputQueue client) {
     if (client.current() != null && !client.isBlocked()) {
       resume.accept(client);
     }
@@ -207,7 +207,7 @@ public final class HeldReplies {
   /** What waits may never become durable: these clients are left without a reply. */
   public void drop() {
     durableOffset = Durability.NOTHING;
-    for (HeldQueue queue : queues) {
+    for (HeldReplyQueue queue : queues) {
       queue.takeUndurable().forEach(held -> held.client.session().socket().abort());
     }
   }
@@ -259,7 +259,7 @@ public final class HeldReplies {
   /** Replies that wait. */
   public int size() {
     int size = 0;
-    for (HeldQueue queue : queues) {
+    for (HeldReplyQueue queue : queues) {
       size += queue.size();
     }
     return size;

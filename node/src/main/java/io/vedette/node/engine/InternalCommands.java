@@ -21,22 +21,22 @@ public final class InternalCommands {
   private final CopyState state;
   private final WriteStream stream;
   private final ShardClock clock;
-  private final CommandCalls calls;
-  private final CommandGate gate;
+  private final CommandInvoker calls;
+  private final CommandPreconditions gate;
   private final ClientPause pause;
-  private final ScriptTurn turn;
-  private final BlockedServing blocking;
+  private final ScriptScheduler turn;
+  private final BlockedClientHandler blocking;
   private final StreamExecutor replayer;
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
 
   public InternalCommands(
-      Copy copy,
+      ShardCopyContext copy,
       ShardCore core,
-      Serving serving,
+      CommandPipeline serving,
       WriteStream stream,
       ClientPause pause,
-      ScriptTurn turn) {
+      ScriptScheduler turn) {
     this.core = core;
     this.keyspace = copy.keyspace();
     this.state = copy.state();
@@ -69,7 +69,7 @@ public final class InternalCommands {
 
   /** Creates a session that has no connection. */
   public static Session newSession(long id, String remoteAddress, String localAddress) {
-    Session session = new Session(id, remoteAddress, localAddress, 0, NoSocket.INSTANCE);
+    Session session = new Session(id, remoteAddress, localAddress, 0, NullSocket.INSTANCE);
     session.authenticated(true);
     return session;
   }
@@ -116,14 +116,14 @@ public final class InternalCommands {
             stream.endTransaction();
           } catch (RuntimeException | VirtualMachineError e) {
             // Handlers turn their failures into replies, so this one left the log incomplete.
-            throw HalfDoneError.of("a cross-shard transaction", e);
+            throw PartialWriteError.of("a cross-shard transaction", e);
           }
           core.leave();
           done.run();
           serveBlocked();
         };
     if (runsScript) {
-      turn.begin(new Client(session, _ -> {}), all);
+      turn.begin(new ClientInputQueue(session, _ -> {}), all);
     } else {
       all.run();
     }

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.util.Collection;
 import java.util.function.Consumer;
@@ -12,8 +12,8 @@ import java.util.function.Consumer;
  * @param suspects hears of connections that a browser may have been made to open
  */
 public record LocalServer(
-    Clients clients, Consumer<Client> resume, Pushes pushes, Consumer<Session> suspects)
-    implements Server {
+    Clients clients, Consumer<ClientInputQueue> resume, PushMessages pushes, Consumer<Session> suspects)
+    implements ServerContext {
   @Override
   public void block(Session session) {
     clients.block(session);
@@ -21,7 +21,7 @@ public record LocalServer(
 
   @Override
   public void unblock(Session session, byte[] reply) {
-    Client client = clients.unblock(session, reply);
+    ClientInputQueue client = clients.unblock(session, reply);
     if (client != null) {
       resume.accept(client);
     }

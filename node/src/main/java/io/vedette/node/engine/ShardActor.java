@@ -8,9 +8,9 @@ import akka.actor.typed.javadsl.Behaviors;
 
 /** One shard copy. Its dispatcher is the event loop of its port, see {@link ShardRunner}. */
 public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
-  private final ShardDuties duties;
+  private final ShardMessageHandler duties;
 
-  private ShardActor(ActorContext<ShardMessage> context, ShardDuties duties) {
+  private ShardActor(ActorContext<ShardMessage> context, ShardMessageHandler duties) {
     super(context);
     this.duties = duties;
   }

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.lease.UnbrokenClock;
+import io.vedette.protocol.lease.SuspendAwareClock;
 import io.vedette.protocol.transport.FaultPoints;
 
 /** The clocks that a shard reads, so that tests and simulations can set them. */
@@ -8,8 +8,8 @@ public interface ShardClock {
   /** The machine's clocks. */
   ShardClock SYSTEM =
       new ShardClock() {
-        private final UnbrokenClock leases =
-            new UnbrokenClock(
+        private final SuspendAwareClock leases =
+            new SuspendAwareClock(
                 () -> FaultPoints.clocks().monotonicMs(), () -> FaultPoints.clocks().wallMs());
 
         @Override
@@ -44,7 +44,7 @@ public interface ShardClock {
     return monotonicNs() / 1_000_000;
   }
 
-  /** The clock by which leases go: see {@link UnbrokenClock}. */
+  /** The clock by which leases go: see {@link SuspendAwareClock}. */
   default long leaseMs() {
     return monotonicMs();
   }

@@ -12,7 +12,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.ReplyMode;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.SubscriberRules;
 import io.vedette.store.command.Transaction;
@@ -43,28 +43,28 @@ public final class ShardCore {
 
   private final Keyspace keyspace;
   private final Commands commands;
-  private final CommandGate gate;
+  private final CommandPreconditions gate;
   private final CopyState copy;
   private final WriteStream stream;
-  private final Server server;
+  private final ServerContext server;
   private final CopyStats stats;
   private final HeldReplies held;
-  private final Pushes pushes;
+  private final PushMessages pushes;
   private final CommandObserver observation;
   private final ClientPause pause;
-  private final Room room;
+  private final Evictor room;
   private final ShardClock clock;
-  private final CommandCalls calls;
-  private final BlockedServing blocking;
-  private final ScriptTurn turn;
+  private final CommandInvoker calls;
+  private final BlockedClientHandler blocking;
+  private final ScriptScheduler turn;
   private final TransactionHooks.Rollback speculation;
   private final TransactionHooks.Admission locks;
-  private final LookAhead ahead = new LookAhead();
-  private final Postponement postponement;
-  private final ActingUsers acting;
+  private final KeyPrefetcher ahead = new KeyPrefetcher();
+  private final PostponePolicy postponement;
+  private final ProxiedUsers acting;
 
   /** What the running client's commands use; a client whose script is paused keeps its own. */
-  private Lane lane;
+  private ExecutionContext lane;
 
   /** Bytes of replies that the running client was sent since its commands go on. */
   private long sentInRun;
@@ -72,13 +72,13 @@ public final class ShardCore {
   private final ActiveExpiry activeExpiry;
 
   public ShardCore(
-      Copy of,
-      Serving serving,
+      ShardCopyContext of,
+      CommandPipeline serving,
       WriteStream stream,
       CommandObserver observation,
       ClientPause pause,
-      Room room,
-      ScriptTurn turn) {
+      Evictor room,
+      ScriptScheduler turn) {
     this.keyspace = of.keyspace();
     this.commands = of.commands();
     this.gate = serving.gate();
@@ -98,24 +98,24 @@ public final class ShardCore {
     this.locks = serving.transactions().admission();
     this.turn = turn;
     KeyspaceEvents events = of.events();
-    this.postponement = new Postponement(copy, pause, turn, gate, locks);
-    this.acting = new ActingUsers(commands);
-    this.lane = Lane.of(keyspace, server, events, this::runQueued);
-    turn.own(this, Lane.of(keyspace, server, events, this::runQueued));
+    this.postponement = new PostponePolicy(copy, pause, turn, gate, locks);
+    this.acting = new ProxiedUsers(commands);
+    this.lane = ExecutionContext.of(keyspace, server, events, this::runQueued);
+    turn.own(this, ExecutionContext.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
   }
 
   /** Has the commands that follow use another lane; the answer is the one before. */
-  Lane exchange(Lane other) {
-    Lane before = lane;
+  ExecutionContext exchange(ExecutionContext other) {
+    ExecutionContext before = lane;
     lane = other;
     return before;
   }
 
   /** Executes the client's input as far as it goes and sends the replies. */
-  public void run(Client client) {
+  public void run(ClientInputQueue client) {
     if (client.isGone() || turn.isOf(client)) {
       return;
     }
@@ -158,7 +158,7 @@ public final class ShardCore {
    * @param inTurn whether they may pause in their midst, which scripts must be able to
    * @return false if the next command must, and is still to be executed
    */
-  private boolean execute(Client client, boolean inTurn) {
+  private boolean execute(ClientInputQueue client, boolean inTurn) {
     Session session = client.session();
     CommandBatch batch;
     session.postponed(false);
@@ -197,7 +197,7 @@ public final class ShardCore {
     return true;
   }
 
-  private void leave(Client client, long startedNs) {
+  private void leave(ClientInputQueue client, long startedNs) {
     Session session = client.session();
     ReplyBuffer reply = lane.reply();
     if (client.current() == null && client.violation() != null && !session.closeAfterReply()) {
@@ -241,7 +241,7 @@ public final class ShardCore {
   }
 
   /** Flushes when much has gathered; says whether the client must first take what it got. */
-  private boolean mustWait(Client client) {
+  private boolean mustWait(ClientInputQueue client) {
     ReplyBuffer reply = lane.reply();
     if (reply.size() >= FLUSH_BYTES || reply.totalBytes() >= 8 * FLUSH_BYTES) {
       flush(client);
@@ -249,7 +249,7 @@ public final class ShardCore {
     return reply.isEmpty() && !client.session().socket().hasRoom();
   }
 
-  private void flush(Client client) {
+  private void flush(ClientInputQueue client) {
     ReplyBuffer reply = lane.reply();
     boolean wrote = calls.takeWrote();
     long written = stream.writtenOffset();
@@ -283,7 +283,7 @@ public final class ShardCore {
 
   private void execute(
       Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
-    if (spec == null && CrossProtocol.isSuspected(batch, command)) {
+    if (spec == null && CrossProtocolDetector.isSuspected(batch, command)) {
       session.closeAfterReply(true);
       server.suspected(session);
       return;
@@ -431,7 +431,7 @@ public final class ShardCore {
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
       // Handlers' failures are answers: this is one of the replication log.
-      throw HalfDoneError.of(Transaction.EXEC, e);
+      throw PartialWriteError.of(Transaction.EXEC, e);
     }
     if (stream.offset() != offsetBefore) {
       session.lastWriteOffset(stream.offset());

@@ -5,19 +5,19 @@ import java.util.function.Consumer;
 /** What a shard copy is told. */
 public sealed interface ShardMessage {
   /** A client has input to execute. */
-  record Input(Client client) implements ShardMessage {}
+  record Input(ClientInputQueue client) implements ShardMessage {}
 
   /** A client's connection has room for replies again. */
-  record Writable(Client client) implements ShardMessage {}
+  record Writable(ClientInputQueue client) implements ShardMessage {}
 
   /** A client has connected. */
-  record Connected(Client client) implements ShardMessage {}
+  record Connected(ClientInputQueue client) implements ShardMessage {}
 
   /** A client sends nothing more; what it sent before stands in front of this. */
-  record Ended(Client client) implements ShardMessage {}
+  record Ended(ClientInputQueue client) implements ShardMessage {}
 
   /** A client's connection is closed. */
-  record Disconnected(Client client) implements ShardMessage {}
+  record Disconnected(ClientInputQueue client) implements ShardMessage {}
 
   /** Something to do on the shard's thread, in its turn. */
   record Task(Runnable task) implements ShardMessage {}
@@ -34,7 +34,7 @@ public sealed interface ShardMessage {
    *
    * @param <P> its type
    */
-  record ToPart<P extends Part>(Class<P> part, Consumer<P> what) implements ShardMessage {}
+  record ToPart<P extends Subsystem>(Class<P> part, Consumer<P> what) implements ShardMessage {}
 
   /**
    * The process ends: the copy gives up its lease for good, then runs what follows, which is to

@@ -20,7 +20,7 @@ public record ShardPorts(
     ChildrenAdapter children,
     ScheduledExecutorService loop,
     ShardInbox inbox,
-    Consumer<Client> resume,
+    Consumer<ClientInputQueue> resume,
     Runnable resumeAll,
     Executor shard,
-    BlockedServing.Timer timer) {}
+    BlockedClientHandler.Timer timer) {}

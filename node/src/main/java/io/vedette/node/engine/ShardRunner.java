@@ -18,7 +18,7 @@ public final class ShardRunner implements ShardInbox {
   private final ChildrenAdapter children;
   private volatile ShardInbox way = this::tellLoop;
   // Of the shard's thread.
-  private ShardDuties duties;
+  private ShardMessageHandler duties;
   private boolean isActor;
 
   /**
@@ -31,7 +31,7 @@ public final class ShardRunner implements ShardInbox {
    */
   public ShardRunner(
       ScheduledExecutorService loop,
-      Function<ShardPorts, ShardDuties> assembly,
+      Function<ShardPorts, ShardMessageHandler> assembly,
       Consumer<Throwable> failed,
       Runnable actorWanted) {
     this.loop = loop;
@@ -46,7 +46,7 @@ public final class ShardRunner implements ShardInbox {
         });
   }
 
-  private void begin(Function<ShardPorts, ShardDuties> assembly) {
+  private void begin(Function<ShardPorts, ShardMessageHandler> assembly) {
     ShardPorts ports =
         new ShardPorts(
             children,
@@ -100,7 +100,7 @@ public final class ShardRunner implements ShardInbox {
    * @param adoption makes it the one who starts those who work for the copy; runs in its turn
    * @return what it does about each message
    */
-  ShardDuties handOver(ShardInbox actor, Consumer<ChildrenAdapter> adoption) {
+  ShardMessageHandler handOver(ShardInbox actor, Consumer<ChildrenAdapter> adoption) {
     // What the loop was told before comes first, and an actor may start others only in its turn.
     loop.execute(
         () -> {

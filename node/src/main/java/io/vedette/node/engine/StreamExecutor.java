@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
 import io.vedette.node.figures.CopyStats;
-import io.vedette.protocol.command.AbsentCommands;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -11,12 +11,12 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.CommandHandler;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.script.ScriptNews;
+import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.function.Consumer;
 
@@ -24,10 +24,10 @@ import java.util.function.Consumer;
  * Executes the commands of a master's stream: no gate, no reply, no effects of their own, since the
  * stream itself is the effect.
  */
-public final class StreamExecutor implements MasterCommands, IncrementExecutor {
+public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
   private final Commands commands;
   private final ShardClock clock;
-  private final Session nobody = new Session(0, "", "", 0, NoSocket.INSTANCE);
+  private final Session nobody = new Session(0, "", "", 0, NullSocket.INSTANCE);
   private Session master = nobody;
   private Consumer<Session> masters = session -> {};
 
@@ -44,9 +44,9 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
   private final Execution execution;
   private long failures;
 
-  private final LookAhead ahead = new LookAhead();
+  private final KeyPrefetcher ahead = new KeyPrefetcher();
 
-  public StreamExecutor(Keyspace keyspace, Commands commands, Server server, ShardClock clock) {
+  public StreamExecutor(Keyspace keyspace, Commands commands, ServerContext server, ShardClock clock) {
     this.keyspace = keyspace;
     this.commands = commands;
     this.clock = clock;
@@ -94,7 +94,7 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
 
   private CommandHandler handler(CommandSpec spec) {
     if (spec != null && spec.has(CommandFlag.ABSENT)) {
-      return AbsentCommands.isPassedOver(spec.name()) ? x -> {} : null;
+      return UnsupportedCommands.isPassedOver(spec.name()) ? x -> {} : null;
     }
     return spec == null ? null : commands.handler(spec);
   }
@@ -116,7 +116,7 @@ public final class StreamExecutor implements MasterCommands, IncrementExecutor {
 
   @Override
   public void replconf(CommandBatch batch, int command) {
-    ScriptNews.take(batch, command, keyspace);
+    ScriptReplication.take(batch, command, keyspace);
     TransactionRecords.apply(batch, command, keyspace.locks(), keyspace.commitRecords());
   }
 

@@ -1,18 +1,44 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.config.Directive;
-import java.util.List;
+import io.vedette.node.figures.StatsSink;
+import io.vedette.node.figures.InfoSection;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.Optional;
 
 /**
- * What there is of a {@link Part} before there is a copy.
+ * A subsystem of one shard copy. Its constructor receives the shared {@link ShardCopyContext} and the other
+ * subsystems that it needs, registers its commands and follows its directives. The methods here are
+ * its lifecycle hooks. Confined to the shard's thread.
  *
- * @param directives that it honours
- * @param metrics what Prometheus gets of the numbers that it tells: lines of a number's name in
- *     INFO, its name there, a factor and an explanation
+ * <p>To add a subsystem, create a package below {@code part} and construct it in {@code
+ * CopyAssembly}, which also sets the order of the hooks. If it has directives or metrics, list its
+ * {@link SubsystemDescriptor} in {@code CopySubsystems}.
  */
-public record Subsystem(List<Directive<?>> directives, String metrics) {
-  /** Tells no numbers of its own. */
-  public Subsystem(List<Directive<?>> directives) {
-    this(directives, "");
+public interface Subsystem {
+  /** Tells of itself in a section of INFO; metrics and pages show the same. */
+  default void tell(InfoSection section, StatsSink out) {}
+
+  /**
+   * The copy begins to serve.
+   *
+   * @param data what its files held, which are its data now; empty if there was nothing to load
+   */
+  default void begins(Optional<RecoveredState> data) {}
+
+  /** The copy follows this master from now on; empty: it is a master itself. */
+  default void follows(Optional<Endpoint> master) {}
+
+  /** Time passed; called about ten times a second. */
+  default void tick() {}
+
+  /**
+   * What to do behind each message that the copy has handled, most of which are batches of clients;
+   * null: nothing. Asked for once, since it is done so often.
+   */
+  default Runnable behindEach() {
+    return null;
   }
+
+  /** The process ends: whatever makes the copy a master is given up now, for good. */
+  default void retire() {}
 }

@@ -1,6 +1,6 @@
 package io.vedette.node.figures;
 
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class CopyStats {
   /** Distinct error codes that are counted; further ones are not told apart. */
-  private final AccessLog refusals = new AccessLog();
+  private final DenialLog refusals = new DenialLog();
 
   private static final int MAX_ERROR_CODES = 128;
 
@@ -37,10 +37,10 @@ public final class CopyStats {
   private long rejectedConnections;
   private long errorReplies;
   private long changes;
-  private final Rate commandRate = new Rate();
-  private final Rate cycleRate = new Rate();
-  private final Traffic traffic = new Traffic();
-  private final RecentUse recent;
+  private final RateMeter commandRate = new RateMeter();
+  private final RateMeter cycleRate = new RateMeter();
+  private final NetworkStats traffic = new NetworkStats();
+  private final RecentStats recent;
   private long cycles;
   private long cycleNanos;
   private long expiryNanos;
@@ -53,7 +53,7 @@ public final class CopyStats {
     nanos = new long[table.size()];
     rejected = new long[table.size()];
     failed = new long[table.size()];
-    recent = new RecentUse(table);
+    recent = new RecentStats(table);
   }
 
   /** Has the times of commands counted there as well; null: nowhere. */
@@ -175,12 +175,12 @@ public final class CopyStats {
   }
 
   /** What the copy's connections carry. */
-  public Traffic traffic() {
+  public NetworkStats traffic() {
     return traffic;
   }
 
   /** What clients did in the last minutes. */
-  public RecentUse recent() {
+  public RecentStats recent() {
     return recent;
   }
 
@@ -190,7 +190,7 @@ public final class CopyStats {
   }
 
   /** What INFO says of the thread's work: a cycle is what one client's turn took. */
-  public void tellWork(Figures out) {
+  public void tellWork(StatsSink out) {
     out.count("total_reads_processed", traffic.reads())
         .count("total_writes_processed", traffic.writes())
         .count("eventloop_cycles", cycles)
@@ -228,7 +228,7 @@ public final class CopyStats {
   }
 
   /** What clients' users may not do, and tried. */
-  public AccessLog refusals() {
+  public DenialLog refusals() {
     return refusals;
   }
 

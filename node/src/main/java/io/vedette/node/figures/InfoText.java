@@ -3,7 +3,7 @@ package io.vedette.node.figures;
 import java.util.Locale;
 
 /** A section of INFO while it is written: {@code name:value} lines under a heading. */
-public final class InfoText implements Figures {
+public final class InfoText implements StatsSink {
   private static final long KIB = 1024;
   private static final String[] UNITS = {"K", "M", "G", "T"};
 

@@ -79,7 +79,7 @@ public final class ReplicationLog {
   private int database = NO_DATABASE;
 
   /** What the present transaction has written: it comes into the log as a whole. */
-  private final HeldEffects held = new HeldEffects();
+  private final BufferedEffects held = new BufferedEffects();
 
   private boolean inTransaction;
 
@@ -221,12 +221,12 @@ public final class ReplicationLog {
   }
 
   /** A place in the present transaction. */
-  public HeldEffects.Mark mark() {
+  public BufferedEffects.Mark mark() {
     return held.mark();
   }
 
   /** Forgets what the transaction has written since. */
-  public void backTo(HeldEffects.Mark mark) {
+  public void backTo(BufferedEffects.Mark mark) {
     held.backTo(mark);
   }
 

@@ -1,8 +1,8 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.CommandUse;
+import io.vedette.node.figures.CommandStats;
 import io.vedette.node.figures.KeyCount;
-import io.vedette.node.figures.ReplicaPlace;
+import io.vedette.node.figures.ReplicaPosition;
 import io.vedette.protocol.RedisVersion;
 import io.vedette.protocol.metrics.JvmMetrics;
 import io.vedette.protocol.metrics.MetricSet;
@@ -30,7 +30,7 @@ public final class CopyMetrics {
    *
    * @param ofParts what the copies' parts want to be told of their numbers
    */
-  public static MetricSet of(List<CopyFigures> copies, String ofParts) {
+  public static MetricSet of(List<CopyStatsSnapshot> copies, String ofParts) {
     CopyMetrics metrics = new CopyMetrics(new MetricSet(), MetricNames.entries(ofParts));
     metrics.out.gauge("redis_up", "Whether every shard copy in the process responds", 1);
     if (!copies.isEmpty()) {
@@ -41,7 +41,7 @@ public final class CopyMetrics {
     return metrics.out;
   }
 
-  private void numbers(List<MetricNames.Entry> entries, CopyFigures copy, String[] labels) {
+  private void numbers(List<MetricNames.Entry> entries, CopyStatsSnapshot copy, String[] labels) {
     for (MetricNames.Entry entry : entries) {
       if (!copy.has(entry.figure())) {
         continue;
@@ -56,7 +56,7 @@ public final class CopyMetrics {
   }
 
   /** Labels of a copy's figures. */
-  private static String[] labels(CopyFigures copy, String... more) {
+  private static String[] labels(CopyStatsSnapshot copy, String... more) {
     if (copy.shard().isEmpty()) {
       return more;
     }
@@ -65,7 +65,7 @@ public final class CopyMetrics {
     return all;
   }
 
-  private void copy(CopyFigures copy) {
+  private void copy(CopyStatsSnapshot copy) {
     String[] labels = labels(copy);
     numbers(ofParts, copy, labels);
     out.gauge(
@@ -116,12 +116,12 @@ public final class CopyMetrics {
     commands(copy);
   }
 
-  private void status(String name, String help, CopyFigures copy, String[] labels) {
+  private void status(String name, String help, CopyStatsSnapshot copy, String[] labels) {
     String figure = name.substring("redis_".length());
     out.gauge(name, help, copy.text(figure).equals("ok") ? 1 : 0, labels);
   }
 
-  private void master(CopyFigures copy) {
+  private void master(CopyStatsSnapshot copy) {
     String[] labels =
         labels(
             copy,
@@ -137,9 +137,9 @@ public final class CopyMetrics {
     numbers(MetricNames.OF_REPLICA, copy, labels);
   }
 
-  private void replicas(CopyFigures copy) {
+  private void replicas(CopyStatsSnapshot copy) {
     double offset = copy.number("master_repl_offset");
-    for (ReplicaPlace replica : copy.replicas()) {
+    for (ReplicaPosition replica : copy.replicas()) {
       String[] labels =
           labels(
               copy,
@@ -167,8 +167,8 @@ public final class CopyMetrics {
     }
   }
 
-  private void commands(CopyFigures copy) {
-    for (CommandUse use : copy.commands()) {
+  private void commands(CopyStatsSnapshot copy) {
+    for (CommandStats use : copy.commands()) {
       String[] labels = labels(copy, "cmd", use.spec().name());
       out.counter("redis_commands_total", "Calls, by command", use.calls(), labels);
       out.counter(

@@ -8,12 +8,12 @@ import java.net.ServerSocket;
 
 /** The port of a cluster's copy, which is closed while there is no such shard. */
 final class CopyPort implements HostedCopy.Port {
-  private final ShardCopy.Host host;
+  private final ShardCopyLauncher.Host host;
   private final String shard;
   private final int number;
   private ShardPort port;
 
-  CopyPort(ShardCopy.Host host, String shard, int number) {
+  CopyPort(ShardCopyLauncher.Host host, String shard, int number) {
     this.host = host;
     this.shard = shard;
     this.number = number;

@@ -7,15 +7,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardMessage;
-import io.vedette.node.part.control.ControlPart;
+import io.vedette.node.part.control.ControlSubsystem;
 import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.control.StandIns;
+import io.vedette.node.part.control.HeartbeatResponders;
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.Published;
 import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Seal;
+import io.vedette.protocol.message.Fence;
 import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.message.WireMessage;
@@ -83,7 +83,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   private final NodeIdentity identity;
   private final List<Endpoint> sentinels;
-  private final StandIns outbox;
+  private final HeartbeatResponders outbox;
   private final CopyStarter starter;
   private final Stay stay;
   private final TimerScheduler<WireMessage> timers;
@@ -101,14 +101,14 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   /** Null unless the node is about to end, like {@link #handOver}. */
   private Leave leave;
 
-  private MasterHandOver handOver;
+  private ShutdownHandover handOver;
 
   private NodeActor(
       ActorContext<WireMessage> context,
       TimerScheduler<WireMessage> timers,
       NodeIdentity identity,
       List<Endpoint> sentinels,
-      StandIns outbox,
+      HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay) {
     super(context);
@@ -124,7 +124,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   static Behavior<WireMessage> create(
       NodeIdentity identity,
       List<Endpoint> sentinels,
-      StandIns outbox,
+      HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay) {
     return Behaviors.setup(
@@ -141,7 +141,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         outbox.onCheck(check, ShardClock.SYSTEM.leaseMs());
         tell(check.shard(), check);
       }
-      case Seal seal -> tell(seal.shard(), seal);
+      case Fence seal -> tell(seal.shard(), seal);
       case CatchUp asked -> tell(asked.shard(), asked);
       case Published published ->
           copies.keySet().stream()
@@ -161,7 +161,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       case Leave asked -> {
         leave = asked;
         handOver =
-            new MasterHandOver(
+            new ShutdownHandover(
                 identity.name(),
                 identity.control(),
                 sentinels,
@@ -185,7 +185,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   /** What a copy is told by a sentinel. */
   static ShardMessage word(ToMember message) {
-    return new ShardMessage.ToPart<>(ControlPart.class, control -> control.on(message));
+    return new ShardMessage.ToPart<>(ControlSubsystem.class, control -> control.on(message));
   }
 
   private void onTopology(TopologyUpdate update) throws Exception {
@@ -292,6 +292,6 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
         .withMovesSlots()
         .withDropsCopies()
-        .withRoom(NodeRoom.bytes());
+        .withRoom(NodeCapacity.bytes());
   }
 }

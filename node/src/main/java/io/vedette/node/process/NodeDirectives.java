@@ -1,13 +1,13 @@
 package io.vedette.node.process;
 
-import io.vedette.node.part.drill.DrillPart;
-import io.vedette.node.part.slots.SlotsPart;
+import io.vedette.node.part.drill.DrillSubsystem;
+import io.vedette.node.part.slots.SlotsSubsystem;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.transport.trunk.Doors;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.transport.trunk.MuxPorts;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives;
 import java.util.List;
 
@@ -36,7 +36,7 @@ public final class NodeDirectives {
 
   /** From so many copies on an event loop, connections to and from it share sockets. */
   static final Directive<Integer> TRUNK_MIN_COPIES =
-      Directive.integer("trunk-min-copies", 32, Doors.FEWEST_COPIES, Integer.MAX_VALUE).immutable();
+      Directive.integer("trunk-min-copies", 32, MuxPorts.FEWEST_COPIES, Integer.MAX_VALUE).immutable();
 
   private NodeDirectives() {}
 
@@ -56,16 +56,16 @@ public final class NodeDirectives {
         ANNOUNCE,
         PROXY_PORT,
         TRUNK_MIN_COPIES,
-        DrillPart.ENABLE_DRILLS,
-        SlotsPart.CLUSTER_CLIENTS,
+        DrillSubsystem.ENABLE_DRILLS,
+        SlotsSubsystem.CLUSTER_CLIENTS,
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.ATOMIC);
   }
 
   /** Who else may take part in the control plane. */
-  static Admission admission(ConfigSet config) throws ConfigException {
-    return Admission.of(
+  static PeerAuthentication admission(ConfigSet config) throws ConfigException {
+    return PeerAuthentication.of(
         config.get(ControlDirectives.SECRET_FILE),
         config.get(ControlDirectives.OPEN),
         config.get(DATABASE),

@@ -13,10 +13,10 @@ import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.control.Membership;
+import io.vedette.node.part.control.CopyMembership;
 import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.control.StandIns;
-import io.vedette.node.part.drill.DrillPart;
+import io.vedette.node.part.control.HeartbeatResponders;
+import io.vedette.node.part.drill.DrillSubsystem;
 import io.vedette.node.part.shutdown.ShutdownDirectives;
 import io.vedette.node.part.shutdown.ShutdownRequest;
 import io.vedette.node.proxy.ProxyActor;
@@ -27,8 +27,8 @@ import io.vedette.protocol.control.BootstrapAdapter;
 import io.vedette.protocol.control.ControlPlane;
 import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.control.MembershipAdapter;
-import io.vedette.protocol.control.OwnedFolder;
-import io.vedette.protocol.control.SentinelSearch;
+import io.vedette.protocol.control.DataDirectoryLock;
+import io.vedette.protocol.control.SentinelDiscovery;
 import io.vedette.protocol.control.SharedConfiguration;
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.message.WireMessage;
@@ -38,13 +38,13 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.wire.Admission;
-import io.vedette.protocol.wire.ControlWire;
-import io.vedette.protocol.wire.Inquiry;
-import io.vedette.protocol.wire.KeptWords;
+import io.vedette.protocol.wire.PeerAuthentication;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.protocol.wire.JoinQuery;
+import io.vedette.protocol.wire.LwwStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -85,39 +85,39 @@ public final class NodeProcess {
         .follow(
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);
     CopyDirectives.idle(config).forEach(LoggerFactory.getLogger("Node")::info);
-    SentinelSearch.check(config, NodeDirectives.SENTINELS);
+    SentinelDiscovery.check(config, NodeDirectives.SENTINELS);
     NodeIdentity identity = identity(config);
-    if (config.get(DrillPart.ENABLE_DRILLS)) {
-      DrillPart.prepare();
+    if (config.get(DrillSubsystem.ENABLE_DRILLS)) {
+      DrillSubsystem.prepare();
     }
-    Admission admission = NodeDirectives.admission(config);
-    OwnedFolder folder =
-        OwnedFolder.claim(
+    PeerAuthentication admission = NodeDirectives.admission(config);
+    DataDirectoryLock folder =
+        DataDirectoryLock.claim(
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
     List<Endpoint> sentinels =
-        new SentinelSearch(new Inquiry(identity.control(), admission), Optional.of(folder.path()))
+        new SentinelDiscovery(new JoinQuery(identity.control(), admission), Optional.of(folder.path()))
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, admission);
-    ControlWire wire =
-        ControlWire.open(
+    ControlTransport wire =
+        ControlTransport.open(
             identity.control(), config.get(NodeDirectives.BIND), identity.incarnation(), admission);
     SharedConfiguration.offer(wire.questions(), identity.host(), line.file());
-    wire.users().join(sentinels, KeptWords.in(folder.path().resolve("users")));
-    followDatabase(config, wire, sentinels, KeptWords.in(folder.path().resolve("settings")));
+    wire.users().join(sentinels, LwwStore.in(folder.path().resolve("users")));
+    followDatabase(config, wire, sentinels, LwwStore.in(folder.path().resolve("settings")));
     proxy.ifPresent(open -> open.port().join(wire));
     EventLoops loops =
         new EventLoops(
             Transport.best(),
             config.get(ClientDirectives.IO_THREADS),
-            config.get(Processors.SERVER_CPULIST));
+            config.get(CpuList.SERVER_CPULIST));
     LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
-    ProcessEnd end = new ProcessEnd(new ExitOfProcess());
+    GracefulShutdown end = new GracefulShutdown(new ProcessExit());
     List<Executor> threads = new ArrayList<>(loops.executors());
     threads.add(wire.thread());
     proxy.ifPresent(open -> threads.addAll(open.port().threads()));
-    NodeWeb web =
-        NodeWeb.open(
+    NodeHttpRoutes web =
+        NodeHttpRoutes.open(
             config,
             config.get(NodeDirectives.BIND),
             config.get(NodeDirectives.PORT),
@@ -126,8 +126,8 @@ public final class NodeProcess {
             end);
     web.users().ifPresent(users -> wire.users().follow(users::heard));
     web.join(identity, sentinels, wire.questions());
-    ShardCopy.Host host =
-        new ShardCopy.Host(loops, config, line.file().map(ConfigFile::new), end, web);
+    ShardCopyLauncher.Host host =
+        new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
     ActorSystem<Void> system =
         ActorSystem.create(
             guardian(identity, sentinels, host, proxy, wire, admission),
@@ -160,7 +160,7 @@ public final class NodeProcess {
 
   /** Returns when the node has the settings that held when it ended: copies load by them. */
   private static void followDatabase(
-      ConfigSet config, ControlWire wire, List<Endpoint> sentinels, KeptWords kept) {
+      ConfigSet config, ControlTransport wire, List<Endpoint> sentinels, LwwStore kept) {
     DatabaseSettings settings = new DatabaseSettings(config, LoggerFactory.getLogger("Node")::warn);
     CompletableFuture<Void> known = new CompletableFuture<>();
     wire.settings().join(sentinels, kept);
@@ -194,7 +194,7 @@ public final class NodeProcess {
     return Behaviors.stopped();
   }
 
-  private static void ended(EventLoops loops, OwnedFolder folder) {
+  private static void ended(EventLoops loops, DataDirectoryLock folder) {
     loops.shutDown(SHUTDOWN_MS);
     try {
       folder.close();
@@ -227,7 +227,7 @@ public final class NodeProcess {
         NodeDirectives.required(config, NodeDirectives.PORT_BASE));
   }
 
-  private static NodeActor.Stay stay(NodeIdentity identity, ProcessEnd end, ControlWire wire) {
+  private static NodeActor.Stay stay(NodeIdentity identity, GracefulShutdown end, ControlTransport wire) {
     return new NodeActor.Stay() {
       @Override
       public boolean isOver() {
@@ -244,12 +244,12 @@ public final class NodeProcess {
     };
   }
 
-  private static int loopOf(ShardCopy.Host host, int shard) {
+  private static int loopOf(ShardCopyLauncher.Host host, int shard) {
     return shard % host.loops().count();
   }
 
   private static boolean wantsTrunks(
-      ShardCopy.Host host, NodeIdentity identity, Topology topology, int loop) {
+      ShardCopyLauncher.Host host, NodeIdentity identity, Topology topology, int loop) {
     long copies =
         IntStream.range(0, topology.shards().size())
             .filter(shard -> loopOf(host, shard) == loop)
@@ -261,15 +261,15 @@ public final class NodeProcess {
   private static Behavior<Void> guardian(
       NodeIdentity identity,
       List<Endpoint> sentinels,
-      ShardCopy.Host host,
+      ShardCopyLauncher.Host host,
       Optional<NodeProxy> proxy,
-      ControlWire wire,
-      Admission admission) {
+      ControlTransport wire,
+      PeerAuthentication admission) {
     return Behaviors.setup(
         context -> {
           context.getSystem().getWhenTerminated().thenRun(wire::close);
-          StandIns outbox =
-              new StandIns((sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
+          HeartbeatResponders outbox =
+              new HeartbeatResponders((sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
                 int loop = loopOf(host, index);
@@ -281,7 +281,7 @@ public final class NodeProcess {
                 CopyPort listener = new CopyPort(host, shard.name(), number);
                 listener.check();
                 return new HostedCopy(
-                    ShardCopy.start(
+                    ShardCopyLauncher.start(
                         host,
                         loop,
                         (port, copy) -> {
@@ -291,7 +291,7 @@ public final class NodeProcess {
                         },
                         number,
                         Optional.of(
-                            new Membership(
+                            new CopyMembership(
                                 shard.name(),
                                 identity,
                                 sentinels.size(),

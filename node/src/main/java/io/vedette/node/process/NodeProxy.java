@@ -11,8 +11,8 @@ import io.vedette.node.proxy.ProxyPort;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.Processors;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.transport.CpuList;
+import io.vedette.protocol.wire.PeerAuthentication;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
    * @throws IOException if it cannot be bound
    */
   static Optional<NodeProxy> open(
-      ConfigSet config, NodeIdentity node, List<Endpoint> sentinels, Admission admission)
+      ConfigSet config, NodeIdentity node, List<Endpoint> sentinels, PeerAuthentication admission)
       throws IOException {
     int port = config.get(NodeDirectives.PROXY_PORT);
     if (port == 0) {
@@ -78,7 +78,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             config.get(ProxyDirectives.PARK_BYTES),
             config.get(ProxyDirectives.ATOMIC),
             EVENT_LOOPS,
-            config.get(Processors.SERVER_CPULIST));
+            config.get(CpuList.SERVER_CPULIST));
     Map<String, String> shown = new TreeMap<>(config.matching(SHARED));
     shown.put("port", Integer.toString(port));
     shown.put("io-threads", Integer.toString(EVENT_LOOPS));

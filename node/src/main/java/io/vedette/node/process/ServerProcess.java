@@ -13,7 +13,7 @@ import io.vedette.protocol.config.ConfigFile;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.logging.ServerLog;
 import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
 import java.io.ByteArrayInputStream;
@@ -52,7 +52,7 @@ public final class ServerProcess {
     if (!config.isGiven(SnapshotDirectives.SAVE)) {
       config.put(SnapshotDirectives.SAVE, SavePoints.REDIS_DEFAULT);
     }
-    ServerSurroundings surroundings = new ServerSurroundings(config);
+    ServerEnvironment surroundings = new ServerEnvironment(config);
     surroundings.service.leaveToDaemon(input);
     surroundings.openLog();
     Logger log = LoggerFactory.getLogger("Server");
@@ -65,21 +65,21 @@ public final class ServerProcess {
         new EventLoops(
             Transport.best(),
             config.get(ClientDirectives.IO_THREADS),
-            config.get(Processors.SERVER_CPULIST));
-    ProcessEnd end = new ProcessEnd(new ExitOfProcess());
+            config.get(CpuList.SERVER_CPULIST));
+    GracefulShutdown end = new GracefulShutdown(new ProcessExit());
     Optional<ConfigFile> file = line.file().map(ConfigFile::new);
     CountDownLatch serves = new CountDownLatch(1);
-    NodeWeb web =
-        NodeWeb.open(
+    NodeHttpRoutes web =
+        NodeHttpRoutes.open(
             config,
             config.get(ServerDirectives.BIND),
             config.get(ServerDirectives.PORT),
             loops.executors(),
             Optional.empty(),
             end);
-    LoneCopy copy =
-        new LoneCopy(
-            new ShardCopy.Host(loops, config, file, end, web),
+    StandaloneCopy copy =
+        new StandaloneCopy(
+            new ShardCopyLauncher.Host(loops, config, file, end, web),
             LOGGING,
             (port, _) -> ServerAddresses.open(config, port),
             serves::countDown);

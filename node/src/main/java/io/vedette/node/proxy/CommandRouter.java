@@ -2,18 +2,18 @@ package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.await.MultiShardWaits;
 import io.vedette.node.proxy.client.CommandErrors;
-import io.vedette.node.proxy.client.CommandStart;
+import io.vedette.node.proxy.client.CommandDispatch;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.client.Routing;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.lane.LaneWaits;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.UpstreamWaits;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -27,7 +27,7 @@ import java.util.List;
  * Decides for each command who answers it: one shard, several, or the proxy itself. Pure; one for
  * an event loop.
  */
-final class CommandRouter implements CommandStart {
+final class CommandRouter implements CommandDispatch {
   private static final int WEB_WORD_BYTES = 6;
 
   /** The keys of a reader of streams follow. */
@@ -40,7 +40,7 @@ final class CommandRouter implements CommandStart {
   private final MultiShardWaits pops;
   private final LocalCommands local;
   private final PubSubRoutes pubSub;
-  private final ScriptSpread scripts;
+  private final ScriptBroadcast scripts;
   private final TransactionRouter transactions;
 
   CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
@@ -51,9 +51,9 @@ final class CommandRouter implements CommandStart {
     this.pops = new MultiShardWaits(core);
     this.local = local;
     this.pubSub = new PubSubRoutes(core);
-    this.scripts = new ScriptSpread(core);
+    this.scripts = new ScriptBroadcast(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
-    core.homes(new KeyHomes(core, table, routes, scatter, pops, local.config()));
+    core.homes(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
     core.across(new TransactionForwarder(core));
   }
 
@@ -183,7 +183,7 @@ final class CommandRouter implements CommandStart {
 
   private boolean forward(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    if (shard == Routing.CROSS) {
+    if (shard == SlotRouting.CROSS) {
       return across(session, batch, command, spec);
     }
     if (!spec.runsScript()) {
@@ -211,7 +211,7 @@ final class CommandRouter implements CommandStart {
             request.toByteArray(), false, writes, spec.runsScript(), List.of(), null);
     boolean isBegun = core.across().start(session, joint);
     if (isBegun && spec.runsScript()) {
-      scripts.spread(batch, command, spec, Routing.CROSS, session);
+      scripts.spread(batch, command, spec, SlotRouting.CROSS, session);
     }
     return isBegun;
   }
@@ -230,7 +230,7 @@ final class CommandRouter implements CommandStart {
   private boolean sort(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     String refusal = SortPatterns.refusal(core.routing(), batch, command);
     int shard = shardOf(batch, command, spec);
-    if (refusal == null && shard == Routing.CROSS) {
+    if (refusal == null && shard == SlotRouting.CROSS) {
       return across(session, batch, command, spec);
     }
     if (refusal != null) {
@@ -260,7 +260,7 @@ final class CommandRouter implements CommandStart {
   /** What may wait for keys does so beside the connection; the client's next commands wait too. */
   private boolean await(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    if (shard == Routing.CROSS) {
+    if (shard == SlotRouting.CROSS) {
       return spec.name().startsWith("xread") && !isToBlock(batch, command)
           ? across(session, batch, command, spec)
           : pops.begin(session, batch, command, spec);
@@ -268,11 +268,11 @@ final class CommandRouter implements CommandStart {
     long id = core.nextWaitId();
     ReplyBuffer request = core.request();
     request.clear();
-    request.raw(LaneWaits.request(ProxyCommands.BLOCK, id));
+    request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     ProxyCore.append(request, batch, command);
-    ShardLane lane = session.transaction.laneFor(core.shard(shard));
+    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
     Kind kind = spec.isWrite() ? Kind.BLOCKING : Kind.BLOCKING_READ;
-    Pending pending = session.begin(kind, request.size());
+    PendingCommand pending = session.begin(kind, request.size());
     pending.waitId = id;
     pending.blockReplies = 1;
     lane.add(pending, request.bytes(), 0, request.size());
@@ -282,7 +282,7 @@ final class CommandRouter implements CommandStart {
 
   private boolean spread(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    if (shard != Routing.CROSS) {
+    if (shard != SlotRouting.CROSS) {
       send(session, batch, command, spec, shard);
     } else if (local.config().isAtomic()) {
       return across(session, batch, command, spec);
@@ -295,13 +295,13 @@ final class CommandRouter implements CommandStart {
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     Kind kind = RouteTable.kindOf(spec);
-    ShardLane lane = session.transaction.laneFor(core.shard(shard));
+    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
     int value = batch.longArgument(command);
     if (value > 0) {
       int at = batch.offset(command, value) - start;
-      Pending pending = session.begin(kind, length, batch.pages(command, value), at);
+      PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);
       lane.add(pending, batch.bytes(), start, length);
     } else if (length > 0) {
       lane.add(session.begin(kind, length), batch.bytes(), start, length);

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.client.Routing;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -9,8 +9,8 @@ import io.vedette.protocol.resp.CommandBatch;
 final class CommandShard {
   private CommandShard() {}
 
-  /** The shard of all keys of a command, or {@link Routing#CROSS}. */
-  static int of(Routing routing, CommandBatch batch, int command, CommandSpec spec) {
+  /** The shard of all keys of a command, or {@link SlotRouting#CROSS}. */
+  static int of(SlotRouting routing, CommandBatch batch, int command, CommandSpec spec) {
     if (spec.has(CommandFlag.MOVABLEKEYS)) {
       return of(routing, batch, command, spec.keysIn(batch, command, 0));
     }
@@ -21,20 +21,20 @@ final class CommandShard {
     int shard = routing.shardOf(bytes, batch.offset(command, first), batch.length(command, first));
     for (int key = first + spec.keyStep(); key <= last; key += spec.keyStep()) {
       if (routing.shardOf(bytes, batch.offset(command, key), batch.length(command, key)) != shard) {
-        return Routing.CROSS;
+        return SlotRouting.CROSS;
       }
     }
     return shard;
   }
 
   /** Where no keys are found, any shard refuses the command as Redis does. */
-  private static int of(Routing routing, CommandBatch batch, int command, int[] keys) {
+  private static int of(SlotRouting routing, CommandBatch batch, int command, int[] keys) {
     int shard = routing.shardOf(batch.bytes(), 0, 0);
     for (int i = 0; i < keys.length; i++) {
       int offset = batch.offset(command, keys[i]);
       int of = routing.shardOf(batch.bytes(), offset, batch.length(command, keys[i]));
       if (i > 0 && of != shard) {
-        return Routing.CROSS;
+        return SlotRouting.CROSS;
       }
       shard = of;
     }

@@ -3,16 +3,16 @@ package io.vedette.node.proxy;
 import io.vedette.node.part.client.ConnectionCommands;
 import io.vedette.node.part.pubsub.PubSubCommands;
 import io.vedette.node.part.script.ScriptHelp;
-import io.vedette.node.proxy.client.Call;
+import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyClientCommands;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.AclAnswers;
+import io.vedette.protocol.login.AclReplies;
 import io.vedette.protocol.login.Login;
 import io.vedette.protocol.login.Request;
 import io.vedette.protocol.resp.CommandBatch;
@@ -28,14 +28,14 @@ final class LocalCommands {
   private final ProxyCore core;
   private final ProxyUsers users;
   private final Login login;
-  private final AclAnswers acl;
+  private final AclReplies acl;
   private final ProxyClientCommands clients;
   private final ProxyInfo info;
   private final ProxyConfigCommands config;
   private final ProxyMonitors monitors;
   private final ProxyConfig atStart;
 
-  LocalCommands(ProxyCore core, ProxyFacts facts, Executor loop) {
+  LocalCommands(ProxyCore core, ProxyProcessInfo facts, Executor loop) {
     this.core = core;
     this.users = new ProxyUsers(facts.config(), facts.clients(), core);
     this.login = users.login();
@@ -49,7 +49,7 @@ final class LocalCommands {
             core,
             facts.settings(),
             facts.commands(),
-            new SizeCommands(core, facts.settings(), loop));
+            new ClusterSizeCommands(core, facts.settings(), loop));
   }
 
   /** Who the clients are. */
@@ -76,7 +76,7 @@ final class LocalCommands {
     ReplyBuffer out = core.scratch();
     out.clear();
     out.protocol(session.protocol());
-    Call call = new Call(session, batch, command, spec, out);
+    LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
     // Behind these its commands may take other lanes, where they could overtake earlier ones.
     boolean needsQuiet =
@@ -115,7 +115,7 @@ final class LocalCommands {
     return own.toByteArray();
   }
 
-  private void answer(Call call, String family) {
+  private void answer(LocalCall call, String family) {
     ReplyBuffer out = call.out();
     ProxyClientInfo client = call.session().info();
     switch (family) {
@@ -158,7 +158,7 @@ final class LocalCommands {
     }
   }
 
-  private static void ping(Call call) {
+  private static void ping(LocalCall call) {
     if (call.arguments() > 2) {
       call.error(CommandErrors.wrongArity(call.spec()));
       return;
@@ -188,7 +188,7 @@ final class LocalCommands {
     return index >= 0 && index < atStart.databases() ? (int) index : -1;
   }
 
-  private void select(Call call) {
+  private void select(LocalCall call) {
     int database = databaseOf(call.batch(), call.command());
     if (database >= 0) {
       call.session().select(database);
@@ -203,7 +203,7 @@ final class LocalCommands {
   }
 
   /** The clients' password is no directive of one process: it is the default user's. */
-  private void config(Call call) {
+  private void config(LocalCall call) {
     if (call.spec().ownName().equals("set") && call.arguments() == 4 && call.is(2, "requirepass")) {
       users.password(call.latin1(3));
       call.out().ok();
@@ -212,7 +212,7 @@ final class LocalCommands {
     }
   }
 
-  private void time(Call call) {
+  private void time(LocalCall call) {
     long micros = core.wallMicros();
     call.out().array(2);
     call.out().bulkLong(micros / 1_000_000);
@@ -220,7 +220,7 @@ final class LocalCommands {
   }
 
   /** A proxy has no replication offset and no replicas of its own. */
-  private static void role(Call call) {
+  private static void role(LocalCall call) {
     call.out().array(3);
     call.out().bulk("master");
     call.out().integer(0);
@@ -228,7 +228,7 @@ final class LocalCommands {
   }
 
   /** Every copy knows the same commands, so any can describe them or help with them. */
-  private void describeCommands(Call call) {
+  private void describeCommands(LocalCall call) {
     if (core.routing().shards() == 0) {
       call.error(CommandErrors.NO_TOPOLOGY);
     } else {
@@ -236,7 +236,7 @@ final class LocalCommands {
     }
   }
 
-  private void forwardToFirstShard(Call call) {
+  private void forwardToFirstShard(LocalCall call) {
     if (core.routing().shards() == 0) {
       call.out().map(0);
       return;
@@ -247,7 +247,7 @@ final class LocalCommands {
         .add(call.session().begin(Kind.READ, request.size()), request.bytes(), 0, request.size());
   }
 
-  private void reset(Call call) {
+  private void reset(LocalCall call) {
     ProxySession session = call.session();
     session.transaction.reset();
     core.subscribers().leave(session);

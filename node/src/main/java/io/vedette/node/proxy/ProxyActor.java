@@ -12,7 +12,7 @@ import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.message.WireMessage;
 import io.vedette.protocol.process.Watchdog;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.wire.ControlWire;
+import io.vedette.protocol.wire.ControlTransport;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -36,7 +36,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   private final ProxyConfig config;
   private final ProxyPort port;
   private final long incarnation;
-  private final ControlWire wire;
+  private final ControlTransport wire;
   private final TimerScheduler<WireMessage> timers;
 
   /** When the first topology was heard of; 0: none was. */
@@ -50,7 +50,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
       ProxyConfig config,
       ProxyPort port,
       long incarnation,
-      ControlWire wire) {
+      ControlTransport wire) {
     super(context);
     this.timers = timers;
     this.config = config;
@@ -68,7 +68,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
    * @param wire to the sentinels
    */
   public static Behavior<WireMessage> create(
-      ProxyConfig config, ProxyPort port, long incarnation, ControlWire wire) {
+      ProxyConfig config, ProxyPort port, long incarnation, ControlTransport wire) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(

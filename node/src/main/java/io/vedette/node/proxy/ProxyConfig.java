@@ -1,7 +1,7 @@
 package io.vedette.node.proxy;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -49,7 +49,7 @@ public record ProxyConfig(
     long parkMaxBytes,
     boolean isAtomic,
     int eventLoops,
-    Processors processors) {
+    CpuList processors) {
   public ProxyConfig {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(database, "database");

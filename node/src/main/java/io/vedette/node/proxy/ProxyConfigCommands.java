@@ -1,11 +1,11 @@
 package io.vedette.node.proxy;
 
 import io.vedette.node.copy.DatabaseSettings;
-import io.vedette.node.proxy.client.Call;
+import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.gather.ConfigOverlay;
-import io.vedette.node.proxy.gather.EveryNode;
+import io.vedette.node.proxy.gather.NodeBroadcast;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.protocol.config.InvalidValueException;
 import io.vedette.protocol.resp.HelpReply;
@@ -32,11 +32,11 @@ final class ProxyConfigCommands {
 
   private final ProxyCore core;
   private final ProxySettings own;
-  private final CommandCount commands;
+  private final CommandCounter commands;
   private final Scatter scatter;
-  private final SizeCommands size;
+  private final ClusterSizeCommands size;
 
-  ProxyConfigCommands(ProxyCore core, ProxySettings own, CommandCount commands, SizeCommands size) {
+  ProxyConfigCommands(ProxyCore core, ProxySettings own, CommandCounter commands, ClusterSizeCommands size) {
     this.size = size;
     this.core = core;
     this.own = own;
@@ -44,7 +44,7 @@ final class ProxyConfigCommands {
     this.scatter = new Scatter(core);
   }
 
-  void run(Call call) {
+  void run(LocalCall call) {
     switch (call.spec().ownName()) {
       case "get" -> get(call);
       case "set" -> set(call);
@@ -54,7 +54,7 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void get(Call call) {
+  private void get(LocalCall call) {
     List<String> names = new ArrayList<>();
     for (int i = 2; i < call.arguments(); i++) {
       names.add(call.latin1(i).toLowerCase(Locale.ROOT));
@@ -83,7 +83,7 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void set(Call call) {
+  private void set(LocalCall call) {
     List<String> pairs = new ArrayList<>();
     List<String> names = new ArrayList<>();
     for (int i = 2; i < call.arguments(); i++) {
@@ -128,7 +128,7 @@ final class ProxyConfigCommands {
         : Optional.of(() -> shared.forEach(own::tellDatabase));
   }
 
-  private void change(Call call, List<String> pairs) {
+  private void change(LocalCall call, List<String> pairs) {
     try {
       own.change(pairs);
       call.out().ok();
@@ -137,7 +137,7 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void resetStatistics(Call call) {
+  private void resetStatistics(LocalCall call) {
     commands.reset();
     if (core.routing().shards() == 0) {
       call.out().ok();
@@ -146,19 +146,19 @@ final class ProxyConfigCommands {
     }
   }
 
-  private void atEveryNode(Call call, Optional<Runnable> keeper) {
+  private void atEveryNode(LocalCall call, Optional<Runnable> keeper) {
     if (core.routing().shards() == 0) {
       call.error(CommandErrors.NO_TOPOLOGY);
     } else {
-      EveryNode.ask(core, call.session(), request(call), keeper);
+      NodeBroadcast.ask(core, call.session(), request(call), keeper);
     }
   }
 
-  private byte[] request(Call call) {
+  private byte[] request(LocalCall call) {
     return core.request(call.batch(), call.command()).toByteArray();
   }
 
-  private static void help(Call call) {
+  private static void help(LocalCall call) {
     HelpReply.write(
         call.out(),
         "config",

@@ -10,7 +10,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.vedette.node.proxy.client.Belongings;
+import io.vedette.node.proxy.client.SessionSnapshot;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
@@ -22,8 +22,8 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.transport.PagesBuf;
 import io.vedette.protocol.transport.ReceiveBuffers;
-import io.vedette.protocol.transport.SocketPassage;
-import io.vedette.protocol.transport.UntakenReplies;
+import io.vedette.protocol.transport.SocketHandoffChannel;
+import io.vedette.protocol.transport.OutputBackpressure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -53,9 +53,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private final ProxyLoop loop;
 
   /** What the client brings from another process; null for one that has just connected. */
-  private final Belongings brought;
+  private final SessionSnapshot brought;
 
-  private final UntakenReplies.Share untaken = UntakenReplies.ofProcess().share();
+  private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
   private Channel channel;
   private ProxySession session;
 
@@ -81,7 +81,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   /** Since when nothing is read, because the connection is about to move; 0: it is not. */
   private long stoppedMs;
 
-  ProxyConnection(ProxyLoop loop, Belongings brought) {
+  ProxyConnection(ProxyLoop loop, SessionSnapshot brought) {
     this.loop = loop;
     this.brought = brought;
   }
@@ -343,7 +343,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
    * Gives the connection to another process as soon as nothing is under way on it; to be called
    * again until it is gone. What the client sends meanwhile waits in the kernel.
    */
-  void move(SocketPassage way) throws IOException {
+  void move(SocketHandoffChannel way) throws IOException {
     loop.core().maintenance().close();
     long nowMs = loop.core().nowMs();
     if (batch != null || !session.isQuiescent()) {
@@ -352,7 +352,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       channel.config().setAutoRead(false);
       stoppedMs = nowMs;
     } else if (nowMs - stoppedMs >= STILL_MS && !session.hasUnanswered() && queuedBytes() == 0) {
-      way.send(((UnixChannel) channel).fd().intValue(), Belongings.capture(session).toBytes());
+      way.send(((UnixChannel) channel).fd().intValue(), SessionSnapshot.capture(session).toBytes());
       channel.close();
     }
   }

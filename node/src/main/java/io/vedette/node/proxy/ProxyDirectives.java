@@ -5,17 +5,17 @@ import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.control.SentinelSearch;
+import io.vedette.protocol.control.SentinelDiscovery;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.process.Watchdog;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.protocol.web.WebDirectives;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives;
-import io.vedette.protocol.wire.Inquiry;
+import io.vedette.protocol.wire.JoinQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public final class ProxyDirectives {
           TIMEOUT,
           BACKLOG,
           IO_THREADS,
-          Processors.SERVER_CPULIST,
+          CpuList.SERVER_CPULIST,
           PARK_TIMEOUT,
           PARK_BYTES,
           ATOMIC,
@@ -109,7 +109,7 @@ public final class ProxyDirectives {
         throw new ConfigException("the required directive '" + needed.name() + "' is missing");
       }
     }
-    SentinelSearch.check(values, SENTINELS);
+    SentinelDiscovery.check(values, SENTINELS);
     return values;
   }
 
@@ -124,7 +124,7 @@ public final class ProxyDirectives {
    * @throws ConfigException if an address among them is none
    * @throws IOException if members have to tell where the sentinels are, and none does
    */
-  public static ProxyConfig config(ConfigSet values, Admission admission)
+  public static ProxyConfig config(ConfigSet values, PeerAuthentication admission)
       throws ConfigException, IOException {
     Endpoint control = new Endpoint(host(values), values.get(CONTROL_PORT));
     Optional<Path> folder =
@@ -132,7 +132,7 @@ public final class ProxyDirectives {
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
     List<Endpoint> sentinels =
-        new SentinelSearch(new Inquiry(control, admission), folder).sentinels(values, SENTINELS);
+        new SentinelDiscovery(new JoinQuery(control, admission), folder).sentinels(values, SENTINELS);
     try {
       return new ProxyConfig(
           values.get(NAME),
@@ -153,15 +153,15 @@ public final class ProxyDirectives {
           values.get(PARK_BYTES),
           values.get(ATOMIC),
           values.get(IO_THREADS),
-          values.get(Processors.SERVER_CPULIST));
+          values.get(CpuList.SERVER_CPULIST));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(e.getMessage());
     }
   }
 
   /** Who else may take part in the control plane. */
-  static Admission admission(ConfigSet values) throws ConfigException {
-    return Admission.of(
+  static PeerAuthentication admission(ConfigSet values) throws ConfigException {
+    return PeerAuthentication.of(
         values.get(ControlDirectives.SECRET_FILE),
         values.get(ControlDirectives.OPEN),
         values.get(DATABASE),

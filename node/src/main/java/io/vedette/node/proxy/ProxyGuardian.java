@@ -18,9 +18,9 @@ import io.vedette.protocol.process.Systemd;
 import io.vedette.protocol.process.Watchdog;
 import io.vedette.protocol.transport.tls.Tls;
 import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.Admission;
-import io.vedette.protocol.wire.ControlWire;
-import io.vedette.protocol.wire.KeptWords;
+import io.vedette.protocol.wire.PeerAuthentication;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.protocol.wire.LwwStore;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -57,12 +57,12 @@ public final class ProxyGuardian {
   public static ActorSystem<Void> start(List<String> arguments)
       throws ConfigException, IOException {
     ConfigSet values = ProxyDirectives.parse(arguments);
-    Admission admission = ProxyDirectives.admission(values);
+    PeerAuthentication admission = ProxyDirectives.admission(values);
     ProxyConfig config = ProxyDirectives.config(values, admission);
     Tls.ofProcess().follow(values, () -> Tls.Entry.PLAIN);
     ProxyPort port = create(config, ProxyDirectives.shown(values));
-    ProxyWeb web = new ProxyWeb(values, config, port);
-    ControlWire wire = join(config, port, admission, web.users());
+    ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
+    ControlTransport wire = join(config, port, admission, web.users());
     web.join(wire.questions());
     SharedConfiguration.offer(
         wire.questions(), config.host(), ProxyDirectives.line(arguments).file());
@@ -82,7 +82,7 @@ public final class ProxyGuardian {
             "close-proxy-port",
             () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
     // Last, since the running process hears of no new masters from then on.
-    Optional<TakeOver> former = takesOver ? TakeOver.begin(config, admission) : Optional.empty();
+    Optional<ProxyTakeover> former = takesOver ? ProxyTakeover.begin(config, admission) : Optional.empty();
     if (former.isPresent()) {
       wire.listen(config.bind());
       former.get().complete(port, web);
@@ -111,7 +111,7 @@ public final class ProxyGuardian {
     return system;
   }
 
-  private static void listen(ProxyConfig config, ProxyPort port, ProxyWeb web, ControlWire wire)
+  private static void listen(ProxyConfig config, ProxyPort port, ProxyHttpRoutes web, ControlTransport wire)
       throws IOException {
     port.listen();
     web.listen(false);
@@ -123,7 +123,7 @@ public final class ProxyGuardian {
     }
   }
 
-  private static Done end(ProxyPort port, ProxyWeb web, ControlWire wire) {
+  private static Done end(ProxyPort port, ProxyHttpRoutes web, ControlTransport wire) {
     if (wire.hasYielded()) {
       web.close();
       port.closeAfterSuccession();
@@ -153,18 +153,18 @@ public final class ProxyGuardian {
     return ProxyPort.create(config, shown, HexFormat.of().formatHex(runId), true);
   }
 
-  private static ControlWire join(
-      ProxyConfig config, ProxyPort port, Admission admission, WebUsers users) {
-    ControlWire wire =
-        ControlWire.create(config.control(), new SecureRandom().nextLong(), admission);
-    wire.users().join(config.sentinels(), KeptWords.NONE);
-    wire.settings().join(config.sentinels(), KeptWords.NONE);
+  private static ControlTransport join(
+      ProxyConfig config, ProxyPort port, PeerAuthentication admission, WebUsers users) {
+    ControlTransport wire =
+        ControlTransport.create(config.control(), new SecureRandom().nextLong(), admission);
+    wire.users().join(config.sentinels(), LwwStore.NONE);
+    wire.settings().join(config.sentinels(), LwwStore.NONE);
     port.join(wire);
     wire.users().follow(users::heard);
     return wire;
   }
 
-  private static Behavior<Void> guardian(ProxyConfig config, ProxyPort port, ControlWire wire) {
+  private static Behavior<Void> guardian(ProxyConfig config, ProxyPort port, ControlTransport wire) {
     return Behaviors.setup(
         context -> {
           context.getSystem().getWhenTerminated().thenRun(wire::close);

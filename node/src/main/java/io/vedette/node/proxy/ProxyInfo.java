@@ -1,13 +1,13 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.machine.SystemName;
-import io.vedette.node.proxy.client.Call;
+import io.vedette.node.machine.OsName;
+import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.protocol.RedisVersion;
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.resp.CommandText;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,10 +26,10 @@ final class ProxyInfo {
   private static final byte[] INFO = {'I', 'N', 'F', 'O'};
 
   private final ProxyCore core;
-  private final ProxyFacts facts;
+  private final ProxyProcessInfo facts;
   private final Scatter scatter;
 
-  ProxyInfo(ProxyCore core, ProxyFacts facts) {
+  ProxyInfo(ProxyCore core, ProxyProcessInfo facts) {
     this.core = core;
     this.facts = facts;
     this.scatter = new Scatter(core);
@@ -40,7 +40,7 @@ final class ProxyInfo {
    * clients, connections and the process the proxy tells its own. Who asks for nothing but that is
    * answered whatever the shards do.
    */
-  void info(Call call) {
+  void info(LocalCall call) {
     Set<String> wanted = new HashSet<>();
     byte[][] request = new byte[call.arguments()][];
     request[0] = INFO;
@@ -72,7 +72,7 @@ final class ProxyInfo {
         fields.put("redis_git_sha1", "00000000");
         fields.put("redis_git_dirty", 0);
         fields.put("redis_mode", "standalone");
-        fields.put("os", SystemName.text());
+        fields.put("os", OsName.text());
         fields.put("vedette_role", "proxy");
         fields.put("vedette_name", config.name());
         fields.put("vedette_database", config.database());
@@ -106,7 +106,7 @@ final class ProxyInfo {
         fields.put("instantaneous_ops_per_sec", facts.commands().perSecond());
         fields.put("rejected_connections", facts.rejected().sum());
         fields.put("proxy_parked_bytes", core.parking().bytes());
-        AccessLog refusals = facts.clients().refusals();
+        DenialLog refusals = facts.clients().refusals();
         fields.put("acl_access_denied_auth", refusals.total("auth"));
         fields.put("acl_access_denied_cmd", refusals.total("command"));
         fields.put("acl_access_denied_key", refusals.total("key"));

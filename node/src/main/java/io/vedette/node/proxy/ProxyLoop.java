@@ -6,23 +6,23 @@ import io.netty.util.concurrent.Promise;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.LaneProbe;
-import io.vedette.node.proxy.lane.Parking;
-import io.vedette.node.proxy.lane.ShardHandshake;
-import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.UpstreamHeartbeat;
+import io.vedette.node.proxy.lane.FailoverBufferLimit;
+import io.vedette.node.proxy.lane.UpstreamHandshake;
+import io.vedette.node.proxy.lane.UpstreamSocket;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.command.CommandTable;
-import io.vedette.protocol.process.Recurring;
+import io.vedette.protocol.process.PeriodicTask;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.SocketPassage;
+import io.vedette.protocol.transport.SocketHandoffChannel;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.trunk.Dialer;
-import io.vedette.protocol.transport.trunk.Doors;
-import io.vedette.protocol.wire.AnySentinel;
-import io.vedette.protocol.wire.ControlWire;
-import io.vedette.protocol.wire.Exchange;
+import io.vedette.protocol.transport.trunk.MuxPorts;
+import io.vedette.protocol.wire.SentinelClient;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.protocol.wire.SettingsReplication;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -53,9 +53,9 @@ final class ProxyLoop implements ProxyCore.Shell {
   private final ProxyCore core;
   private final CommandRouter router;
   private final ProxyUsers users;
-  private final ShardHandshake handshake;
+  private final UpstreamHandshake handshake;
   private final ClientRegistry registry;
-  private final ProxyFacts facts;
+  private final ProxyProcessInfo facts;
   private final RequestParser parser = new RequestParser();
   private final Set<ProxyConnection> clients = new HashSet<>();
   private List<ProxyConnection> touched = new ArrayList<>();
@@ -65,8 +65,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   private CommandBatch batch = new CommandBatch().sharesLongValues();
 
   private final Runnable flushTask = this::flush;
-  private final Runnable tickTask = new Recurring("proxy timer", this::tick);
-  private final Runnable probe = new Recurring("upstream connection probe", this::probe);
+  private final Runnable tickTask = new PeriodicTask("proxy timer", this::tick);
+  private final Runnable probe = new PeriodicTask("upstream connection probe", this::probe);
   private long probeAgainMs;
   private volatile boolean hasClients;
 
@@ -81,8 +81,8 @@ final class ProxyLoop implements ProxyCore.Shell {
       Transport transport,
       EventLoop loop,
       ProxyConfig config,
-      ProxyFacts facts,
-      ShardHandshake handshake) {
+      ProxyProcessInfo facts,
+      UpstreamHandshake handshake) {
     this.dialer = new Dialer(transport, loop);
     this.loop = loop;
     this.handshake = handshake;
@@ -92,11 +92,11 @@ final class ProxyLoop implements ProxyCore.Shell {
     LocalCommands local = new LocalCommands(core, facts, loop);
     this.users = local.users();
     this.router = new CommandRouter(core, CommandTable.standard(), local);
-    probeIn(LaneProbe.AFTER_MS);
+    probeIn(UpstreamHeartbeat.AFTER_MS);
   }
 
-  private static Parking parking(ProxyConfig config) {
-    return new Parking(config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
+  private static FailoverBufferLimit parking(ProxyConfig config) {
+    return new FailoverBufferLimit(config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
   }
 
   ProxyCore core() {
@@ -112,12 +112,12 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /** See {@link ProxyPort#join}. From any thread. */
-  void join(ControlWire database) {
+  void join(ControlTransport database) {
     facts.settings().tellDatabaseBy(database.settings()::say);
     facts
         .settings()
-        .askSentinelsBy(new AnySentinel(database.questions(), facts.config().sentinels())::ask);
-    Exchange exchange = database.users();
+        .askSentinelsBy(new SentinelClient(database.questions(), facts.config().sentinels())::ask);
+    SettingsReplication exchange = database.users();
     loop.execute(() -> users.tell(exchange::say));
     exchange.follow(
         loop,
@@ -136,11 +136,11 @@ final class ProxyLoop implements ProxyCore.Shell {
     return registry;
   }
 
-  ProxyFacts facts() {
+  ProxyProcessInfo facts() {
     return facts;
   }
 
-  ShardHandshake handshake() {
+  UpstreamHandshake handshake() {
     return handshake;
   }
 
@@ -274,7 +274,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public Runnable after(long delayMs, Runnable task) {
-    Runnable guarded = new Recurring("delayed proxy task", task);
+    Runnable guarded = new PeriodicTask("delayed proxy task", task);
     Future<?> later =
         loop.schedule(
             () -> {
@@ -327,20 +327,20 @@ final class ProxyLoop implements ProxyCore.Shell {
    * @param way to the process that takes over; null if there is none
    * @return done when none is left
    */
-  Future<Void> letClientsGo(long idleOverMs, SocketPassage way) {
+  Future<Void> letClientsGo(long idleOverMs, SocketHandoffChannel way) {
     Promise<Void> gone = loop.newPromise();
     loop.execute(
         () -> {
           clock();
           long idleAtATime = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
-          letClientsGo(new ClientFarewell(idleAtATime, way, core.nowMs()), gone);
+          letClientsGo(new HandoffSender(idleAtATime, way, core.nowMs()), gone);
         });
     return gone;
   }
 
-  private void letClientsGo(ClientFarewell farewell, Promise<Void> gone) {
+  private void letClientsGo(HandoffSender farewell, Promise<Void> gone) {
     clock();
-    new Recurring("client connection handoff", () -> farewell.tick(clients, core.nowMs())).run();
+    new PeriodicTask("client connection handoff", () -> farewell.tick(clients, core.nowMs())).run();
     if (clients.isEmpty()) {
       gone.trySuccess(null);
     } else {
@@ -382,11 +382,11 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   @Override
-  public ShardSocket connect(SocketOwner lane) {
+  public UpstreamSocket connect(SocketOwner lane) {
     // With fewer shards no node has reason to say yes.
     boolean mayShare =
-        lane.sharesSockets() && core.routing().topology().shards().size() >= Doors.FEWEST_COPIES;
-    ShardConnection connection = new ShardConnection(this, lane);
+        lane.sharesSockets() && core.routing().topology().shards().size() >= MuxPorts.FEWEST_COPIES;
+    UpstreamChannelHandler connection = new UpstreamChannelHandler(this, lane);
     connection.dial(dialer, mayShare ? handshake.trunkLogin() : Optional.empty());
     return connection;
   }

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.metrics.FamilyTimes;
+import io.vedette.node.metrics.FamilyLatencies;
 import io.vedette.protocol.metrics.MetricSet;
 import io.vedette.protocol.topology.Topology;
 
@@ -15,7 +15,7 @@ final class ProxyMetrics {
    * @param times of all event loops
    */
   static void tell(
-      MetricSet out, ProxyFacts facts, Topology topology, long parkedBytes, FamilyTimes times) {
+      MetricSet out, ProxyProcessInfo facts, Topology topology, long parkedBytes, FamilyLatencies times) {
     out.gauge(
         "vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
     out.gauge(

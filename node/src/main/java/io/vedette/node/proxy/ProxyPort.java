@@ -10,21 +10,21 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.vedette.node.metrics.FamilyTimes;
-import io.vedette.node.proxy.client.Belongings;
+import io.vedette.node.metrics.FamilyLatencies;
+import io.vedette.node.proxy.client.SessionSnapshot;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.ShardHandshake;
+import io.vedette.node.proxy.lane.UpstreamHandshake;
 import io.vedette.protocol.metrics.MetricSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.SharedPort;
-import io.vedette.protocol.transport.SocketPassage;
+import io.vedette.protocol.transport.SocketHandoffChannel;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.wire.ControlWire;
+import io.vedette.protocol.wire.ControlTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ public final class ProxyPort implements AutoCloseable {
   private volatile Topology topology = Topology.none();
 
   /** Set before anybody else knows of the port. */
-  private ProxyFacts facts;
+  private ProxyProcessInfo facts;
 
   private ProxyPort(ProxyConfig config) {
     this.config = config;
@@ -99,7 +99,7 @@ public final class ProxyPort implements AutoCloseable {
   private void createLoops(Map<String, String> settings, String runId, boolean toVedette) {
     ClientRegistry clients = new ClientRegistry(config.maxClients());
     facts =
-        new ProxyFacts(
+        new ProxyProcessInfo(
             config,
             clients,
             runId,
@@ -108,9 +108,9 @@ public final class ProxyPort implements AutoCloseable {
             System.currentTimeMillis() * 1000,
             new ProxySettings(config, settings, clients),
             new LongAdder(),
-            new CommandCount(),
+            new CommandCounter(),
             this::port);
-    ShardHandshake handshake = new ShardHandshake(config.name(), config.masterAuth(), toVedette);
+    UpstreamHandshake handshake = new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
       loops.put(loop, new ProxyLoop(transport, loop, config, facts, handshake));
@@ -174,7 +174,7 @@ public final class ProxyPort implements AutoCloseable {
             });
   }
 
-  private ProxyConnection connection(Channel client, Belongings brought) {
+  private ProxyConnection connection(Channel client, SessionSnapshot brought) {
     // A client that left, or closed its half, is read to the end all the same.
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
@@ -182,10 +182,10 @@ public final class ProxyPort implements AutoCloseable {
     return new ProxyConnection(loops.get(client.eventLoop()), brought);
   }
 
-  /** Goes on with a connection that another process has {@linkplain ClientFarewell given away}. */
-  void adopt(SocketPassage.Arrival arrival) throws IOException {
+  /** Goes on with a connection that another process has {@linkplain HandoffSender given away}. */
+  void adopt(SocketHandoffChannel.Arrival arrival) throws IOException {
     Channel client = transport.adopt(arrival.descriptor());
-    Belongings brought = Belongings.of(arrival.about());
+    SessionSnapshot brought = SessionSnapshot.of(arrival.about());
     client
         .pipeline()
         .addLast(
@@ -266,7 +266,7 @@ public final class ProxyPort implements AutoCloseable {
   /** Adds the proxy's figures, and completes when that is done. From any thread. */
   public CompletableFuture<MetricSet> tell(MetricSet out) {
     LongAdder parked = new LongAdder();
-    FamilyTimes times = new FamilyTimes();
+    FamilyLatencies times = new FamilyLatencies();
     return CompletableFuture.allOf(
             loops.entrySet().stream()
                 .map(
@@ -289,7 +289,7 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /** Has the clients be those users that all processes know, and change settings for them all. */
-  public void join(ControlWire database) {
+  public void join(ControlTransport database) {
     loops.values().forEach(loop -> loop.join(database));
   }
 
@@ -307,7 +307,7 @@ public final class ProxyPort implements AutoCloseable {
     String door = successorsDoor;
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     if (!door.isEmpty()) {
-      try (SocketPassage way = SocketPassage.to(Path.of(door))) {
+      try (SocketHandoffChannel way = SocketHandoffChannel.to(Path.of(door))) {
         close(FAREWELL_MS, IDLE_OVER_MS, way);
         return;
       } catch (IOException e) {
@@ -319,7 +319,7 @@ public final class ProxyPort implements AutoCloseable {
     close(FAREWELL_MS, IDLE_OVER_MS, null);
   }
 
-  private void close(long lastAnswersMs, long idleOverMs, SocketPassage way) {
+  private void close(long lastAnswersMs, long idleOverMs, SocketHandoffChannel way) {
     isEnding = true;
     channels.forEach(channel -> channel.close().awaitUninterruptibly());
     long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(lastAnswersMs);

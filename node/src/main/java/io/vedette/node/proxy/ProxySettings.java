@@ -51,7 +51,7 @@ final class ProxySettings {
     sentinel = way;
   }
 
-  /** Asks any sentinel, see {@link io.vedette.protocol.wire.AnySentinel#ask}. */
+  /** Asks any sentinel, see {@link io.vedette.protocol.wire.SentinelClient#ask}. */
   CompletableFuture<String> askSentinel(String subject, String text) {
     return sentinel.apply(subject, text);
   }

@@ -4,12 +4,12 @@ import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.protocol.access.Denial;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.login.AccessGuard;
-import io.vedette.protocol.login.AclAnswers;
+import io.vedette.protocol.login.AclReplies;
 import io.vedette.protocol.login.Authenticator;
 import io.vedette.protocol.login.Login;
 import io.vedette.protocol.resp.CommandBatch;
@@ -27,7 +27,7 @@ final class ProxyUsers {
   private final Users users = new Users();
   private final Authenticator authenticator;
   private final AccessGuard access;
-  private final SharedAccounts shared;
+  private final UserReplication shared;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
   /** Knows the cluster's other processes, and of users the one called {@code default}. */
@@ -36,7 +36,7 @@ final class ProxyUsers {
     authenticator.password(config.requirePass());
     authenticator.admit(config.members());
     this.access = new AccessGuard(clients.refusals(), core::nowMs, () -> core.wallMicros() / 1000);
-    this.shared = new SharedAccounts(users, (name, rules) -> outlet.accept(name, rules));
+    this.shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
   /** Who they are. */
@@ -50,8 +50,8 @@ final class ProxyUsers {
   }
 
   /** Answers ACL. */
-  AclAnswers acl() {
-    return new AclAnswers(users, access, spec -> !spec.isInternal(), shared::changed);
+  AclReplies acl() {
+    return new AclReplies(users, access, spec -> !spec.isInternal(), shared::changed);
   }
 
   /** Tells of changes that are made here. */

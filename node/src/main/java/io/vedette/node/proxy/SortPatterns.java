@@ -1,7 +1,7 @@
 package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.client.CommandErrors;
-import io.vedette.node.proxy.client.Routing;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.protocol.resp.CommandBatch;
 
 /**
@@ -16,7 +16,7 @@ final class SortPatterns {
   private SortPatterns() {}
 
   /** Why a SORT cannot be answered, or null; malformed ones are the shard's to refuse. */
-  static String refusal(Routing routing, CommandBatch batch, int command) {
+  static String refusal(SlotRouting routing, CommandBatch batch, int command) {
     int count = batch.argumentCount(command);
     if (routing.shards() <= 1) {
       return null;
@@ -50,7 +50,7 @@ final class SortPatterns {
   }
 
   /** Whether a pattern names no keys, or such of the sorted key's shard. */
-  private static boolean isHere(Routing routing, CommandBatch batch, int command, int argument) {
+  private static boolean isHere(SlotRouting routing, CommandBatch batch, int command, int argument) {
     byte[] bytes = batch.bytes();
     int from = batch.offset(command, argument);
     int star = indexOf(bytes, from, from + batch.length(command, argument), '*');

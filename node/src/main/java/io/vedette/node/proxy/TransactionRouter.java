@@ -4,10 +4,10 @@ import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.ProxyTransaction;
-import io.vedette.node.proxy.client.Routing;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.lane.KeptRequest;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.BufferedRequest;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
@@ -28,14 +28,14 @@ final class TransactionRouter {
   private final RouteTable routes;
   private final Scatter scatter;
   private final LocalCommands local;
-  private final ScriptSpread scripts;
+  private final ScriptBroadcast scripts;
 
   TransactionRouter(
       ProxyCore core,
       RouteTable routes,
       Scatter scatter,
       LocalCommands local,
-      ScriptSpread scripts) {
+      ScriptBroadcast scripts) {
     this.core = core;
     this.routes = routes;
     this.scatter = scatter;
@@ -140,7 +140,7 @@ final class TransactionRouter {
         !spec.keySpecs().isEmpty()
             && (!spec.has(CommandFlag.NO_MANDATORY_KEYS)
                 || spec.keysIn(batch, command, 0).length > 0);
-    int shard = hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : Routing.ANY_SHARD;
+    int shard = hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
     boolean isJudgedThere =
         spec.runsScript() || route == Route.SORT && SortPatterns.areIn(batch, command);
     CommandBatch judged = isJudgedThere ? ProxyUsers.judged(session.info(), batch, command) : null;
@@ -162,7 +162,7 @@ final class TransactionRouter {
     // The batch is reused for the client's next read, so the command is copied.
     byte[] request = core.request(batch, command).toByteArray();
     session.transaction.defer(
-        () -> runDeferred(session, KeptRequest.parse(request, 0, request.length, -1), spec),
+        () -> runDeferred(session, BufferedRequest.parse(request, 0, request.length, -1), spec),
         request.length);
   }
 

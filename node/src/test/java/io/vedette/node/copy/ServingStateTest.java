@@ -3,7 +3,7 @@ package io.vedette.node.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.SlotGuard;
@@ -11,28 +11,28 @@ import io.vedette.node.part.aof.AofContext;
 import io.vedette.node.part.aof.AofDisk;
 import io.vedette.node.part.aof.AofListener;
 import io.vedette.node.part.aof.AofSettings;
-import io.vedette.node.part.aof.AppendOnly;
+import io.vedette.node.part.aof.AppendOnlyFile;
 import io.vedette.node.part.aof.BaseSnapshots;
 import io.vedette.node.part.control.ClusteredReplication;
-import io.vedette.node.part.control.CopyControl;
+import io.vedette.node.part.control.CopyRoleController;
 import io.vedette.node.part.debug.Reload;
 import io.vedette.node.part.recovery.LoadEvent;
-import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.recovery.LoadingState;
 import io.vedette.node.part.shutdown.CopyShutdown;
 import io.vedette.node.part.snapshot.FileSnapshots;
 import io.vedette.node.part.snapshot.SaveSettings;
-import io.vedette.node.part.snapshot.Saves;
+import io.vedette.node.part.snapshot.RdbSaver;
 import io.vedette.node.part.snapshot.SnapshotPorts;
 import io.vedette.node.part.snapshot.SnapshotSettings;
-import io.vedette.protocol.lease.StandIn;
+import io.vedette.protocol.lease.HeartbeatResponder;
 import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.Seal;
+import io.vedette.protocol.message.Fence;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,16 +40,16 @@ import org.junit.jupiter.api.Test;
 
 class ServingStateTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
-  private final Loading loading = new Loading(request -> {});
-  private final CopyControl control =
-      new CopyControl(
+  private final LoadingState loading = new LoadingState(request -> {});
+  private final CopyRoleController control =
+      new CopyRoleController(
           new Endpoint("h1", 7000),
           "shard-0",
           "node-1",
           1,
           "r".repeat(40),
           3,
-          new StandIn(),
+          new HeartbeatResponder(),
           new ClusteredReplication(rig.replication, ShardClock.SYSTEM));
   private final ServingState state = state();
 
@@ -57,13 +57,13 @@ class ServingStateTest {
     FileSnapshots snapshots =
         new FileSnapshots(
             rig.snapshots, nothing(SnapshotPorts.class), () -> SnapshotSettings.DEFAULT, () -> 0);
-    Saves saves =
-        new Saves(
+    RdbSaver saves =
+        new RdbSaver(
             snapshots,
             new SaveSettings(),
-            new Saves.Copy(rig.replication::identity, () -> 0, () -> 0, () -> 0, text -> {}));
-    AppendOnly aof =
-        new AppendOnly(
+            new RdbSaver.Copy(rig.replication::identity, () -> 0, () -> 0, () -> 0, text -> {}));
+    AppendOnlyFile aof =
+        new AppendOnlyFile(
             new AofSettings(Path.of("appendonlydir"), "appendonly.aof"),
             rig.log,
             nothing(AofContext.class),
@@ -123,14 +123,14 @@ class ServingStateTest {
     CopyLocation self =
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));
-    control.onTopology(new Topology(new Version(5, 1), List.of(shard)), 0);
+    control.onTopology(new Topology(new TopologyVersion(5, 1), List.of(shard)), 0);
     assertThat(state.keepsExpired()).as("no lease yet").isTrue();
     control.onHealthCheck(
         new HealthCheck(new Endpoint("s1", 9000), "shard-0", 1, 5, nowMs(), 60_000), nowMs());
     control.onHealthCheck(
         new HealthCheck(new Endpoint("s2", 9000), "shard-0", 1, 5, nowMs(), 60_000), nowMs());
     assertThat(state.keepsExpired()).isFalse();
-    control.onSeal(new Seal(new Endpoint("s1", 9000), "shard-0", 7, true));
+    control.onSeal(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
     assertThat(state.keepsExpired()).as("handing over").isTrue();
   }
 
@@ -139,8 +139,8 @@ class ServingStateTest {
     CopyLocation self =
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));
-    control.onTopology(new Topology(new Version(5, 1), List.of(shard)), 0);
-    control.onSeal(new Seal(new Endpoint("s1", 9000), "shard-0", 7, true));
+    control.onTopology(new Topology(new TopologyVersion(5, 1), List.of(shard)), 0);
+    control.onSeal(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
     assertThat(state.awaitsSuccessor()).as("others are refused").isFalse();
     rig.slots = guide();
     assertThat(state.awaitsSuccessor()).isTrue();
@@ -149,7 +149,7 @@ class ServingStateTest {
     rig.nowMs += 200;
     assertThat(state.awaitsSuccessor()).isFalse();
     control.onTopology(
-        new Topology(new Version(7, 1), List.of(shard.withMaster("node-1", 1, 7))), 0);
+        new Topology(new TopologyVersion(7, 1), List.of(shard.withMaster("node-1", 1, 7))), 0);
     assertThat(state.awaitsSuccessor()).isFalse();
   }
 
@@ -172,9 +172,9 @@ class ServingStateTest {
     return rig.nowMs;
   }
 
-  private static final class Nobody implements Loading.Listener {
+  private static final class Nobody implements LoadingState.Listener {
     @Override
-    public void loaded(Recovered recovered) {
+    public void loaded(RecoveredState recovered) {
       throw new AssertionError("nothing was loaded");
     }
 

@@ -7,7 +7,7 @@ import io.vedette.node.log.ReaderLimit;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.login.AuthRateLimiter;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ class ClientsTest {
   private static final String ELSEWHERE = "10.1.2.3:5000";
 
   private final ClientPolicy policy = new ClientPolicy();
-  private final Authenticator authenticator = new Authenticator(new Users(), new GuessLimit());
+  private final Authenticator authenticator = new Authenticator(new Users(), new AuthRateLimiter());
   private final CopyStats stats = new CopyStats(CommandTable.standard());
   private final Clients clients = new Clients(policy, authenticator, stats);
   private long nextId;
@@ -28,7 +28,7 @@ class ClientsTest {
   void turnsAwayWhoIsOneTooMany() {
     policy.maxClients = 1;
     assertThat(connect(HERE).sent).isEmpty();
-    Peer second = connect(HERE);
+    TestPeer second = connect(HERE);
     assertThat(second.sent).isEqualTo("-ERR max number of clients reached\r\n");
     assertThat(second.closed).isTrue();
     assertThat(second.client.session().closeAfterReply()).isTrue();
@@ -51,12 +51,12 @@ class ClientsTest {
 
   @Test
   void closesIdleClientsOnceATimeoutIsSet() {
-    Peer idle = connect(HERE);
-    Peer replica = connect(HERE);
+    TestPeer idle = connect(HERE);
+    TestPeer replica = connect(HERE);
     replica.client.session().kind(ClientKind.REPLICA);
-    Peer monitor = connect(HERE);
+    TestPeer monitor = connect(HERE);
     monitor.client.session().monitors(true);
-    Peer blocked = connect(HERE);
+    TestPeer blocked = connect(HERE);
     clients.block(blocked.client.session());
     clients.closeIdleAndSlow(1_000_000);
     assertThat(idle.aborted).isFalse();
@@ -74,8 +74,8 @@ class ClientsTest {
   void whoIsKilledIsGoneBeforeTheConnectionIs() {
     List<Session> left = new ArrayList<>();
     clients.onLeave(left::add);
-    Peer killed = connect(HERE);
-    Peer other = connect(HERE);
+    TestPeer killed = connect(HERE);
+    TestPeer other = connect(HERE);
     clients.kill(killed.client.session());
     assertThat(killed.aborted).isTrue();
     assertThat(killed.client.isGone()).isTrue();
@@ -90,11 +90,11 @@ class ClientsTest {
   void closesWhoLeavesTooManyRepliesUntaken() {
     ReaderLimit limit = new ReaderLimit(1000, 100, 5000);
     policy.outputLimits = new OutputLimits(limit, ReaderLimit.REPLICA, limit);
-    Peer hard = connect(HERE);
+    TestPeer hard = connect(HERE);
     hard.untaken = 1001;
     clients.closeIfTooSlow(hard.client, 0);
     assertThat(hard.aborted).isTrue();
-    Peer soft = connect(HERE);
+    TestPeer soft = connect(HERE);
     soft.untaken = 500;
     clients.closeIdleAndSlow(0);
     clients.closeIdleAndSlow(5000);
@@ -103,8 +103,8 @@ class ClientsTest {
     assertThat(soft.aborted).isTrue();
   }
 
-  private Peer connect(String address) {
-    Peer peer = new Peer(++nextId, address);
+  private TestPeer connect(String address) {
+    TestPeer peer = new TestPeer(++nextId, address);
     clients.connected(peer.client);
     return peer;
   }

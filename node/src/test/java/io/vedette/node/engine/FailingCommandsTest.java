@@ -45,9 +45,9 @@ class FailingCommandsTest {
   @Test
   void aWriteThatFailsHalfwayIsForNobodyToBuildOn() {
     rig.commands.after("set", FailingCommandsTest::fail);
-    assertThatThrownBy(() -> client.send("SET k v")).isInstanceOf(HalfDoneError.class);
+    assertThatThrownBy(() -> client.send("SET k v")).isInstanceOf(PartialWriteError.class);
     assertThatThrownBy(() -> other.sendRaw("MULTI\r\nSET k v\r\nEXEC\r\n"))
-        .isInstanceOf(HalfDoneError.class);
+        .isInstanceOf(PartialWriteError.class);
   }
 
   @Test

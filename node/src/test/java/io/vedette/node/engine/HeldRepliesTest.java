@@ -16,8 +16,8 @@ class HeldRepliesTest {
 
   @Test
   void oneFsyncReleasesAllThatItCovers() {
-    Peer first = new Peer(1, "here");
-    Peer second = new Peer(2, "here");
+    TestPeer first = new TestPeer(1, "here");
+    TestPeer second = new TestPeer(2, "here");
     hold(first, "a", 10);
     hold(second, "b", 20);
     hold(first, "c", 30);
@@ -33,7 +33,7 @@ class HeldRepliesTest {
 
   @Test
   void whatComesAfterAHeldReplyWaitsBehindIt() {
-    Peer peer = new Peer(1, "here");
+    TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
     send(peer, "read");
     hold(peer, "b", 20);
@@ -49,13 +49,13 @@ class HeldRepliesTest {
 
   @Test
   void nobodyHearsOfWhatWasLost() {
-    Peer peer = new Peer(1, "here");
+    TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
     held.drop();
     held.durable(10);
     assertThat(peer.sent).isEmpty();
     assertThat(peer.aborted).isTrue();
-    Peer leaseless = new Peer(2, "here");
+    TestPeer leaseless = new TestPeer(2, "here");
     hold(leaseless, "a", 20);
     mayAcknowledge = false;
     held.durable(20);
@@ -66,7 +66,7 @@ class HeldRepliesTest {
   @Test
   void whatIsPushedWaitsForTheWriteBehindItUnlessNobodyWaitsAnyMore() {
     held.confirmedBy(new ByReplicas());
-    Peer peer = new Peer(1, "here");
+    TestPeer peer = new TestPeer(1, "here");
     byte[] message = {'m'};
     held.holdPush(peer.client, message, 0, 1);
     held.confirmed(ConfirmPolicy.REPLICA, Long.MAX_VALUE);
@@ -84,8 +84,8 @@ class HeldRepliesTest {
   @Test
   void nobodyWaitsForWhatOthersNeed() {
     held.confirmedBy(new ByReplicas());
-    Peer strict = new Peer(1, "here");
-    Peer peer = new Peer(2, "here");
+    TestPeer strict = new TestPeer(1, "here");
+    TestPeer peer = new TestPeer(2, "here");
     hold(strict, "a", 10, ConfirmPolicy.MAJORITY);
     hold(peer, "b", 20, ConfirmPolicy.REPLICA);
     hold(strict, "c", 30, ConfirmPolicy.REPLICA);
@@ -100,8 +100,8 @@ class HeldRepliesTest {
   @Test
   void whoWaitsForAnotherPolicyNowWaitsAnew() {
     held.confirmedBy(new ByReplicas());
-    Peer moved = new Peer(1, "here");
-    Peer left = new Peer(2, "here");
+    TestPeer moved = new TestPeer(1, "here");
+    TestPeer left = new TestPeer(2, "here");
     hold(moved, "a", 10, ConfirmPolicy.MAJORITY);
     hold(left, "b", 10, ConfirmPolicy.MAJORITY);
     held.pass(100);
@@ -116,7 +116,7 @@ class HeldRepliesTest {
 
   @Test
   void aClientWithMuchHeldWaits() {
-    Peer peer = new Peer(1, "here");
+    TestPeer peer = new TestPeer(1, "here");
     byte[] large = new byte[(int) OrderedSocket.MAX_HELD_BYTES];
     held.hold(peer.client, large, large.length, 10, true, ConfirmPolicy.NO);
     assertThat(peer.client.session().socket().isWritable()).isFalse();
@@ -127,7 +127,7 @@ class HeldRepliesTest {
     assertThat(peer.client.session().socket().hasRoom()).isTrue();
   }
 
-  private void hold(Peer peer, String text, long offset) {
+  private void hold(TestPeer peer, String text, long offset) {
     held.hold(
         peer.client,
         text.getBytes(StandardCharsets.US_ASCII),
@@ -137,7 +137,7 @@ class HeldRepliesTest {
         ConfirmPolicy.NO);
   }
 
-  private void hold(Peer peer, String text, long offset, ConfirmPolicy policy) {
+  private void hold(TestPeer peer, String text, long offset, ConfirmPolicy policy) {
     held.hold(
         peer.client,
         text.getBytes(StandardCharsets.US_ASCII),
@@ -148,7 +148,7 @@ class HeldRepliesTest {
   }
 
   /** Whatever is pushed is to be at a replica. */
-  private static final class ByReplicas implements Confirmation {
+  private static final class ByReplicas implements WriteConfirmation {
     @Override
     public boolean isOn() {
       return true;
@@ -180,7 +180,7 @@ class HeldRepliesTest {
     }
   }
 
-  private static void send(Peer peer, String text) {
+  private static void send(TestPeer peer, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     peer.client.session().socket().send(bytes, 0, bytes.length);
   }

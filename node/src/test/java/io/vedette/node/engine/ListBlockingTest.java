@@ -2,7 +2,7 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.store.command.Interruption;
+import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
@@ -209,7 +209,7 @@ class ListBlockingTest {
     assertThat(first.send("RPUSH x v")).isEqualTo(":1 >3 $4 wait :10 $1 v");
     proxy.nextMayWait(12);
     first.send("BLPOP x 0");
-    Interruption waiting = rig.blocking.proxied().interruption(first.client.session(), 12);
+    ClientUnblocker waiting = rig.blocking.proxied().interruption(first.client.session(), 12);
     waiting.end(true);
     assertThat(first.take())
         .isEqualTo(">3 $4 wait :12 -UNBLOCKED client unblocked via CLIENT UNBLOCK");

@@ -4,38 +4,38 @@ import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.blocking.BlockedClients;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.figures.CopyStats;
-import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.figures.ProcessInfo;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.node.part.access.AccessPart;
-import io.vedette.node.part.client.ClientPart;
-import io.vedette.node.part.confirm.ConfirmPart;
-import io.vedette.node.part.keyspace.KeyspacePart;
+import io.vedette.node.part.access.AccessSubsystem;
+import io.vedette.node.part.client.ClientSubsystem;
+import io.vedette.node.part.confirm.ConfirmSubsystem;
+import io.vedette.node.part.keyspace.KeyspaceSubsystem;
 import io.vedette.node.part.memory.MemoryLimit;
-import io.vedette.node.part.memory.MemoryPart;
-import io.vedette.node.part.observe.Observation;
-import io.vedette.node.part.observe.ObservePart;
-import io.vedette.node.part.observe.ObserveSettings;
+import io.vedette.node.part.memory.MemorySubsystem;
+import io.vedette.node.part.observe.CommandRecorder;
+import io.vedette.node.part.observe.DiagnosticsSubsystem;
+import io.vedette.node.part.observe.DiagnosticsSettings;
 import io.vedette.node.part.pubsub.PubSub;
-import io.vedette.node.part.pubsub.PubSubPart;
+import io.vedette.node.part.pubsub.PubSubSubsystem;
 import io.vedette.node.part.replication.ReplicaOutput;
 import io.vedette.node.part.replication.Replication;
-import io.vedette.node.part.replication.ReplicationPart;
+import io.vedette.node.part.replication.ReplicationSubsystem;
 import io.vedette.node.part.replication.ReplicationPort;
-import io.vedette.node.part.script.ScriptPart;
+import io.vedette.node.part.script.ScriptSubsystem;
 import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.node.part.tracking.Tracking;
-import io.vedette.node.part.tracking.TrackingPart;
+import io.vedette.node.part.tracking.CacheInvalidation;
+import io.vedette.node.part.tracking.TrackingSubsystem;
 import io.vedette.node.part.transaction.KeyIsolation;
 import io.vedette.node.part.transaction.PeerConnector;
-import io.vedette.node.part.transaction.TransactionPart;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.node.part.transaction.TransactionSubsystem;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.login.AuthRateLimiter;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -43,7 +43,7 @@ import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Commands;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
@@ -73,7 +73,7 @@ public final class ShardRig {
   public final SlotGuard slotGuard = guard();
 
   /** The process statistics that MEMORY reports. */
-  public ProcessFacts process;
+  public ProcessInfo process;
 
   /** What replication had its port do: method and arguments. */
   public final List<String> asked = new ArrayList<>();
@@ -82,37 +82,37 @@ public final class ShardRig {
   public final Keyspace keyspace = new Keyspace(16, new Random(7), (database, key) -> {});
 
   /** The copy itself, without files and without a role. */
-  public final Copy copy;
+  public final ShardCopyContext copy;
 
   public final HeldReplies held;
-  public final Authenticator authenticator = new Authenticator(new Users(), new GuessLimit());
+  public final Authenticator authenticator = new Authenticator(new Users(), new AuthRateLimiter());
   public final Commands commands;
   public final CopyStats stats;
   public final ClientPolicy policy;
   public final Clients clients;
-  public final Server server;
+  public final ServerContext server;
   public final PubSub pubSub;
-  public final Tracking tracking;
+  public final CacheInvalidation tracking;
   public final KeyspaceEvents events;
-  public final Observation observation;
-  public final ObserveSettings observe;
+  public final CommandRecorder observation;
+  public final DiagnosticsSettings observe;
   public final Replication replication;
   public final ReplicationLog log;
-  public final BlockedServing blocking;
+  public final BlockedClientHandler blocking;
   public final MemoryLimit memory;
   public final KeyspaceSnapshots snapshots;
-  public final ConfirmPart confirm;
-  public final CommandCalls calls;
+  public final ConfirmSubsystem confirm;
+  public final CommandInvoker calls;
   private final List<RigTimer> timers = new ArrayList<>();
-  private final List<Client> resumed = new ArrayList<>();
+  private final List<ClientInputQueue> resumed = new ArrayList<>();
   private boolean running;
   private final ShardCore core;
-  private final ScriptTurn turn;
-  private final MemoryPart memoryPart;
+  private final ScriptScheduler turn;
+  private final MemorySubsystem memoryPart;
   private long nextId;
 
   /** Null unless the shard takes part in cross-shard transactions. */
-  public final TransactionPart transactions;
+  public final TransactionSubsystem transactions;
 
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
@@ -125,7 +125,7 @@ public final class ShardRig {
     config.put(DebugAccess.ENABLE_DEBUG_COMMAND, debugAccess);
     config.put(LoginDirectives.MAXCLIENTS, 3);
     copy =
-        new Copy(
+        new ShardCopyContext(
             new CopySettings(config, Runnable::run),
             new RigClock(),
             new Random(shard == null ? 3 : shard.hashCode()),
@@ -148,49 +148,49 @@ public final class ShardRig {
     server = copy.server();
     events = copy.events();
 
-    CopyPlace place = new CopyPlace(Path.of(""), 0, false);
+    CopyDescriptor place = new CopyDescriptor(Path.of(""), 0, false);
     PortSettings port = new PortSettings();
-    SharedAccounts accounts = new SharedAccounts(authenticator.users(), (name, rules) -> {});
-    new KeyspacePart(copy);
-    AccessGuard access = new AccessPart(copy, port, accounts, () -> slotGuard).guard();
-    ClientPause pause = new ClientPart(copy, port, this::blockedClients).pause();
-    observation = new ObservePart(copy).observation();
+    UserReplication accounts = new UserReplication(authenticator.users(), (name, rules) -> {});
+    new KeyspaceSubsystem(copy);
+    AccessGuard access = new AccessSubsystem(copy, port, accounts, () -> slotGuard).guard();
+    ClientPause pause = new ClientSubsystem(copy, port, this::blockedClients).pause();
+    observation = new DiagnosticsSubsystem(copy).observation();
     observe = observation.settings();
-    confirm = new ConfirmPart(copy);
-    ReplicationPart replicationPart =
-        new ReplicationPart(copy, place, observation, null, Optional.of(port()));
+    confirm = new ConfirmSubsystem(copy);
+    ReplicationSubsystem replicationPart =
+        new ReplicationSubsystem(copy, place, observation, null, Optional.of(port()));
     replication = replicationPart.replication();
     snapshots = replicationPart.snapshots();
     log = replication.log();
     memoryPart =
-        new MemoryPart(
+        new MemorySubsystem(
             copy,
-            MemoryPart.ofGuest(),
+            MemorySubsystem.ofGuest(),
             process(),
             replication,
             Durability.NONE,
             this::isScriptPaused);
     memory = memoryPart.limit();
-    pubSub = new PubSubPart(copy).pubSub();
-    tracking = new TrackingPart(copy, place).tracking();
+    pubSub = new PubSubSubsystem(copy).pubSub();
+    tracking = new TrackingSubsystem(copy, place).tracking();
     KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
-    Serving serving =
-        new Serving(copy, replication, access, slotGuard, observation, confirm, isolation.hooks());
+    CommandPipeline serving =
+        new CommandPipeline(copy, replication, access, slotGuard, observation, confirm, isolation.hooks());
     calls = serving.calls();
     blocking = serving.blocking();
     ShardClock hasty = new HastyClock();
-    ScriptPart script = new ScriptPart(copy, replication, access, calls, isolation, hasty);
+    ScriptSubsystem script = new ScriptSubsystem(copy, replication, access, calls, isolation, hasty);
     state.lacksMemory = memory::isFull;
     log.keepBacklog();
-    turn = new ScriptTurn(script.scripts(), calls, hasty, copy.ports());
+    turn = new ScriptScheduler(script.scripts(), calls, hasty, copy.ports());
     core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
     confirm.connect(replication, Durability.NONE, _ -> {});
-    List<Part> parts = new ArrayList<>(List.of(confirm, replicationPart, memoryPart, serving));
+    List<Subsystem> parts = new ArrayList<>(List.of(confirm, replicationPart, memoryPart, serving));
     if (shard == null) {
       transactions = null;
     } else {
       transactions =
-          new TransactionPart(
+          new TransactionSubsystem(
               copy,
               shard,
               replication,
@@ -216,11 +216,11 @@ public final class ShardRig {
   }
 
   /** Delegates to {@link #process}, which a test sets after construction. */
-  private ProcessFacts process() {
-    return (ProcessFacts)
+  private ProcessInfo process() {
+    return (ProcessInfo)
         Proxy.newProxyInstance(
-            ProcessFacts.class.getClassLoader(),
-            new Class<?>[] {ProcessFacts.class},
+            ProcessInfo.class.getClassLoader(),
+            new Class<?>[] {ProcessInfo.class},
             (proxy, method, arguments) -> method.invoke(process, arguments));
   }
 
@@ -317,7 +317,7 @@ public final class ShardRig {
     }
   }
 
-  private void run(Client client) {
+  private void run(ClientInputQueue client) {
     inTurn(
         () -> {
           core.run(client);
@@ -341,7 +341,7 @@ public final class ShardRig {
     }
   }
 
-  private void resumeInTurn(Client waiting) {
+  private void resumeInTurn(ClientInputQueue waiting) {
     if (running) {
       resumed.add(waiting);
     } else {
@@ -389,7 +389,7 @@ public final class ShardRig {
 
   /** One client. */
   public final class Connection implements ClientSocket {
-    public final Client client;
+    public final ClientInputQueue client;
 
     /** What the client is said to have not taken. */
     public long untakenBytes;
@@ -402,7 +402,7 @@ public final class ShardRig {
 
     private Connection(long id) {
       Session session = new Session(id, "127.0.0.1:" + (5000 + id), "127.0.0.1:6379", nowMs, this);
-      client = new Client(session, batch -> {});
+      client = new ClientInputQueue(session, batch -> {});
       clients.connected(client);
     }
 

@@ -2,10 +2,10 @@ package io.vedette.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.figures.CommandUse;
+import io.vedette.node.figures.CommandStats;
 import io.vedette.node.figures.KeyCount;
 import io.vedette.node.figures.LatencyHistograms;
-import io.vedette.node.figures.ReplicaPlace;
+import io.vedette.node.figures.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import java.nio.charset.StandardCharsets;
@@ -27,26 +27,26 @@ class CopyMetricsTest {
     throw new AssertionError(name);
   }
 
-  private static CopyFigures copy(String shard, String role) {
-    CopyFigures copy = new CopyFigures(shard);
+  private static CopyStatsSnapshot copy(String shard, String role) {
+    CopyStatsSnapshot copy = new CopyStatsSnapshot(shard);
     copy.text("role", role).count("used_cpu_user", 7).count("has_lease", 1);
     return copy;
   }
 
-  private static String told(CopyFigures... copies) {
+  private static String told(CopyStatsSnapshot... copies) {
     return new String(
         CopyMetrics.of(List.of(copies), OF_PARTS).answer().body(), StandardCharsets.UTF_8);
   }
 
   @Test
   void commandsAreCountedAndTheirTimesByFamily() {
-    CopyFigures copy = copy("", "master");
+    CopyStatsSnapshot copy = copy("", "master");
     LatencyHistograms times = new LatencyHistograms(TABLE);
     times.add(spec("get").id(), LatencyHistograms.bucket(900), 3);
     times.add(spec("get").id(), LatencyHistograms.bucket(2_000_000), 1);
     times.add(spec("get").id(), LatencyHistograms.bucket(9_000_000_000L), 1);
     copy.latency(spec("get"), times, () -> "");
-    copy.command(new CommandUse(spec("get"), 5, 2_500_000_000L, 2, 1));
+    copy.command(new CommandStats(spec("get"), 5, 2_500_000_000L, 2, 1));
     assertThat(told(copy))
         .contains(
             "redis_commands_total{cmd=\"get\"} 5.0\n",
@@ -60,10 +60,10 @@ class CopyMetricsTest {
 
   @Test
   void copiesOfOneProcessAreToldApart() {
-    CopyFigures first = copy("shard-0", "master");
+    CopyStatsSnapshot first = copy("shard-0", "master");
     first.count("master_repl_offset", 100).count("evicted_keys", 4);
-    first.replica(0, new ReplicaPlace("10.0.0.2", 7000, "online", 80, 1500));
-    CopyFigures second = copy("shard-1", "slave");
+    first.replica(0, new ReplicaPosition("10.0.0.2", 7000, "online", 80, 1500));
+    CopyStatsSnapshot second = copy("shard-1", "slave");
     second.text("master_link_status", "up").text("master_host", "10.0.0.3");
     second.count("master_port", 7001);
     second.database(new KeyCount(3, 10, 5, 2500));
@@ -82,11 +82,11 @@ class CopyMetricsTest {
 
   @Test
   void aCopyIsReadyWhenItCanServeItsRole() {
-    CopyFigures master = copy("", "master");
+    CopyStatsSnapshot master = copy("", "master");
     assertThat(master.trouble()).isEmpty();
     master.count("has_lease", 0);
     assertThat(master.trouble()).contains("lease");
-    CopyFigures replica = copy("", "slave").text("master_link_status", "down");
+    CopyStatsSnapshot replica = copy("", "slave").text("master_link_status", "down");
     assertThat(replica.trouble()).contains("link");
     assertThat(replica.text("master_link_status", "up").trouble()).isEmpty();
     assertThat(replica.count("loading", 1).trouble()).contains("loading");

@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.control.StandIns;
+import io.vedette.node.part.control.HeartbeatResponders;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.message.WireMessage;
 import io.vedette.protocol.topology.CopyLocation;
@@ -14,7 +14,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -70,7 +70,7 @@ class NodeActorTest {
                         List.of(
                             new CopyLocation("node-0", new Endpoint("127.0.0.1", 7000), CONTROL))))
             .toList();
-    return new TopologyUpdate(CONTROL, new Topology(new Version(epoch, 1), shards));
+    return new TopologyUpdate(CONTROL, new Topology(new TopologyVersion(epoch, 1), shards));
   }
 
   @Test
@@ -80,7 +80,7 @@ class NodeActorTest {
             NodeActor.create(
                 new NodeIdentity(CONTROL, "db", "node-0", 1, "127.0.0.1", 7000),
                 List.of(),
-                new StandIns((sentinel, message) -> {}),
+                new HeartbeatResponders((sentinel, message) -> {}),
                 (context, shard, index, role) -> {
                   happened.getRef().tell(shard.name() + " started");
                   return copy(shard.name());

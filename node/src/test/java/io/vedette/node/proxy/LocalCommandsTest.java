@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.client.InFlightWindow;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import org.junit.jupiter.api.Test;
 
 class LocalCommandsTest {
@@ -229,7 +229,7 @@ class LocalCommandsTest {
     java.util.Arrays.fill(many, "GET a");
     client.send(many);
     assertThat(client.reading).isFalse();
-    ShardLane lane = (ShardLane) proxy.link(0).lane;
+    UpstreamConnection lane = (UpstreamConnection) proxy.link(0).lane;
     assertThat(lane.inFlightCount()).isEqualTo(first + 1);
     proxy.link(0).reply("$-1");
     assertThat(client.reading).isFalse();

@@ -9,7 +9,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ class ProxyConfigCommandsTest {
   @BeforeEach
   void threeNodes() {
     proxy.topology(
-        new Topology(new Version(1, 1), List.of(shard(0, "a", "b"), shard(1, "c", "a"))));
+        new Topology(new TopologyVersion(1, 1), List.of(shard(0, "a", "b"), shard(1, "c", "a"))));
   }
 
   private static Shard shard(int index, String master, String replica) {

@@ -3,15 +3,15 @@ package io.vedette.node.proxy;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
-import io.vedette.node.proxy.client.Neighbour;
+import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Parking;
-import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.FailoverBufferLimit;
+import io.vedette.node.proxy.lane.UpstreamSocket;
 import io.vedette.node.proxy.lane.ShardTarget;
 import io.vedette.node.proxy.lane.SocketOwner;
-import io.vedette.node.proxy.lane.SubscriptionLane;
+import io.vedette.node.proxy.lane.SubscriptionConnection;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -22,8 +22,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.transport.CpuList;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   public final List<FakeLink> links = new ArrayList<>();
 
   /** Other event loops, which have clients. */
-  public final List<Neighbour> neighbours = new ArrayList<>();
+  public final List<SiblingLoop> neighbours = new ArrayList<>();
 
   /** What stands for a random number. */
   public int random;
@@ -100,11 +100,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
             PARK_MAX_BYTES,
             isAtomic,
             1,
-            Processors.ANY);
+            CpuList.ANY);
     ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
     settings.tellDatabaseBy(told::put);
-    ProxyFacts facts =
-        new ProxyFacts(
+    ProxyProcessInfo facts =
+        new ProxyProcessInfo(
             config,
             registry,
             "0".repeat(40),
@@ -113,9 +113,9 @@ public final class ProxyHarness implements ProxyCore.Shell {
             0,
             settings,
             new LongAdder(),
-            new CommandCount(),
+            new CommandCounter(),
             () -> 6379);
-    core = new ProxyCore(new Parking(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
+    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
     local = new LocalCommands(core, facts, Runnable::run);
     router = new CommandRouter(core, CommandTable.standard(), local);
     core.clock(nowMs * 1_000_000);
@@ -127,7 +127,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     for (int i = 0; i < shards; i++) {
       all.add(shard(i, SlotSet.even(i, shards), epoch, node));
     }
-    return new Topology(new Version(epoch, 1), all);
+    return new Topology(new TopologyVersion(epoch, 1), all);
   }
 
   /** A shard with its master on the node of that number, always the same process. */
@@ -142,7 +142,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     Shard giver = before.shards().get(from);
     Shard taker = before.shards().get(to);
     return new Topology(
-        new Version(epoch, 1),
+        new TopologyVersion(epoch, 1),
         before
             .with(
                 giver
@@ -216,13 +216,13 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** The newest connection for messages to the shard of that index. */
   public FakeLink messages(int shard) {
     return links.stream()
-        .filter(link -> link.lane instanceof SubscriptionLane && link.lane.shard().index() == shard)
+        .filter(link -> link.lane instanceof SubscriptionConnection && link.lane.shard().index() == shard)
         .reduce((first, second) -> second)
         .orElseThrow();
   }
 
   @Override
-  public ShardSocket connect(SocketOwner lane) {
+  public UpstreamSocket connect(SocketOwner lane) {
     FakeLink link = new FakeLink(lane);
     links.add(link);
     return link;
@@ -251,7 +251,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   }
 
   @Override
-  public List<Neighbour> neighbours() {
+  public List<SiblingLoop> neighbours() {
     return neighbours;
   }
 
@@ -276,7 +276,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   }
 
   /** A connection to a shard; the test plays the shard. */
-  public final class FakeLink implements ShardSocket {
+  public final class FakeLink implements UpstreamSocket {
     public final SocketOwner lane;
     public ShardTarget target;
     public boolean ready;

@@ -9,7 +9,7 @@ import io.vedette.node.proxy.client.InFlightWindow;
 import io.vedette.protocol.metrics.MetricSet;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
-import io.vedette.protocol.transport.SocketPassage;
+import io.vedette.protocol.transport.SocketHandoffChannel;
 import io.vedette.protocol.transport.Transport;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -137,7 +137,7 @@ class ProxyPortTest {
   /** Here both are in one process, which is the same to the kernel. */
   @Test
   void anotherProxyTakesThePortAndTheClientsWithAllThatTheyChose() throws Exception {
-    Optional<SocketPassage.Door> door = SocketPassage.open(Transport.best());
+    Optional<SocketHandoffChannel.Door> door = SocketHandoffChannel.open(Transport.best());
     assumeThat(door).as("a transport that can give sockets away").isPresent();
     ProxyPort old = ProxyPorts.open(0, 2);
     old.onTopology(ProxyPorts.topology(shards, 1));
@@ -155,7 +155,7 @@ class ProxyPortTest {
       assertThat(young.awaitMasters(10_000)).isTrue();
       old.share(door.get().path().toString());
       young.listenInPlaceOfAnother();
-      Arrivals.expect(door.get(), young);
+      HandoffReceiver.expect(door.get(), young);
       FutureTask<Void> ending =
           new FutureTask<>(
               () -> {

@@ -5,8 +5,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.protocol.transport.CpuList;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -75,7 +75,7 @@ public final class ProxyPorts {
             64 << 20,
             false,
             eventLoops,
-            Processors.ANY);
+            CpuList.ANY);
     return ProxyPort.create(config, Map.of(), "0".repeat(40), true);
   }
 
@@ -88,6 +88,6 @@ public final class ProxyPorts {
       SlotSet slots = SlotSet.even(i, shards.size());
       all.add(new Shard("shard-" + i, slots, epoch, "node-1", epoch, List.of(copy)));
     }
-    return new Topology(new Version(epoch, 1), all);
+    return new Topology(new TopologyVersion(epoch, 1), all);
   }
 }

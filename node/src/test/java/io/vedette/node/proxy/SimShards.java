@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -134,7 +134,7 @@ final class SimShards {
   }
 
   private Topology of(List<Shard> all, long epoch) {
-    return new Topology(new Version(epoch, 1), all, List.of(), topology.handovers());
+    return new Topology(new TopologyVersion(epoch, 1), all, List.of(), topology.handovers());
   }
 
   /** Everybody hears of a topology, each at its own time. */

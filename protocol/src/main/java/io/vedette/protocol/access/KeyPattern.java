@@ -7,7 +7,7 @@ import java.util.Arrays;
 /**
  * Keys that a user may read, write or both.
  *
- * @param access {@link KeyUse#READ}, {@link KeyUse#WRITE} or both
+ * @param access {@link KeyAccess#READ}, {@link KeyAccess#WRITE} or both
  * @param prefixLength of a pattern that is a text with a star behind it, as most are; else -1
  */
 record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
@@ -33,8 +33,8 @@ record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
   /** The rule that makes it. */
   String rule() {
     return switch (access) {
-      case KeyUse.READ -> "%R~" + pattern;
-      case KeyUse.WRITE -> "%W~" + pattern;
+      case KeyAccess.READ -> "%R~" + pattern;
+      case KeyAccess.WRITE -> "%W~" + pattern;
       default -> "~" + pattern;
     };
   }

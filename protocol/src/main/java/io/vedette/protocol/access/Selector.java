@@ -2,7 +2,7 @@ package io.vedette.protocol.access;
 
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.KeyPlace;
+import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.command.KeySpec;
 import io.vedette.protocol.glob.Glob;
 import io.vedette.protocol.resp.CommandBatch;
@@ -100,19 +100,19 @@ public final class Selector {
     if (!allowsCommand(spec, batch, command)) {
       return new Denial(Denial.Reason.COMMAND, spec, spec.name(), 0);
     }
-    int useOfFirst = KeyUse.ofFirstArgument(spec);
+    int useOfFirst = KeyAccess.ofFirstArgument(spec);
     if (useOfFirst > 0 && !allKeys) {
       if (!allowsKey(useOfFirst, batch, command, 1)) {
-        return new Denial(Denial.Reason.KEY, spec, Words.text(batch, command, 1), 1);
+        return new Denial(Denial.Reason.KEY, spec, AclArguments.text(batch, command, 1), 1);
       }
     } else if (!allKeys) {
       List<KeySpec> keySpecs = spec.keySpecs();
       for (int i = 0; i < keySpecs.size(); i++) {
-        int use = KeyUse.of(spec, i, batch, command);
+        int use = KeyAccess.of(spec, i, batch, command);
         int denied =
-            use == KeyUse.NO_KEY ? -1 : firstDenied(keySpecs.get(i).place(), use, batch, command);
+            use == KeyAccess.NO_KEY ? -1 : firstDenied(keySpecs.get(i).place(), use, batch, command);
         if (denied >= 0) {
-          return new Denial(Denial.Reason.KEY, spec, Words.text(batch, command, denied), denied);
+          return new Denial(Denial.Reason.KEY, spec, AclArguments.text(batch, command, denied), denied);
         }
       }
     }
@@ -126,12 +126,12 @@ public final class Selector {
     List<String> first = firstArguments.isEmpty() ? null : firstArguments.get(spec.id());
     return first != null
         && batch.argumentCount(command) > 1
-        && first.stream().anyMatch(word -> Words.is(batch, command, 1, word));
+        && first.stream().anyMatch(word -> AclArguments.is(batch, command, 1, word));
   }
 
   /** The argument with the first key that may not be used so; -1 if there is none. */
-  private int firstDenied(KeyPlace place, int use, CommandBatch batch, int command) {
-    if (place instanceof KeyPlace.Range range) {
+  private int firstDenied(KeyPosition place, int use, CommandBatch batch, int command) {
+    if (place instanceof KeyPosition.Range range) {
       int count = batch.argumentCount(command);
       int last = range.last() >= 0 ? Math.min(range.last(), count - 1) : count + range.last();
       for (int i = range.first(); i <= last; i += range.step()) {
@@ -180,8 +180,8 @@ public final class Selector {
   }
 
   private Denial channelDenial(CommandSpec spec, CommandBatch batch, int command) {
-    ChannelUse use = ChannelUse.of(spec);
-    if (use == ChannelUse.NONE) {
+    ChannelAccess use = ChannelAccess.of(spec);
+    if (use == ChannelAccess.NONE) {
       return null;
     }
     int count =
@@ -191,8 +191,8 @@ public final class Selector {
           case ALL, PATTERNS -> batch.argumentCount(command);
         };
     for (int i = 1; i < count; i++) {
-      String channel = Words.text(batch, command, i);
-      if (!allowsChannel(channel, use == ChannelUse.PATTERNS)) {
+      String channel = AclArguments.text(batch, command, i);
+      if (!allowsChannel(channel, use == ChannelAccess.PATTERNS)) {
         return new Denial(Denial.Reason.CHANNEL, spec, channel, i);
       }
     }

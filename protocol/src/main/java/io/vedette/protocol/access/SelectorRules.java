@@ -61,7 +61,7 @@ final class SelectorRules {
   private void applyPattern(String rule) throws AccessRuleException {
     char first = rule.isEmpty() ? ' ' : rule.charAt(0);
     switch (first) {
-      case '~' -> addKey(rule.substring(1), KeyUse.BOTH);
+      case '~' -> addKey(rule.substring(1), KeyAccess.BOTH);
       case '%' -> addKeyWithAccess(rule);
       case '&' -> addChannel(rule.substring(1));
       case '+', '-' -> {
@@ -105,8 +105,8 @@ final class SelectorRules {
     for (; i < rule.length() && rule.charAt(i) != '~'; i++) {
       int more =
           switch (rule.charAt(i)) {
-            case 'R', 'r' -> KeyUse.READ;
-            case 'W', 'w' -> KeyUse.WRITE;
+            case 'R', 'r' -> KeyAccess.READ;
+            case 'W', 'w' -> KeyAccess.WRITE;
             default -> 0;
           };
       if (more == 0 || (access & more) != 0) {

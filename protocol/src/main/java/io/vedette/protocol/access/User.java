@@ -65,7 +65,7 @@ public record User(
   public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command) {
     return selectors.stream()
         .anyMatch(
-            each -> each.allowsAllKeys(KeyUse.READ) && each.denial(spec, batch, command) == null);
+            each -> each.allowsAllKeys(KeyAccess.READ) && each.denial(spec, batch, command) == null);
   }
 
   /** Whether it may stay subscribed to a channel or pattern. */

@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-import io.vedette.protocol.config.ConfigWords;
+import io.vedette.protocol.config.ConfigTokenizer;
 import io.vedette.protocol.rdb.Crc64;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class AofManifestText {
   }
 
   private static void line(AofFile file, StringBuilder out) {
-    out.append("file ").append(ConfigWords.quoteIfNeeded(file.name()));
+    out.append("file ").append(ConfigTokenizer.quoteIfNeeded(file.name()));
     out.append(" seq ").append(file.sequence());
     out.append(" type ").append(file.kind().letter()).append('\n');
   }
@@ -84,7 +84,7 @@ final class AofManifestText {
 
   private void addFile(String line, int number) throws AofException {
     List<String> words =
-        ConfigWords.split(line).filter(list -> !list.isEmpty()).orElseThrow(() -> invalid(number));
+        ConfigTokenizer.split(line).filter(list -> !list.isEmpty()).orElseThrow(() -> invalid(number));
     if (words.size() < 6 || words.size() % 2 != 0) {
       throw invalid(number);
     }

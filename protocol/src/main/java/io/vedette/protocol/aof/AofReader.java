@@ -18,7 +18,7 @@ public final class AofReader {
    * @param progress gets the file position that was reached, after every piece
    * @throws AofException what the scanner's visitor threw
    */
-  public static AofEnd read(AofSource source, AofScanner scanner, long from, LongConsumer progress)
+  public static AofScanResult read(AofSource source, AofScanner scanner, long from, LongConsumer progress)
       throws IOException, AofException {
     boolean ours = from == 0 && isOurs(source);
     AofTail tail = ours ? AofTail.of(source) : new AofTail(source.sizeBytes(), AofTail.Kind.NONE);
@@ -43,17 +43,17 @@ public final class AofReader {
     return !word.hasRemaining() && AnnotationLine.begins(word.array(), 0, "#VH:");
   }
 
-  private static AofEnd judge(AofSource source, AofEnd end, AofTail tail) throws IOException {
+  private static AofScanResult judge(AofSource source, AofScanResult end, AofTail tail) throws IOException {
     return switch (end) {
-      case AofEnd.Complete whole when tail.kind() == AofTail.Kind.ZEROS ->
-          new AofEnd.Torn(
+      case AofScanResult.Complete whole when tail.kind() == AofTail.Kind.ZEROS ->
+          new AofScanResult.Torn(
               whole.fileBytes(),
               new byte[0],
               whole.streamOffset(),
               "the file contains only zeros from position " + whole.fileBytes() + " to the end");
-      case AofEnd.Damaged damage
+      case AofScanResult.Damaged damage
           when tail.isHalfWritten(source, damage.intactBytes(), damage.streamOffset()) ->
-          new AofEnd.Torn(
+          new AofScanResult.Torn(
               damage.intactBytes(),
               damage.closingLine(),
               damage.streamOffset(),

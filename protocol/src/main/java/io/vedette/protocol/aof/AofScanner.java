@@ -40,7 +40,7 @@ public final class AofScanner {
   private final AofVisitor visitor;
   private final long untilUnixSeconds;
   private final CommandSkipper skipper = new CommandSkipper();
-  private final ScannedParts parts = new ScannedParts();
+  private final ScannedRuns parts = new ScannedRuns();
   private Form form;
 
   /** {@code buffer[0]} stands at file position {@code base}; scanned up to {@code at}. */
@@ -347,7 +347,7 @@ public final class AofScanner {
   }
 
   /** What the file is, when all of it was fed or {@link #feed} returned false. */
-  public AofEnd finish() {
+  public AofScanResult finish() {
     refuseSwallowedBlocks();
     refuseForeignTail();
     HoldPoint cut = form == Form.PLAIN ? hold : closedHold;
@@ -361,13 +361,13 @@ public final class AofScanner {
       closing = cut.closingLine();
     }
     if (damage != null) {
-      return new AofEnd.Damaged(damagePosition, keep, closing, keepOffset, damage);
+      return new AofScanResult.Damaged(damagePosition, keep, closing, keepOffset, damage);
     }
     boolean ended = at == limit;
     if (!holds && ended && keep == base + at) {
-      return new AofEnd.Complete(keep, keepOffset);
+      return new AofScanResult.Complete(keep, keepOffset);
     }
-    return new AofEnd.Torn(keep, closing, keepOffset, tornBecause(holds, ended));
+    return new AofScanResult.Torn(keep, closing, keepOffset, tornBecause(holds, ended));
   }
 
   private String tornBecause(boolean holds, boolean ended) {

@@ -78,7 +78,7 @@ record AofTail(long contentBytes, Kind kind) {
    */
   boolean isHalfWritten(AofSource source, long from, long streamOffset) throws IOException {
     // Zeros may be content: the last bytes of a sector that came to the disk.
-    if (kind == Kind.NONE || contentBytes - from > AofReserve.MAX_BLOCK_BYTES) {
+    if (kind == Kind.NONE || contentBytes - from > AofPreallocation.MAX_BLOCK_BYTES) {
       return false;
     }
     byte[] bytes = new byte[(int) (contentBytes - from)];

@@ -52,11 +52,11 @@ public final class CommandSpec {
     this.tips = List.copyOf(tips);
     this.requestPolicy = policy(tips, "request_policy:");
     this.responsePolicy = policy(tips, "response_policy:");
-    KeyPlace.Range first = null;
-    KeyPlace.Range last = null;
+    KeyPosition.Range first = null;
+    KeyPosition.Range last = null;
     boolean movable = false;
     for (KeySpec spec : keySpecs) {
-      if (spec.place() instanceof KeyPlace.Range range) {
+      if (spec.place() instanceof KeyPosition.Range range) {
         first = first == null ? range : first;
         last = range;
       } else {
@@ -150,7 +150,7 @@ public final class CommandSpec {
   public boolean hasUndeclaredKeys() {
     return runsScript()
         || has(CommandFlag.MOVABLEKEYS)
-            && keySpecs.stream().anyMatch(keys -> keys.place() instanceof KeyPlace.FromData);
+            && keySpecs.stream().anyMatch(keys -> keys.place() instanceof KeyPosition.FromData);
   }
 
   /** Whether it reads or writes whole databases, as KEYS and FLUSHDB do. */
@@ -207,7 +207,7 @@ public final class CommandSpec {
    * @return relative to the base; empty if it has none or is malformed
    */
   public int[] keysIn(CommandBatch batch, int command, int base) {
-    int[] keys = KeyPlace.NONE;
+    int[] keys = KeyPosition.NONE;
     for (KeySpec spec : keySpecs) {
       int[] more = spec.place().in(batch, command, base);
       int[] all = Arrays.copyOf(keys, keys.length + more.length);

@@ -112,8 +112,8 @@ final class CommandTableParser {
       KeySpec spec = keySpec(part);
       // The plain triple (first, last, step) of COMMAND covers all keys only without gaps.
       if (!keys.isEmpty()
-          && keys.getLast().place() instanceof KeyPlace.Range before
-          && spec.place() instanceof KeyPlace.Range range
+          && keys.getLast().place() instanceof KeyPosition.Range before
+          && spec.place() instanceof KeyPosition.Range range
           && before.last() + 1 != range.first()) {
         throw new IllegalArgumentException("gap between key positions: " + column);
       }
@@ -129,11 +129,11 @@ final class CommandTableParser {
     return new KeySpec(place(words.getFirst()), words.subList(1, words.size()), note);
   }
 
-  private static KeyPlace place(String text) {
+  private static KeyPosition place(String text) {
     if (text.equals("?")) {
-      return new KeyPlace.FromData();
+      return new KeyPosition.FromData();
     } else if (text.equals("?SORT")) {
-      return new KeyPlace.SortStore();
+      return new KeyPosition.SortStore();
     }
     int at = text.indexOf('@');
     if (at >= 0) {
@@ -143,19 +143,19 @@ final class CommandTableParser {
     int step = slash < 0 ? 1 : Integer.parseInt(text.substring(slash + 1));
     String range = slash < 0 ? text : text.substring(0, slash);
     if (range.startsWith("#")) {
-      return new KeyPlace.Counted(Integer.parseInt(range.substring(1)), step);
+      return new KeyPosition.Counted(Integer.parseInt(range.substring(1)), step);
     }
     int dots = range.indexOf("..");
     int first = Integer.parseInt(dots < 0 ? range : range.substring(0, dots));
     int last = dots < 0 ? first : Integer.parseInt(range.substring(dots + 2));
-    return new KeyPlace.Range(first, last, step);
+    return new KeyPosition.Range(first, last, step);
   }
 
-  private static KeyPlace afterWord(String word, String rest) {
+  private static KeyPosition afterWord(String word, String rest) {
     int percent = rest.indexOf('%');
     int from = Integer.parseInt(percent < 0 ? rest : rest.substring(0, percent));
     int share = percent < 0 ? 0 : Integer.parseInt(rest.substring(percent + 1));
-    return new KeyPlace.AfterWord(word, from, share);
+    return new KeyPosition.AfterWord(word, from, share);
   }
 
   private static List<String> columns(String line) {

@@ -8,7 +8,7 @@ import java.util.List;
  * @param flags the access flags in Redis's words: RO RW OW RM, access update insert delete ...
  * @param note a remark for readers of {@code COMMAND}, or null
  */
-public record KeySpec(KeyPlace place, List<String> flags, String note) {
+public record KeySpec(KeyPosition place, List<String> flags, String note) {
   public KeySpec {
     flags = List.copyOf(flags);
   }

@@ -36,7 +36,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
         standardInput = true;
       } else if (argument.startsWith("--") && nameMayFollow) {
         String bytes = bytes(argument.substring(2));
-        boolean nameOnly = ConfigWords.split(bytes).map(words -> words.size() == 1).orElse(false);
+        boolean nameOnly = ConfigTokenizer.split(bytes).map(words -> words.size() == 1).orElse(false);
         lines.append('\n').append(bytes).append(' ');
         nameMayFollow = !nameOnly;
         if (nameOnly && takesNothing(arguments, i)) {
@@ -44,7 +44,7 @@ public record CommandLine(Optional<Path> file, boolean standardInput, String dir
           nameMayFollow = true;
         }
       } else {
-        lines.append(ConfigWords.quoteIfNeeded(bytes(argument))).append(' ');
+        lines.append(ConfigTokenizer.quoteIfNeeded(bytes(argument))).append(' ');
         nameMayFollow = true;
       }
     }

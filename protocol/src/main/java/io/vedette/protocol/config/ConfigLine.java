@@ -28,6 +28,6 @@ public record ConfigLine(
 
   /** The failure of this line, for the given reason. */
   public ConfigException refused(String reason) {
-    return new ConfigException(source, number, WordTypes.decode(text), reason);
+    return new ConfigException(source, number, TextTypes.decode(text), reason);
   }
 }

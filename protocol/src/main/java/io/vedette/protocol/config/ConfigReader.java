@@ -51,7 +51,7 @@ public final class ConfigReader {
     if (line.isEmpty() || line.startsWith("#")) {
       return;
     }
-    List<String> words = new ArrayList<>(ConfigWords.split(line).orElse(List.of()));
+    List<String> words = new ArrayList<>(ConfigTokenizer.split(line).orElse(List.of()));
     if (words.isEmpty()) {
       String problem = "Unbalanced quotes in configuration line";
       lines.add(new ConfigLine(source, number, line, words, problem));

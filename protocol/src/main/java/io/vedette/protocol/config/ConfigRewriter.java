@@ -41,7 +41,7 @@ public final class ConfigRewriter {
 
   private void read(String line) {
     String stripped = line.strip();
-    Optional<List<String>> words = ConfigWords.split(stripped);
+    Optional<List<String>> words = ConfigTokenizer.split(stripped);
     if (!stripped.startsWith("#") && directiveOf(stripped) != null) {
       List<String> named = new ArrayList<>(words.orElseThrow());
       named.set(0, named.getFirst().toLowerCase(Locale.ROOT));
@@ -68,7 +68,7 @@ public final class ConfigRewriter {
   }
 
   private Directive<?> directiveOf(String line) {
-    return ConfigWords.split(line)
+    return ConfigTokenizer.split(line)
         .filter(words -> !words.isEmpty())
         .map(words -> config.directives().inFile(words.getFirst().toLowerCase(Locale.ROOT)))
         .filter(directive -> !directive.isOnlyInFiles())
@@ -91,7 +91,7 @@ public final class ConfigRewriter {
     for (List<String> arguments : config.linesForFile(directive)) {
       StringBuilder line = new StringBuilder(directive.name());
       for (String argument : arguments) {
-        line.append(' ').append(ConfigWords.quoteIfNeeded(argument));
+        line.append(' ').append(ConfigTokenizer.quoteIfNeeded(argument));
       }
       lines.add(line.toString());
     }

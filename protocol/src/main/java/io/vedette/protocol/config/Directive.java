@@ -57,7 +57,7 @@ public final class Directive<T> {
 
   /** {@code yes} or {@code no}. */
   public static Directive<Boolean> yesNo(String name, boolean defaultValue) {
-    return of(name, WordTypes.YesNo.INSTANCE, defaultValue);
+    return of(name, TextTypes.YesNo.INSTANCE, defaultValue);
   }
 
   /** A whole number from {@code min} to {@code max}. */
@@ -81,22 +81,22 @@ public final class Directive<T> {
     for (E constant : defaultValue.getDeclaringClass().getEnumConstants()) {
       words.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
     }
-    return of(name, new WordTypes.Choice<>(words), defaultValue);
+    return of(name, new TextTypes.Choice<>(words), defaultValue);
   }
 
   /** A text; may be empty. */
   public static Directive<String> text(String name, String defaultValue) {
-    return of(name, WordTypes.Text.INSTANCE, defaultValue);
+    return of(name, TextTypes.Text.INSTANCE, defaultValue);
   }
 
   /** A password: any bytes, kept one char a byte, so that it equals what AUTH receives. */
   public static Directive<String> password(String name) {
-    return of(name, WordTypes.Bytes.INSTANCE, "");
+    return of(name, TextTypes.Bytes.INSTANCE, "");
   }
 
   /** Texts on one line, perhaps none; a single empty one means none, too. */
   public static Directive<List<String>> texts(String name, String... defaultValue) {
-    return of(name, WordTypes.Texts.INSTANCE, List.of(defaultValue));
+    return of(name, TextTypes.Texts.INSTANCE, List.of(defaultValue));
   }
 
   /** The same, settable at start only. */

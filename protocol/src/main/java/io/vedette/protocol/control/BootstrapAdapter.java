@@ -34,7 +34,7 @@ public final class BootstrapAdapter {
     List<Class<?>> all = new ArrayList<>(List.of(libraries));
     all.add(akka.actor.ActorSystem.class);
     all.add(akka.actor.typed.ActorSystem.class);
-    ClassLoader classes = CHOICES.computeIfAbsent(all, ChosenDefaults::new);
+    ClassLoader classes = CHOICES.computeIfAbsent(all, AkkaDefaultsClassLoader::new);
     Config whole =
         settings
             .withFallback(TIMERS)

@@ -25,7 +25,7 @@ import com.typesafe.sslconfig.ssl.SSLConfigSettings;
 import io.vedette.protocol.message.ControlMessage;
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.wire.ControlWire;
+import io.vedette.protocol.wire.ControlTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -64,7 +64,7 @@ final class MemberSystemAdapter {
    * @throws IOException if this machine has no loopback address for it
    */
   static MemberSystemAdapter start(
-      ControlWire wire, String name, Collection<String> roles, MemberHistory history)
+      ControlTransport wire, String name, Collection<String> roles, MemberHistory history)
       throws IOException {
     InetSocketAddress address = freeLoopback();
     ActorSystemSetup setup =
@@ -105,7 +105,7 @@ final class MemberSystemAdapter {
     }
   }
 
-  private static Behavior<Void> guardian(ControlWire wire, MemberHistory history) {
+  private static Behavior<Void> guardian(ControlTransport wire, MemberHistory history) {
     return Behaviors.setup(
         context -> {
           Cluster.get(context.getSystem())

@@ -7,7 +7,7 @@ import io.vedette.protocol.control.JoinPlan.Step;
 import io.vedette.protocol.control.JoinPlan.Word;
 import io.vedette.protocol.process.CpuTimes;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.wire.ControlWire;
+import io.vedette.protocol.wire.ControlTransport;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
@@ -44,7 +44,7 @@ public final class MembershipAdapter {
   private static final String SUBJECT_BY_TLS = "membership by TLS";
 
   /**
-   * A process that starts has more urgent things to do: it looks for a {@link CalmMoment} after
+   * A process that starts has more urgent things to do: it looks for a {@link DeferredStart} after
    * some time between these, again and again, so that those of one machine begin one by one.
    */
   private static final int MIN_LOOK_MS = 2_000;
@@ -66,7 +66,7 @@ public final class MembershipAdapter {
    */
   private static final int OBSTACLE_MS = 30_000;
 
-  private final ControlWire wire;
+  private final ControlTransport wire;
   private final String name;
   private final Collection<String> roles;
   private final List<Endpoint> sentinels;
@@ -85,7 +85,7 @@ public final class MembershipAdapter {
   private boolean isToldMember;
 
   private MembershipAdapter(
-      ControlWire wire, String name, Collection<String> roles, List<Endpoint> sentinels) {
+      ControlTransport wire, String name, Collection<String> roles, List<Endpoint> sentinels) {
     this.wire = wire;
     this.name = name;
     this.roles = List.copyOf(roles);
@@ -101,7 +101,7 @@ public final class MembershipAdapter {
    */
   public static MembershipAdapter join(
       ActorSystem<?> process,
-      ControlWire wire,
+      ControlTransport wire,
       String name,
       Collection<String> roles,
       List<Endpoint> sentinels) {
@@ -112,19 +112,19 @@ public final class MembershipAdapter {
             asker -> CompletableFuture.completedFuture(membership.answer(asker)));
     String all = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
     wire.questions()
-        .answer(SentinelSearch.SUBJECT, asker -> CompletableFuture.completedFuture(all));
+        .answer(SentinelDiscovery.SUBJECT, asker -> CompletableFuture.completedFuture(all));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
     if (wire.tls().isEmpty()) {
       // Processes of the first release can tell this one nothing before.
       membership.again(0);
     } else {
-      membership.beginAt(new CalmMoment(CpuTimes.machineIdleMs(), nowMs()));
+      membership.beginAt(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
     }
     return membership;
   }
 
-  private void beginAt(CalmMoment moment) {
+  private void beginAt(DeferredStart moment) {
     later(
         ThreadLocalRandom.current().nextInt(MIN_LOOK_MS, MAX_LOOK_MS),
         () -> {

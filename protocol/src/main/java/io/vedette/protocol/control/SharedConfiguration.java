@@ -1,6 +1,6 @@
 package io.vedette.protocol.control;
 
-import io.vedette.protocol.wire.Questions;
+import io.vedette.protocol.wire.PeerQueries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ public record SharedConfiguration(String host, Path folder, List<String> lines) 
   public static final String SUBJECT = "configuration";
 
   /** Tells members' guests, who know the secret, what the file holds when they ask. */
-  public static void offer(Questions questions, String host, Optional<Path> file) {
+  public static void offer(PeerQueries questions, String host, Optional<Path> file) {
     questions.answerGuests(
         SUBJECT,
         () -> {

@@ -71,7 +71,7 @@ public final class DurableFile {
     try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
       names.force(true);
     } catch (IOException e) {
-      if (!FolderSync.isImpossible(folder)) {
+      if (!DirectorySync.isImpossible(folder)) {
         throw e;
       }
       if (IS_TOLD.compareAndSet(false, true)) {

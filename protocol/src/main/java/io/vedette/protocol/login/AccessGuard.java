@@ -1,6 +1,6 @@
 package io.vedette.protocol.login;
 
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.access.Account;
 import io.vedette.protocol.access.Denial;
 import io.vedette.protocol.command.CommandSpec;
@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /** Asks a client's user whether a command may run, and keeps what was refused. */
 public final class AccessGuard {
-  private final AccessLog log;
+  private final DenialLog log;
   private final LongSupplier clientsMs;
   private final LongSupplier wallMs;
 
@@ -19,14 +19,14 @@ public final class AccessGuard {
    * @param clientsMs the clock of {@link ClientState#connectedAtMs}
    * @param wallMs milliseconds since 1970
    */
-  public AccessGuard(AccessLog log, LongSupplier clientsMs, LongSupplier wallMs) {
+  public AccessGuard(DenialLog log, LongSupplier clientsMs, LongSupplier wallMs) {
     this.log = log;
     this.clientsMs = clientsMs;
     this.wallMs = wallMs;
   }
 
   /** What was refused. */
-  AccessLog log() {
+  DenialLog log() {
     return log;
   }
 
@@ -53,17 +53,17 @@ public final class AccessGuard {
   }
 
   /** Keeps why a client's user may not do something. */
-  public void keep(ClientState client, Denial denial, AccessLog.Context context) {
+  public void keep(ClientState client, Denial denial, DenialLog.Context context) {
     String user = client.account().user().name();
-    keep(client, new AccessLog.Event(denial.reason().text(), context, denial.object(), user));
+    keep(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
   }
 
   /** Somebody tried to log in as a user with a wrong password. */
   void wrongPassword(ClientState client, String command, String user) {
-    keep(client, new AccessLog.Event("auth", client.context(), command, user));
+    keep(client, new DenialLog.Event("auth", client.context(), command, user));
   }
 
-  private void keep(ClientState client, AccessLog.Event event) {
+  private void keep(ClientState client, DenialLog.Event event) {
     log.add(event, ClientLine.of(client, clientsMs.getAsLong()).strip(), wallMs.getAsLong());
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.protocol.login;
 
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -12,7 +12,7 @@ final class AclLog {
 
   private AclLog() {}
 
-  static void answer(Request x, AccessLog log, long wallMs) {
+  static void answer(Request x, DenialLog log, long wallMs) {
     if (x.argumentCount() > 3) {
       throw x.subcommandSyntax();
     }
@@ -22,13 +22,13 @@ final class AclLog {
       return;
     }
     long wanted = x.argumentCount() == 3 ? Math.max(0, x.integer(2)) : DEFAULT_COUNT;
-    List<AccessLog.Entry> shown = log.latest(wanted);
+    List<DenialLog.Entry> shown = log.latest(wanted);
     x.reply().array(shown.size());
     shown.forEach(entry -> describe(x.reply(), entry, wallMs));
   }
 
-  private static void describe(ReplyBuffer reply, AccessLog.Entry entry, long nowMs) {
-    AccessLog.Event event = entry.event();
+  private static void describe(ReplyBuffer reply, DenialLog.Entry entry, long nowMs) {
+    DenialLog.Event event = entry.event();
     reply.map(10);
     reply.bulk("count");
     reply.integer(entry.count());

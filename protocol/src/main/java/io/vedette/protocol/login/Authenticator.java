@@ -11,11 +11,11 @@ import java.util.function.Predicate;
 /** Who a client is: one of the users, if it knows a password of theirs. One thread's only. */
 public final class Authenticator {
   private final Users users;
-  private final GuessLimit guesses;
+  private final AuthRateLimiter guesses;
   private Predicate<byte[]> members = password -> false;
 
   /** Knows these users, who may change at any time. */
-  public Authenticator(Users users, GuessLimit guesses) {
+  public Authenticator(Users users, AuthRateLimiter guesses) {
     this.users = users;
     this.guesses = guesses;
   }

@@ -14,7 +14,7 @@ public final class ClientLine {
    * @param nowMs by the clock of {@link ClientState#connectedAtMs}
    */
   public static String of(ClientState client, long nowMs) {
-    ClientFigures figures = client.figures();
+    ClientStats figures = client.figures();
     long outputBytes = figures.outputBytes();
     String flags = client.flags();
     ClientLine line = new ClientLine();

@@ -1,6 +1,6 @@
 package io.vedette.protocol.login;
 
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.access.Account;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -54,7 +54,7 @@ public abstract class ClientState {
   protected abstract String flags();
 
   /** The rest of its line there. */
-  protected abstract ClientFigures figures();
+  protected abstract ClientStats figures();
 
   /** Whether its next command belongs to a transaction. */
   protected abstract boolean isInTransaction();
@@ -186,8 +186,8 @@ public abstract class ClientState {
     hearsOfMaintenance = now;
   }
 
-  final AccessLog.Context context() {
-    return isInTransaction() ? AccessLog.Context.MULTI : AccessLog.Context.TOPLEVEL;
+  final DenialLog.Context context() {
+    return isInTransaction() ? DenialLog.Context.MULTI : DenialLog.Context.TOPLEVEL;
   }
 
   /**

@@ -98,7 +98,7 @@ public final class Login {
         user = i + 1;
         i += 2;
       } else if (x.is(i, "SETNAME") && more >= 1) {
-        name = ClientAnswers.name(x, ++i, "Client names");
+        name = ClientReplies.name(x, ++i, "Client names");
       } else {
         throw new ErrorReply("ERR Syntax error in HELLO option '" + x.text(i) + "'");
       }

@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 
 /**
  * Sentinel to the leader: the answer to {@link Propose}, sent after it is on disk.
@@ -11,5 +11,5 @@ import io.vedette.protocol.topology.Version;
  *     replaces, and for ever when its epoch is higher
  * @param epoch the sender's current epoch
  */
-public record Accepted(Endpoint from, Version version, boolean granted, long epoch)
+public record Accepted(Endpoint from, TopologyVersion version, boolean granted, long epoch)
     implements ToSentinel {}

@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 
 /**
  * Node or proxy to every sentinel, at start, every second, and when something in it changes. A
@@ -32,7 +32,7 @@ public record Announce(
     String host,
     int port,
     long pid,
-    Version known,
+    TopologyVersion known,
     boolean leaving,
     String trouble,
     boolean movesSlots,
@@ -50,7 +50,7 @@ public record Announce(
       String host,
       int port,
       long pid,
-      Version known) {
+      TopologyVersion known) {
     this(
         from,
         database,

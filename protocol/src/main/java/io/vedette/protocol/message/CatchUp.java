@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 
 /**
  * Leader to the master that gets slots: answer {@link CaughtUp} as soon as everything of the former
@@ -17,5 +17,5 @@ import io.vedette.protocol.topology.Version;
  * @param offset in it
  */
 public record CatchUp(
-    Endpoint from, String shard, Version move, long epoch, String replicationId, long offset)
+    Endpoint from, String shard, TopologyVersion move, long epoch, String replicationId, long offset)
     implements ToMember {}

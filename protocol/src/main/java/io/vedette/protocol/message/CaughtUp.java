@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 
 /**
  * Node to the leader, for the copy that gets slots: the answer to {@link CatchUp}.
@@ -14,7 +14,7 @@ public record CaughtUp(
     String shard,
     String node,
     long incarnation,
-    Version move,
+    TopologyVersion move,
     String replicationId,
     long offset)
     implements ToSentinel {}

@@ -21,7 +21,7 @@ public record HealthCheck(
     long epoch,
     long leaseEchoMs,
     int leaseMs,
-    List<Opinion> down)
+    List<DownVote> down)
     implements ToMember {
   public HealthCheck {
     down = List.copyOf(down);
@@ -33,7 +33,7 @@ public record HealthCheck(
     this(from, shard, seq, epoch, leaseEchoMs, leaseMs, List.of());
   }
 
-  public HealthCheck with(List<Opinion> nowDown) {
+  public HealthCheck with(List<DownVote> nowDown) {
     return new HealthCheck(from, shard, seq, epoch, leaseEchoMs, leaseMs, nowDown);
   }
 }

@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param runId of the copy, 40 hex digits as in INFO
  * @param seq of the check that it answers
  * @param clockMs the copy's own monotonic clock, taken when the report was made
- * @param epoch highest epoch the copy has promised to obey: of its role, or of a later {@link Seal}
+ * @param epoch highest epoch the copy has promised to obey: of its role, or of a later {@link Fence}
  * @param known version of the newest topology the node has received
  * @param linkUp a replica's link to its master is streaming; true at a master
  * @param linkDownMs for how long the link has been down; 0 while it is up
@@ -34,8 +34,8 @@ public record HealthReport(
     long clockMs,
     CopyRole role,
     long epoch,
-    Version known,
-    Progress progress,
+    TopologyVersion known,
+    ReplicationProgress progress,
     boolean linkUp,
     long linkDownMs,
     Optional<Endpoint> master,
@@ -51,7 +51,7 @@ public record HealthReport(
    * @param moves how far slots are that move to a master, or away from it
    * @param weight empty in most reports: it holds until another one comes
    */
-  public record More(boolean announced, List<MoveProgress> moves, Optional<CopyWeight> weight) {
+  public record More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
     public static final More NOTHING = new More(true, List.of(), Optional.empty());
 
     public More {
@@ -67,7 +67,7 @@ public record HealthReport(
     return more.announced;
   }
 
-  public List<MoveProgress> moves() {
+  public List<SlotMoveProgress> moves() {
     return more.moves;
   }
 

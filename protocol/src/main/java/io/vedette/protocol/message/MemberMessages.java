@@ -95,7 +95,7 @@ final class MemberMessages {
 
   static void write(WireWriter out, HealthReport.More more) {
     out.writeBoolean(more.announced());
-    out.writeList(more.moves(), MoveProgress::write);
+    out.writeList(more.moves(), SlotMoveProgress::write);
     out.writeBoolean(more.weight().isPresent());
     more.weight().ifPresent(weight -> CopyWeight.write(out, weight));
   }
@@ -104,21 +104,21 @@ final class MemberMessages {
   static HealthReport.More readMore(WireReader in) {
     return new HealthReport.More(
         in.readBoolean(),
-        in.hasMore() ? in.readList(MoveProgress::read) : List.of(),
+        in.hasMore() ? in.readList(SlotMoveProgress::read) : List.of(),
         in.hasMore() && in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty());
   }
 
-  static void write(WireWriter out, Seal m) {
+  static void write(WireWriter out, Fence m) {
     out.writeString(m.shard());
     out.writeLong(m.epoch());
     out.writeBoolean(m.handover());
   }
 
-  static Seal readSeal(Endpoint from, WireReader in) {
-    return new Seal(from, in.readString(), in.readLong(), in.readBoolean());
+  static Fence readSeal(Endpoint from, WireReader in) {
+    return new Fence(from, in.readString(), in.readLong(), in.readBoolean());
   }
 
-  static void write(WireWriter out, Sealed m) {
+  static void write(WireWriter out, FenceAck m) {
     out.writeString(m.shard());
     out.writeString(m.node());
     out.writeFixedLong(m.incarnation());
@@ -129,8 +129,8 @@ final class MemberMessages {
     out.writeLong(m.priority());
   }
 
-  static Sealed readSealed(Endpoint from, WireReader in) {
-    return new Sealed(
+  static FenceAck readSealed(Endpoint from, WireReader in) {
+    return new FenceAck(
         from,
         in.readString(),
         in.readString(),
@@ -198,7 +198,7 @@ final class MemberMessages {
         in.readBytes(in.readInt()));
   }
 
-  private static void write(WireWriter out, Progress progress) {
+  private static void write(WireWriter out, ReplicationProgress progress) {
     out.writeString(progress.replId());
     out.writeLong(progress.dataEpoch());
     out.writeLong(progress.appliedOffset());
@@ -206,8 +206,8 @@ final class MemberMessages {
     out.writeBoolean(progress.intact());
   }
 
-  private static Progress readProgress(WireReader in) {
-    return new Progress(
+  private static ReplicationProgress readProgress(WireReader in) {
+    return new ReplicationProgress(
         in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
   }
 

@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,9 +42,9 @@ public final class MessageCodec {
       case Announce m -> MemberMessages.write(start(out, ANNOUNCE, m), m);
       case HealthCheck m -> MemberMessages.write(start(out, HEALTH_CHECK, m), m);
       case HealthReport m -> MemberMessages.write(start(out, HEALTH_REPORT, m), m);
-      case Seal m -> MemberMessages.write(start(out, SEAL, m), m);
-      case Sealed m -> MemberMessages.write(start(out, SEALED, m), m);
-      case Opinions m -> writeOpinions(start(out, OPINIONS, m), m);
+      case Fence m -> MemberMessages.write(start(out, SEAL, m), m);
+      case FenceAck m -> MemberMessages.write(start(out, SEALED, m), m);
+      case DownVotes m -> writeOpinions(start(out, OPINIONS, m), m);
       case RequestVote m -> {
         start(out, REQUEST_VOTE, m).writeLong(m.epoch());
         TopologyCodec.write(out, m.accepted());
@@ -85,7 +85,7 @@ public final class MessageCodec {
         out.writeBoolean(announce.dropsCopies());
         out.writeLong(announce.roomBytes());
       }
-      case Opinions opinions -> out.writeBoolean(opinions.movesSlots());
+      case DownVotes opinions -> out.writeBoolean(opinions.movesSlots());
       case HealthCheck check -> writeDown(out, check.down());
       default -> {}
     }
@@ -105,7 +105,7 @@ public final class MessageCodec {
         Announce dropping = in.hasMore() && in.readBoolean() ? moving.withDropsCopies() : moving;
         yield in.hasMore() ? dropping.withRoom(in.readLong()) : dropping;
       }
-      case Opinions opinions -> opinions.withMovesSlots(in.readBoolean());
+      case DownVotes opinions -> opinions.withMovesSlots(in.readBoolean());
       case HealthCheck check -> check.with(readDown(in));
       default -> message;
     };
@@ -167,7 +167,7 @@ public final class MessageCodec {
     };
   }
 
-  private static void writeOpinions(WireWriter out, Opinions m) {
+  private static void writeOpinions(WireWriter out, DownVotes m) {
     out.writeString(m.database());
     out.writeString(m.name());
     out.writeString(m.id());
@@ -181,7 +181,7 @@ public final class MessageCodec {
     writeDown(out, m.down());
   }
 
-  private static void writeDown(WireWriter out, List<Opinion> down) {
+  private static void writeDown(WireWriter out, List<DownVote> down) {
     out.writeList(
         down,
         (o, opinion) -> {
@@ -192,12 +192,12 @@ public final class MessageCodec {
         });
   }
 
-  private static List<Opinion> readDown(WireReader in) {
+  private static List<DownVote> readDown(WireReader in) {
     return in.readList(
-        i -> new Opinion(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
+        i -> new DownVote(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
   }
 
-  private static Opinions readOpinions(Endpoint from, WireReader in) {
+  private static DownVotes readOpinions(Endpoint from, WireReader in) {
     String database = in.readString();
     String name = in.readString();
     String id = in.readString();
@@ -205,9 +205,9 @@ public final class MessageCodec {
     long pid = in.readLong();
     Endpoint api = TopologyCodec.readEndpoint(in);
     long epoch = in.readLong();
-    Version committed = TopologyCodec.readVersion(in);
+    TopologyVersion committed = TopologyCodec.readVersion(in);
     Optional<Endpoint> votedFor = readOptional(in);
-    return new Opinions(
+    return new DownVotes(
         from,
         database,
         name,

@@ -1,7 +1,7 @@
 package io.vedette.protocol.message;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
  * @param shards whose masters are to be replaced; a voter that has promised a lease to one of these
  *     masters refuses until the promise has run out. Empty for changes that replace no live master
  */
-public record RequestVote(Endpoint from, long epoch, Version accepted, List<String> shards)
+public record RequestVote(Endpoint from, long epoch, TopologyVersion accepted, List<String> shards)
     implements ToSentinel {
   public RequestVote {
     shards = List.copyOf(shards);

@@ -5,4 +5,4 @@ package io.vedette.protocol.message;
  * /user/proxy}. Sentinels send all but {@link Published}.
  */
 public sealed interface ToMember extends ControlMessage
-    permits HealthCheck, Seal, CatchUp, TopologyUpdate, Published {}
+    permits HealthCheck, Fence, CatchUp, TopologyUpdate, Published {}

@@ -4,9 +4,9 @@ package io.vedette.protocol.message;
 public sealed interface ToSentinel extends ControlMessage
     permits Announce,
         HealthReport,
-        Sealed,
+        FenceAck,
         CaughtUp,
-        Opinions,
+        DownVotes,
         RequestVote,
         Vote,
         Propose,

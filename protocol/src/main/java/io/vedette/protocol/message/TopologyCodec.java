@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 
 /** Topologies and their parts as bytes, inside messages and journal records. */
@@ -26,13 +26,13 @@ public final class TopologyCodec {
     return new Endpoint(in.readString(), in.readInt());
   }
 
-  public static void write(WireWriter out, Version version) {
+  public static void write(WireWriter out, TopologyVersion version) {
     out.writeLong(version.epoch());
     out.writeLong(version.revision());
   }
 
-  public static Version readVersion(WireReader in) {
-    return new Version(in.readLong(), in.readLong());
+  public static TopologyVersion readVersion(WireReader in) {
+    return new TopologyVersion(in.readLong(), in.readLong());
   }
 
   /**
@@ -67,7 +67,7 @@ public final class TopologyCodec {
   public static Topology readTopology(WireReader in) {
     long epoch = in.readLong();
     if (epoch != EXTENDED) {
-      return new Topology(new Version(epoch, in.readLong()), in.readList(TopologyCodec::readShard));
+      return new Topology(new TopologyVersion(epoch, in.readLong()), in.readList(TopologyCodec::readShard));
     }
     return new Topology(
         readVersion(in),

@@ -10,7 +10,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
-import io.vedette.protocol.web.WebAnswer;
+import io.vedette.protocol.web.WebResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,7 +93,7 @@ public final class MetricSet {
   }
 
   /** All of it in Prometheus's text format. */
-  public WebAnswer answer() {
+  public WebResponse answer() {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     byName.values().forEach(metric -> all.metricSnapshot(metric.build()));
     ByteArrayOutputStream text = new ByteArrayOutputStream(64 * 1024);
@@ -102,6 +102,6 @@ public final class MetricSet {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new WebAnswer(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray());
+    return new WebResponse(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray());
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.protocol.pages;
 
-import io.vedette.protocol.process.Recurring;
+import io.vedette.protocol.process.PeriodicTask;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -22,9 +22,9 @@ public final class PageMemory {
   private static final long LOOK_EVERY_NS = 1_000_000_000;
 
   private final Thread thread = new Thread(this::giveBackForEver, "pages");
-  private final PagePool pool = new PagePool(SystemMemory::map, () -> LockSupport.unpark(thread));
+  private final BuddyAllocator pool = new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread));
   private final HeapLimit heap = new HeapLimit();
-  private final Claims claims = new Claims(pool);
+  private final PageLeakTracker claims = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private PageMemory() {}
@@ -45,7 +45,7 @@ public final class PageMemory {
     return Process.MEMORY;
   }
 
-  Claims claims() {
+  PageLeakTracker claims() {
     return claims;
   }
 
@@ -65,9 +65,9 @@ public final class PageMemory {
   }
 
   private void giveBackForEver() {
-    Runnable look = new Recurring("off-heap memory release", this::look);
+    Runnable look = new PeriodicTask("off-heap memory release", this::look);
     Runnable tellHeap =
-        new Recurring("heap sizing", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
+        new PeriodicTask("heap sizing", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
     long lookAt = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, lookAt - System.nanoTime());
@@ -80,7 +80,7 @@ public final class PageMemory {
   }
 
   private void look() {
-    Runnable release = new Recurring("release of large values", () -> tasks.remove().run());
+    Runnable release = new PeriodicTask("release of large values", () -> tasks.remove().run());
     while (!tasks.isEmpty()) {
       release.run();
     }

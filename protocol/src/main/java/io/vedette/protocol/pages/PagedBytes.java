@@ -39,7 +39,7 @@ public final class PagedBytes {
     }
   }
 
-  private final Claims.Claim claim;
+  private final PageLeakTracker.Claim claim;
   private int length;
 
   /** Room to be taken behind the content with it. */
@@ -54,7 +54,7 @@ public final class PagedBytes {
   @SuppressWarnings("unused") // Through the handle.
   private volatile int references = 1;
 
-  PagedBytes(int length, Claims claims) {
+  PagedBytes(int length, PageLeakTracker claims) {
     this.length = length;
     this.claim = claims.begin(this);
   }
@@ -101,7 +101,7 @@ public final class PagedBytes {
       long wanted = Math.max(FIRST_BYTES, filled);
       long missing = (long) length + spareBytes - filled;
       int pages =
-          (int) ((Math.min(wanted, missing) + PagePool.PAGE_BYTES - 1) / PagePool.PAGE_BYTES);
+          (int) ((Math.min(wanted, missing) + BuddyAllocator.PAGE_BYTES - 1) / BuddyAllocator.PAGE_BYTES);
       capacity += claim.grow(pages).memory().capacity();
     }
     ByteBuffer last = claim.extent(claim.count() - 1).memory();

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A stretch of memory that is handed out in pages, and what its {@link PagePool} notes of them: for
+ * A stretch of memory that is handed out in pages, and what its {@link BuddyAllocator} notes of them: for
  * the first page of every free block its size and its neighbours in the list of such blocks.
  */
 final class Slab {
@@ -52,6 +52,6 @@ final class Slab {
   }
 
   ByteBuffer slice(int page, int pages) {
-    return memory.slice(page * PagePool.PAGE_BYTES, pages * PagePool.PAGE_BYTES);
+    return memory.slice(page * BuddyAllocator.PAGE_BYTES, pages * BuddyAllocator.PAGE_BYTES);
   }
 }

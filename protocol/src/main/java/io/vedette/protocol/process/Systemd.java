@@ -54,14 +54,14 @@ public final class Systemd {
     private final String socket;
     private final List<? extends Executor> threads;
     private final Executor later;
-    private final Runnable turn = new Recurring("systemd notification", this::turn);
+    private final Runnable turn = new PeriodicTask("systemd notification", this::turn);
     private CompletableFuture<Void> pulse;
 
     Soothing(String socket, List<? extends Executor> threads, long everyMs) {
       this.socket = socket;
       this.threads = threads;
       this.later = CompletableFuture.delayedExecutor(everyMs, TimeUnit.MILLISECONDS);
-      this.pulse = Pulse.of(threads);
+      this.pulse = Liveness.of(threads);
     }
 
     void goOn() {
@@ -74,7 +74,7 @@ public final class Systemd {
       if (isWell || Watchdog.ofProcess().isAtWork()) {
         UnixDatagrams.send(socket, "WATCHDOG=1\n");
       }
-      pulse = isWell ? Pulse.of(threads) : pulse;
+      pulse = isWell ? Liveness.of(threads) : pulse;
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.vedette.protocol.process;
 
 import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.process.LoopWatch.State;
+import io.vedette.protocol.process.StallDetector.State;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Watches over the threads that serve clients. Of one that does not get on it tells the log what it
  * is doing, and whoever asks for {@link #trouble}; one that never will ends the process, where
- * somebody starts that again. {@link LoopWatch} decides. Safe for all threads.
+ * somebody starts that again. {@link StallDetector} decides. Safe for all threads.
  */
 public final class Watchdog {
   /** Whether a process ends itself rather than hang. */
@@ -101,9 +101,9 @@ public final class Watchdog {
   }
 
   private void lookForEver(List<Watched> threads, boolean ends) {
-    Recurring look = new Recurring("watchdog check", () -> look(threads, ends));
+    PeriodicTask look = new PeriodicTask("watchdog check", () -> look(threads, ends));
     while (true) {
-      LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(LoopWatch.LOOK_MS));
+      LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.LOOK_MS));
       look.run();
     }
   }
@@ -147,7 +147,7 @@ public final class Watchdog {
 
   private final class Watched {
     private final Executor executor;
-    private final LoopWatch watch = new LoopWatch(nowMs());
+    private final StallDetector watch = new StallDetector(nowMs());
     private State state = State.WELL;
 
     /** Of the thread, at the last look that found it late. */

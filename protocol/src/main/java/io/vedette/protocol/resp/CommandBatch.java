@@ -258,7 +258,7 @@ public final class CommandBatch {
     int argument = partialArguments();
     if (!sharesLong
         || argument == 0
-        || !LongArguments.mayBeShared(
+        || !LargeArguments.mayBeShared(
             bytes, offsets[partialFirst], lengths[partialFirst], argument)) {
       return;
     }

@@ -155,7 +155,7 @@ public final class ProxyCommands {
   public static final String RELEASE = "RELEASE";
 
   /**
-   * Error prefix of a command whose keys are locked. The {@linkplain LackedKeys keys} follow,
+   * Error prefix of a command whose keys are locked. The {@linkplain UndeclaredKeysError keys} follow,
    * unless the command needs the whole shard.
    */
   public static final String LOCKED = "VEDETTELOCKED";
@@ -167,7 +167,7 @@ public final class ProxyCommands {
   public static final String AGAIN = "TRYAGAIN";
 
   /**
-   * Error prefix of a script, or a transaction with scripts, that needs {@linkplain LackedKeys keys
+   * Error prefix of a script, or a transaction with scripts, that needs {@linkplain UndeclaredKeysError keys
    * of other shards}. Nothing of it was executed, nor will later commands of the connection be
    * until the next accepted handshake.
    */

@@ -45,7 +45,7 @@ public final class ReplyBuffer {
   private final boolean isLimited;
 
   /** Long values between the bytes; null where they are copied like all others. */
-  private LongParts longParts;
+  private LargeValueRefs longParts;
 
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
@@ -70,7 +70,7 @@ public final class ReplyBuffer {
    * and {@link #visit} shows all.
    */
   public ReplyBuffer sharing() {
-    longParts = new LongParts();
+    longParts = new LargeValueRefs();
     return this;
   }
 

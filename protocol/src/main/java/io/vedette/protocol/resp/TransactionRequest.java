@@ -23,14 +23,14 @@ public record TransactionRequest(
     boolean mayRedirect) {
 
   public byte[] encode() {
-    Words words = new Words().add(commands).add(isMulti).addList(undeclaredKeys);
+    RespArrayBuilder words = new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
     return words.add(mayRedirect).toBytes();
   }
 
   /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
   public static TransactionRequest decode(byte[] bytes) {
-    Words.Reader words = Words.Reader.of(bytes);
+    RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(bytes);
     return new TransactionRequest(
         words.word(),
         words.flag(),

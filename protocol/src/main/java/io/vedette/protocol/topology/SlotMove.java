@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param from name of the shard that had them
  * @param to name of the shard that gets them
  */
-public record SlotMove(Version since, SlotSet slots, String from, String to, Phase phase) {
+public record SlotMove(TopologyVersion since, SlotSet slots, String from, String to, Phase phase) {
   /** How far it is. */
   public enum Phase {
     PLANNED,

@@ -18,8 +18,8 @@ import java.util.Set;
  * @param handovers how often slots have changed hands: since the first time a copy refuses keys
  *     that are not its own, whoever asks
  */
-public record Topology(Version version, List<Shard> shards, List<SlotMove> moves, int handovers) {
-  private static final Topology NONE = new Topology(Version.NONE, List.of());
+public record Topology(TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
+  private static final Topology NONE = new Topology(TopologyVersion.NONE, List.of());
 
   public Topology {
     Objects.requireNonNull(version, "version");
@@ -53,7 +53,7 @@ public record Topology(Version version, List<Shard> shards, List<SlotMove> moves
   }
 
   /** Of a database whose slots stay where they are. */
-  public Topology(Version version, List<Shard> shards) {
+  public Topology(TopologyVersion version, List<Shard> shards) {
     this(version, shards, List.of(), 0);
   }
 
@@ -144,7 +144,7 @@ public record Topology(Version version, List<Shard> shards, List<SlotMove> moves
     return new Topology(version, shards, otherMoves, handovers);
   }
 
-  public Topology at(Version newVersion) {
+  public Topology at(TopologyVersion newVersion) {
     return new Topology(newVersion, shards, moves, handovers);
   }
 }

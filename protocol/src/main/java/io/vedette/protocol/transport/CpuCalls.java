@@ -13,7 +13,7 @@ import java.lang.invoke.MethodHandle;
 @SuppressWarnings("restricted") // Calls into the C library.
 final class CpuCalls {
   /** Size of a {@code cpu_set_t}. */
-  private static final long SET_BYTES = Processors.MAX / Byte.SIZE;
+  private static final long SET_BYTES = CpuList.MAX / Byte.SIZE;
 
   private static final FunctionDescriptor NUMBER = FunctionDescriptor.of(ValueLayout.JAVA_INT);
   private static final FunctionDescriptor AFFINITY =

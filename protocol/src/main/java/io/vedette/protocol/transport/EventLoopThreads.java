@@ -14,18 +14,18 @@ import java.util.concurrent.locks.LockSupport;
  * second, for which io_uring sets and cancels a timer of the kernel at each wait.
  */
 final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
-  EventLoopThreads(int count, String name, Processors processors, IoHandlerFactory handlers) {
+  EventLoopThreads(int count, String name, CpuList processors, IoHandlerFactory handlers) {
     super(count, threads(name, processors), handlers);
   }
 
-  private static ThreadFactory threads(String name, Processors processors) {
+  private static ThreadFactory threads(String name, CpuList processors) {
     // It is the actor system that keeps a process alive.
     return new DefaultThreadFactory(name, true) {
       @Override
       public Thread newThread(Runnable loop) {
         return super.newThread(
             () -> {
-              Affinity.keepTo(processors);
+              CpuAffinity.keepTo(processors);
               loop.run();
             });
       }
@@ -38,8 +38,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
   }
 
   /** That of one of these loops; of any other loop one that has no effect. */
-  static Coalescing coalescing(Executor loop) {
-    return loop instanceof Loop own ? own.coalescing : new Coalescing();
+  static RequestCoalescing coalescing(Executor loop) {
+    return loop instanceof Loop own ? own.coalescing : new RequestCoalescing();
   }
 
   /** What runs the tasks of one of these loops that are due, on its thread. */
@@ -51,8 +51,8 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     /** Tasks that bring forth others keep the sockets waiting for no longer. */
     private static final long TASKS_NS = 100_000_000;
 
-    private final Alarm alarm = new Alarm(this);
-    private final Coalescing coalescing = new Coalescing();
+    private final LoopTimer alarm = new LoopTimer(this);
+    private final RequestCoalescing coalescing = new RequestCoalescing();
 
     /** Whether the sockets are only looked at, and not waited for. */
     private boolean isLooking;
@@ -95,7 +95,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
         if (hasTasks() || hasScheduledTasks()) {
           return done;
         }
-        LockSupport.parkNanos(Math.max(1, pauseNs - Coalescing.SHORTEST_NS));
+        LockSupport.parkNanos(Math.max(1, pauseNs - RequestCoalescing.SHORTEST_NS));
       }
       return super.runIo();
     }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the addresses of the hosts that this process connects to. The system's own way blocks, for
  * many seconds where no name server answers, so threads that do nothing else take it; {@link
- * KnownAddress} says what event loops go by meanwhile. Safe for all threads.
+ * DnsCacheEntry} says what event loops go by meanwhile. Safe for all threads.
  */
 final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
@@ -118,7 +118,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
   private final class Name {
     private final String host;
-    private final KnownAddress known = new KnownAddress();
+    private final DnsCacheEntry known = new DnsCacheEntry();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
     private boolean isToldMissing;
 

@@ -147,11 +147,11 @@ public enum Transport {
 
   /** Event loops, one thread each, named {@code <name>-1} and up. */
   public IoEventLoopGroup newEventLoops(int count, String name) {
-    return newEventLoops(count, name, Processors.ANY);
+    return newEventLoops(count, name, CpuList.ANY);
   }
 
   /** The same, kept to some processors. */
-  public IoEventLoopGroup newEventLoops(int count, String name, Processors processors) {
+  public IoEventLoopGroup newEventLoops(int count, String name, CpuList processors) {
     IoHandlerFactory handlers =
         switch (this) {
           case IO_URING -> ReceiveRing.handlers();
@@ -198,7 +198,7 @@ public enum Transport {
    */
   public void guard(Channel connected) {
     if (this != NIO) {
-      PathGuard.stand(connected);
+      DeadPeerDetector.stand(connected);
     }
   }
 
@@ -231,7 +231,7 @@ public enum Transport {
   }
 
   /**
-   * A channel for a connection that another process {@linkplain SocketPassage gave} to this one.
+   * A channel for a connection that another process {@linkplain SocketHandoffChannel gave} to this one.
    *
    * @throws IOException if this transport cannot have it
    */

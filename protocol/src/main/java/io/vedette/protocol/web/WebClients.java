@@ -17,12 +17,12 @@ final class WebClients {
   private static final int CHUNK_BYTES = 8 * 1024;
 
   private final WebRoutes routes;
-  private final WebGuard guard;
+  private final WebAuthenticator guard;
 
   /** In the order in which they last asked something. */
   private final Map<WebConnection, Channel> channels = new LinkedHashMap<>();
 
-  WebClients(WebRoutes routes, WebGuard guard) {
+  WebClients(WebRoutes routes, WebAuthenticator guard) {
     this.routes = routes;
     this.guard = guard;
   }
@@ -41,7 +41,7 @@ final class WebClients {
     return routes;
   }
 
-  WebGuard guard() {
+  WebAuthenticator guard() {
     return guard;
   }
 

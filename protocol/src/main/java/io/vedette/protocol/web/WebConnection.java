@@ -84,18 +84,18 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     boolean isHead = request.method().equals(HttpMethod.HEAD);
     answer(context, request)
         .completeOnTimeout(
-            WebAnswer.text(503, "request timed out after " + ANSWER_MS + " ms"),
+            WebResponse.text(503, "request timed out after " + ANSWER_MS + " ms"),
             ANSWER_MS,
             TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
               LOG.warn("HTTP request for {} failed", request.uri(), failure);
-              return WebAnswer.text(500, "internal error; see the log for details");
+              return WebResponse.text(500, "internal error; see the log for details");
             })
         .thenAcceptAsync(answer -> send(context, answer, isHead), context.executor());
   }
 
-  private CompletableFuture<WebAnswer> answer(
+  private CompletableFuture<WebResponse> answer(
       ChannelHandlerContext context, FullHttpRequest request) {
     if (request.decoderResult().isFailure()) {
       last = true;
@@ -111,22 +111,22 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       return done(400, e.getMessage());
     }
     InetSocketAddress from = (InetSocketAddress) context.channel().remoteAddress();
-    WebGuard.Visitor visitor = clients.guard().judge(from.getAddress(), request.headers());
+    WebAuthenticator.Visitor visitor = clients.guard().judge(from.getAddress(), request.headers());
     if (visitor.failed()) {
-      return late(WebAnswer.unauthorized("wrong user or password"));
+      return late(WebResponse.unauthorized("wrong user or password"));
     }
     WebRoutes.Subject subject = clients.routes().find(path);
     if ((subject == null || subject.audience() == WebRoutes.Audience.READERS)
         && !visitor.isReader()) {
       return CompletableFuture.completedFuture(
-          WebAnswer.unauthorized(
+          WebResponse.unauthorized(
               "authentication required: log in as a user that has a password, or set"
                   + " 'http-open yes' to allow anonymous read access"));
     }
     if (subject == null) {
       return done(404, "not found: " + path + "; available paths: " + clients.routes().listing());
     }
-    WebAnswer refusal = refusal(subject, request);
+    WebResponse refusal = refusal(subject, request);
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
@@ -142,28 +142,28 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
         .toCompletableFuture();
   }
 
-  private static WebAnswer refusal(WebRoutes.Subject subject, FullHttpRequest request) {
+  private static WebResponse refusal(WebRoutes.Subject subject, FullHttpRequest request) {
     HttpMethod method = request.method();
     boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     if (subject.post() ? !method.equals(HttpMethod.POST) : !reads) {
       String allowed = subject.post() ? "POST" : "GET, HEAD";
-      return WebAnswer.text(405, "method not allowed; use " + allowed).with("Allow", allowed);
+      return WebResponse.text(405, "method not allowed; use " + allowed).with("Allow", allowed);
     }
-    return subject.post() && WebGuard.isForeign(request.headers())
-        ? WebAnswer.text(403, "cross-origin requests are not allowed")
+    return subject.post() && WebAuthenticator.isForeign(request.headers())
+        ? WebResponse.text(403, "cross-origin requests are not allowed")
         : null;
   }
 
-  private static CompletableFuture<WebAnswer> done(int status, String text) {
-    return CompletableFuture.completedFuture(WebAnswer.text(status, text));
+  private static CompletableFuture<WebResponse> done(int status, String text) {
+    return CompletableFuture.completedFuture(WebResponse.text(status, text));
   }
 
-  private static CompletableFuture<WebAnswer> late(WebAnswer answer) {
-    return new CompletableFuture<WebAnswer>()
+  private static CompletableFuture<WebResponse> late(WebResponse answer) {
+    return new CompletableFuture<WebResponse>()
         .completeOnTimeout(answer, REFUSAL_MS, TimeUnit.MILLISECONDS);
   }
 
-  private void send(ChannelHandlerContext context, WebAnswer answer, boolean isHead) {
+  private void send(ChannelHandlerContext context, WebResponse answer, boolean isHead) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,

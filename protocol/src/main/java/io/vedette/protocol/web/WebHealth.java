@@ -1,6 +1,6 @@
 package io.vedette.protocol.web;
 
-import io.vedette.protocol.process.Pulse;
+import io.vedette.protocol.process.Liveness;
 import io.vedette.protocol.process.Watchdog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,13 +26,13 @@ public final class WebHealth {
   /** Answers once each of these threads has, which serve the clients, or is at long work. */
   public static WebRoute of(List<? extends Executor> threads) {
     return _ -> {
-      CompletableFuture<WebAnswer> answer =
-          Pulse.of(threads).thenApply(_ -> WebAnswer.text(200, "alive"));
+      CompletableFuture<WebResponse> answer =
+          Liveness.of(threads).thenApply(_ -> WebResponse.text(200, "alive"));
       CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
                 if (Watchdog.ofProcess().isAtWork()) {
-                  answer.complete(WebAnswer.text(200, "alive, but busy"));
+                  answer.complete(WebResponse.text(200, "alive, but busy"));
                 }
               });
       return answer;
@@ -54,10 +54,10 @@ public final class WebHealth {
             : troubles.get().thenApply(found -> answer(found, request.isReader()));
   }
 
-  private static WebAnswer answer(List<String> troubles, boolean tells) {
+  private static WebResponse answer(List<String> troubles, boolean tells) {
     if (troubles.isEmpty()) {
-      return WebAnswer.text(200, "ready");
+      return WebResponse.text(200, "ready");
     }
-    return WebAnswer.text(503, "not ready" + (tells ? ": " + String.join("; ", troubles) : ""));
+    return WebResponse.text(503, "not ready" + (tells ? ": " + String.join("; ", troubles) : ""));
   }
 }

@@ -58,7 +58,7 @@ public final class WebPort implements AutoCloseable {
     if (number == 0) {
       return Optional.empty();
     }
-    WebGuard guard = new WebGuard(config.get(WebDirectives.OPEN), users);
+    WebAuthenticator guard = new WebAuthenticator(config.get(WebDirectives.OPEN), users);
     WebPort port = open(bind, number, entry, guard, routes, beside);
     LOG.info("Listening for HTTP on port {}", number);
     return Optional.of(port);
@@ -68,7 +68,7 @@ public final class WebPort implements AutoCloseable {
       List<String> bind,
       int number,
       Tls.Entry entry,
-      WebGuard guard,
+      WebAuthenticator guard,
       WebRoutes routes,
       boolean beside)
       throws IOException {

@@ -9,5 +9,5 @@ public interface WebRoute {
    * Called on the HTTP port's thread, which must not wait: figures of other threads are asked for
    * there. What takes longer than {@link WebConnection#ANSWER_MS} is given up.
    */
-  CompletionStage<WebAnswer> answer(WebRequest request);
+  CompletionStage<WebResponse> answer(WebRequest request);
 }

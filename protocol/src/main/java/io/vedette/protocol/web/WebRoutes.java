@@ -42,7 +42,7 @@ public final class WebRoutes {
   }
 
   /** The answer to whoever may ask that. */
-  public CompletionStage<WebAnswer> ask(WebRequest request) {
+  public CompletionStage<WebResponse> ask(WebRequest request) {
     return byPath.get(request.path()).route().answer(request);
   }
 

@@ -3,7 +3,7 @@ package io.vedette.protocol.web;
 import io.vedette.protocol.access.AccessRuleException;
 import io.vedette.protocol.access.Account;
 import io.vedette.protocol.access.PasswordHash;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.access.Users;
 import java.util.List;
@@ -13,12 +13,12 @@ import java.util.Optional;
 /** The users of the database as the HTTP port knows them. Any thread. */
 public final class WebUsers {
   private final Users users;
-  private final SharedAccounts shared;
+  private final UserReplication shared;
 
   /** Begins with these, which nobody else may change from now on. */
   public WebUsers(Users users) {
     this.users = users;
-    this.shared = new SharedAccounts(users, (name, rules) -> {});
+    this.shared = new UserReplication(users, (name, rules) -> {});
   }
 
   /**

@@ -56,10 +56,10 @@ final class ControlPort {
 
   private final Transport transport;
   private final EventLoop loop;
-  private final Identity identity;
-  private final Admission admission;
+  private final ProcessIdentity identity;
+  private final PeerAuthentication admission;
   private final Listener listener;
-  private final Strangers strangers = new Strangers();
+  private final UnauthenticatedConnections strangers = new UnauthenticatedConnections();
 
   /** The newest connection of each peer. Belongs to the event loop. */
   private final Map<Endpoint, Channel> callers = new HashMap<>();
@@ -70,8 +70,8 @@ final class ControlPort {
   ControlPort(
       Transport transport,
       EventLoop loop,
-      Identity identity,
-      Admission admission,
+      ProcessIdentity identity,
+      PeerAuthentication admission,
       Listener listener) {
     this.transport = transport;
     this.loop = loop;
@@ -143,17 +143,17 @@ final class ControlPort {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      if (in.readableBytes() < Frames.PREFACE.length) {
+      if (in.readableBytes() < ControlFrames.PREFACE.length) {
         return;
       }
-      byte[] preface = new byte[Frames.PREFACE.length];
+      byte[] preface = new byte[ControlFrames.PREFACE.length];
       in.getBytes(in.readerIndex(), preface);
-      if (Arrays.equals(preface, Frames.PREFACE)) {
+      if (Arrays.equals(preface, ControlFrames.PREFACE)) {
         in.skipBytes(preface.length);
         new Caller().joinTo(context.pipeline());
         context.pipeline().remove(this);
       } else if (admission.tls().isEmpty()
-          ? Arrays.equals(preface, Frames.REMOTING_PREFACE)
+          ? Arrays.equals(preface, ControlFrames.REMOTING_PREFACE)
           : MemberTls.isRecord(preface)) {
         onRemoting(context, in);
       } else {
@@ -226,7 +226,7 @@ final class ControlPort {
 
   /** Somebody who speaks our way: has no effect before it is known to be a member. */
   private final class Caller extends FrameHandler {
-    private Frames.Greeting peer;
+    private ControlFrames.Greeting peer;
     private boolean isMember;
     private boolean isSealed;
 
@@ -243,18 +243,18 @@ final class ControlPort {
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
       switch (kind) {
-        case Frames.MESSAGE -> {
+        case ControlFrames.MESSAGE -> {
           int role = in.readByte();
           if (role < Role.values().length) {
             listener.onMessage(Role.values()[role], MessageCodec.decode(in.readRest()));
           }
         }
-        case Frames.USERS, Frames.SETTINGS, Frames.QUESTION, Frames.REPLY ->
+        case ControlFrames.USERS, ControlFrames.SETTINGS, ControlFrames.QUESTION, ControlFrames.REPLY ->
             listener.onWords(kind, peer.control(), in);
-        case Frames.INQUIRY ->
+        case ControlFrames.INQUIRY ->
             listener.onInquiry(in.readString(), isSealed, reply -> write(channel, reply));
-        case Frames.ASK -> write(channel, Frames.answer());
-        case Frames.SUCCEED -> {
+        case ControlFrames.ASK -> write(channel, ControlFrames.answer());
+        case ControlFrames.SUCCEED -> {
           if (peer.control().equals(identity.control()) && isOfThisMachine(channel)) {
             listener.onSuccessor(channel, in.readFixedLong(), in.readString());
           }
@@ -271,7 +271,7 @@ final class ControlPort {
     }
 
     private void greet(Channel channel, byte[] frame) {
-      Optional<Admission.Answer> answer;
+      Optional<PeerAuthentication.Answer> answer;
       try {
         answer = admission.answer(frame, identity);
       } catch (MalformedMessageException e) {
@@ -279,19 +279,19 @@ final class ControlPort {
         return;
       }
       if (answer.isEmpty()) {
-        admission.refusal(frame).ifPresent(reason -> write(channel, Frames.refused(reason)));
+        admission.refusal(frame).ifPresent(reason -> write(channel, ControlFrames.refused(reason)));
         strangers.refuse(
             channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }
-      peer = Frames.Greeting.of(frame);
+      peer = ControlFrames.Greeting.of(frame);
       write(channel, answer.get().greeting());
       if (answer.get().session() == null) {
         join(channel);
       } else {
         isSealed = true;
         begin(channel, answer.get().session());
-        write(channel, Frames.proof());
+        write(channel, ControlFrames.proof());
       }
     }
 

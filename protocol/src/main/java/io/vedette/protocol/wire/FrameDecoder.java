@@ -12,7 +12,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   private boolean isKnown;
 
   FrameDecoder() {
-    super(Frames.MAX_BYTES, 0, Frames.LENGTH_BYTES, 0, Frames.LENGTH_BYTES);
+    super(ControlFrames.MAX_BYTES, 0, ControlFrames.LENGTH_BYTES, 0, ControlFrames.LENGTH_BYTES);
   }
 
   /** Whoever writes here may take part. */
@@ -23,7 +23,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   @Override
   protected long getUnadjustedFrameLength(ByteBuf in, int offset, int length, ByteOrder order) {
     long bytes = super.getUnadjustedFrameLength(in, offset, length, order);
-    if (!isKnown && bytes > Frames.MAX_GREETING_BYTES) {
+    if (!isKnown && bytes > ControlFrames.MAX_GREETING_BYTES) {
       throw new TooLongFrameException("handshake frame is too long: " + bytes + " bytes");
     }
     return bytes;

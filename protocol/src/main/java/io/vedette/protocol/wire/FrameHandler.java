@@ -32,8 +32,8 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /** Has all further frames of the connection sealed, both ways. */
-  final void begin(Channel channel, SealedSession session) {
-    channel.pipeline().addAfter(decoder(channel).name(), null, new Sealing(session));
+  final void begin(Channel channel, EncryptedSession session) {
+    channel.pipeline().addAfter(decoder(channel).name(), null, new FrameEncryptionHandler(session));
   }
 
   /** The other end may take part. */
@@ -50,7 +50,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   static ByteBuf withLength(Channel channel, byte[] frame) {
-    ByteBuf out = channel.alloc().buffer(Frames.LENGTH_BYTES + frame.length);
+    ByteBuf out = channel.alloc().buffer(ControlFrames.LENGTH_BYTES + frame.length);
     return out.writeInt(frame.length).writeBytes(frame);
   }
 

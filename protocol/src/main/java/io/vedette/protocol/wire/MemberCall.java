@@ -25,7 +25,7 @@ final class MemberCall implements AutoCloseable {
   private final Socket socket;
   private final DataInputStream in;
   private final DataOutputStream out;
-  private Optional<SealedSession> session = Optional.empty();
+  private Optional<EncryptedSession> session = Optional.empty();
 
   private MemberCall(Socket socket) throws IOException {
     this.socket = socket;
@@ -40,14 +40,14 @@ final class MemberCall implements AutoCloseable {
    * @param timeoutMs for each of its steps
    * @throws RefusedException if the other process is none of the same database
    */
-  static MemberCall open(InetSocketAddress to, Endpoint self, Admission admission, int timeoutMs)
+  static MemberCall open(InetSocketAddress to, Endpoint self, PeerAuthentication admission, int timeoutMs)
       throws IOException, GeneralSecurityException {
     Socket socket = new Socket();
     try {
       socket.connect(to, timeoutMs);
       socket.setSoTimeout(timeoutMs);
       MemberCall call = new MemberCall(socket);
-      call.greet(admission.visit(new Identity(self, 0)), admission);
+      call.greet(admission.visit(new ProcessIdentity(self, 0)), admission);
       return call;
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       socket.close();
@@ -55,9 +55,9 @@ final class MemberCall implements AutoCloseable {
     }
   }
 
-  private void greet(Admission.Offer offer, Admission admission)
+  private void greet(PeerAuthentication.Offer offer, PeerAuthentication admission)
       throws IOException, GeneralSecurityException {
-    out.write(Frames.PREFACE);
+    out.write(ControlFrames.PREFACE);
     write(offer.greeting());
     byte[] answer;
     try {
@@ -67,17 +67,17 @@ final class MemberCall implements AutoCloseable {
           "the peer has a different secret (control-secret-file) or belongs to another database");
     }
     WireReader told = new WireReader(answer);
-    if (told.readByte() == Frames.REFUSED) {
+    if (told.readByte() == ControlFrames.REFUSED) {
       throw new RefusedException(told.readString());
     }
-    Optional<SealedSession> proven = Admission.session(offer, answer);
-    if (proven.isEmpty() && !admission.isEnough(Frames.Greeting.of(answer))) {
+    Optional<EncryptedSession> proven = PeerAuthentication.session(offer, answer);
+    if (proven.isEmpty() && !admission.isEnough(ControlFrames.Greeting.of(answer))) {
       throw new RefusedException(
           "the peer did not prove that it has this process's secret (check control-secret-file)");
     }
     session = proven;
     if (proven.isPresent()) {
-      write(Frames.proof());
+      write(ControlFrames.proof());
       read();
     }
   }
@@ -95,7 +95,7 @@ final class MemberCall implements AutoCloseable {
   }
 
   byte[] read() throws IOException, GeneralSecurityException {
-    byte[] frame = new byte[Math.min(in.readInt(), Frames.MAX_BYTES)];
+    byte[] frame = new byte[Math.min(in.readInt(), ControlFrames.MAX_BYTES)];
     in.readFully(frame);
     return session.isPresent() ? session.get().open(frame) : frame;
   }

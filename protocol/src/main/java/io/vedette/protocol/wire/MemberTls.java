@@ -23,7 +23,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * TLS between the processes of a database, for what does not speak in {@linkplain Frames frames}:
+ * TLS between the processes of a database, for what does not speak in {@linkplain ControlFrames frames}:
  * each end shows a {@link MemberCertificate} made by the first of the secrets, and believes those
  * made by any. Safe for all threads.
  */

@@ -41,8 +41,8 @@ final class PeerConnection {
   private record Waiting(Role to, ControlMessage message, long sinceMs) {}
 
   private final Endpoint peer;
-  private final Identity self;
-  private final Admission admission;
+  private final ProcessIdentity self;
+  private final PeerAuthentication admission;
   private final EventLoop loop;
   private final Transport transport;
   private final Remoting remoting;
@@ -57,8 +57,8 @@ final class PeerConnection {
 
   PeerConnection(
       Endpoint peer,
-      Identity self,
-      Admission admission,
+      ProcessIdentity self,
+      PeerAuthentication admission,
       EventLoop loop,
       Transport transport,
       Remoting remoting) {
@@ -99,11 +99,11 @@ final class PeerConnection {
 
   private void write(Role to, ControlMessage message) {
     if (message instanceof HealthReport) {
-      writeSoon(Frames.message(to, message));
+      writeSoon(ControlFrames.message(to, message));
     } else if (message instanceof Published) {
-      writeInFull(Frames.message(to, message));
+      writeInFull(ControlFrames.message(to, message));
     } else {
-      write(Frames.message(to, message));
+      write(ControlFrames.message(to, message));
     }
   }
 
@@ -156,7 +156,7 @@ final class PeerConnection {
     switch (state.tick(nowMs)) {
       case NONE -> {}
       case DIAL -> dial(nowMs);
-      case ASK -> FrameHandler.write(channel, Frames.ask());
+      case ASK -> FrameHandler.write(channel, ControlFrames.ask());
       case GIVE_UP -> giveUp();
     }
     tellSilence(state.silentMs(nowMs));
@@ -198,7 +198,7 @@ final class PeerConnection {
     } else {
       state.onConnected(nowMs());
       connected.closeFuture().addListener(closed -> lost(connected));
-      connected.write(Unpooled.wrappedBuffer(Frames.PREFACE));
+      connected.write(Unpooled.wrappedBuffer(ControlFrames.PREFACE));
       connected.pipeline().get(Answers.class).greet(connected);
     }
   }
@@ -279,12 +279,12 @@ final class PeerConnection {
 
   /** What the peer says: who it is, and that it has read what came before a question. */
   private final class Answers extends FrameHandler {
-    private final Admission.Offer offer;
+    private final PeerAuthentication.Offer offer;
 
     /** What arrives from now on was sealed by somebody who knows the secret. */
     private boolean isSealed;
 
-    Answers(Admission.Offer offer) {
+    Answers(PeerAuthentication.Offer offer) {
       this.offer = offer;
     }
 
@@ -298,25 +298,25 @@ final class PeerConnection {
         return;
       }
       switch (new WireReader(frame).readByte()) {
-        case Frames.GREETING -> onGreeting(from, frame);
-        case Frames.PROOF -> {
+        case ControlFrames.GREETING -> onGreeting(from, frame);
+        case ControlFrames.PROOF -> {
           if (isSealed) {
             greeted(from);
           }
         }
-        case Frames.ANSWER -> state.onAnswer();
+        case ControlFrames.ANSWER -> state.onAnswer();
         default -> {} // Of a later version.
       }
     }
 
     private void onGreeting(Channel from, byte[] frame) {
-      Frames.Greeting answer = Frames.Greeting.of(frame);
+      ControlFrames.Greeting answer = ControlFrames.Greeting.of(frame);
       incarnation = answer.incarnation();
-      Optional<SealedSession> session = Admission.session(offer, frame);
+      Optional<EncryptedSession> session = PeerAuthentication.session(offer, frame);
       if (session.isPresent() && answer.control().equals(peer)) {
         isSealed = true;
         begin(from, session.get());
-        write(from, Frames.proof());
+        write(from, ControlFrames.proof());
       } else if (admission.isEnough(answer)) {
         greeted(from);
       } else {

@@ -1,7 +1,7 @@
 /**
  * How control messages cross from process to process: over TCP connections of their own, which are
  * given up and made anew as soon as the other end stops answering. {@link
- * io.vedette.protocol.wire.ControlWire} is the door; {@link io.vedette.protocol.wire.PeerState}
+ * io.vedette.protocol.wire.ControlTransport} is the door; {@link io.vedette.protocol.wire.PeerState}
  * decides.
  *
  * <p>The control port is shared with Akka's remoting, which carries the cluster's membership, and

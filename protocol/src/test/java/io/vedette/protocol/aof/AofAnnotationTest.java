@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class AofAnnotationTest {
-  private static final String ID = Increment.ID;
+  private static final String ID = TestIncrAof.ID;
 
   @Test
   void linesAreOfFixedWidth() {

@@ -15,7 +15,7 @@ class AofBitFlipTest {
 
   @Test
   void everyBitOfASmallFile() {
-    Increment increment = Increment.random(new Random(4), 3, 120);
+    TestIncrAof increment = TestIncrAof.random(new Random(4), 3, 120);
     byte[] file = increment.file();
     for (int bit = 0; bit < file.length * 8; bit++) {
       flipAndScan(increment, file, bit);
@@ -28,7 +28,7 @@ class AofBitFlipTest {
     System.out.println("AofBitFlipTest: -Dvedette.seed=" + seed);
     Random random = new Random(seed);
     for (int i = 0; i < 10; i++) {
-      Increment increment = Increment.random(random, 30, 1 << (3 + i));
+      TestIncrAof increment = TestIncrAof.random(random, 30, 1 << (3 + i));
       byte[] file = increment.file();
       for (int k = 0; k < FLIPS / 10; k++) {
         flipAndScan(increment, file, random.nextInt(file.length * 8));
@@ -36,7 +36,7 @@ class AofBitFlipTest {
     }
   }
 
-  private static void flipAndScan(Increment increment, byte[] file, int bit) {
+  private static void flipAndScan(TestIncrAof increment, byte[] file, int bit) {
     file[bit / 8] ^= (byte) (1 << bit % 8);
     Scan scan = Scan.of(file, file.length, 4096);
     file[bit / 8] ^= (byte) (1 << bit % 8);
@@ -47,6 +47,6 @@ class AofBitFlipTest {
     if (handedOut.length > 0 || scan.nextOffset >= 0) {
       assertThat(scan.firstOffset).isEqualTo(increment.startOffset());
     }
-    assertThat(scan.end).as("bit %d", bit).isInstanceOf(AofEnd.Damaged.class);
+    assertThat(scan.end).as("bit %d", bit).isInstanceOf(AofScanResult.Damaged.class);
   }
 }

@@ -29,13 +29,13 @@ class AofReaderTest {
 
   @Test
   void aReserveIsNoPartOfTheFile() throws IOException {
-    Increment increment = Increment.random(new Random(4), 3, 200);
+    TestIncrAof increment = TestIncrAof.random(new Random(4), 3, 200);
     byte[] file = increment.file();
     for (int reserve : new int[] {0, 1, 2, 40, 511, 512, 70_000, 300_000}) {
       Scan scan = scan(reserved(file, file.length, reserve));
       assertThat(scan.end)
           .isEqualTo(
-              new AofEnd.Complete(
+              new AofScanResult.Complete(
                   file.length, increment.startOffset() + increment.stream().length));
       assertThat(scan.handedOut()).isEqualTo(increment.stream());
     }
@@ -43,7 +43,7 @@ class AofReaderTest {
 
   @Test
   void aBlockCutByTheReserveIsTorn() throws IOException {
-    Increment increment = Increment.random(new Random(5), 3, 200);
+    TestIncrAof increment = TestIncrAof.random(new Random(5), 3, 200);
     byte[] file = increment.file();
     int last = increment.blockEnds.lowerKey(file.length);
     for (int size = last + 1; size < file.length; size += 3) {
@@ -52,7 +52,7 @@ class AofReaderTest {
       boolean none = size == last + 1 && file[last] == '#';
       assertThat(scan.end)
           .as("cut at %d", size)
-          .isInstanceOf(none ? AofEnd.Complete.class : AofEnd.Torn.class);
+          .isInstanceOf(none ? AofScanResult.Complete.class : AofScanResult.Torn.class);
       assertThat(scan.handedOut())
           .isEqualTo(Arrays.copyOf(increment.stream(), increment.streamBytesOfBlocks(last)));
     }
@@ -60,16 +60,16 @@ class AofReaderTest {
 
   @Test
   void aTailOfZerosIsTornToo() throws IOException {
-    Increment increment = Increment.random(new Random(3), 3, 200);
+    TestIncrAof increment = TestIncrAof.random(new Random(3), 3, 200);
     byte[] file = increment.file();
     int last = increment.blockEnds.lowerKey(file.length);
     for (int size = last; size < file.length; size++) {
       byte[] zeroed = Arrays.copyOf(Arrays.copyOf(file, size), file.length + 5000);
       Scan scan = scan(zeroed);
-      assertThat(scan.end).as("zeros from %d", size).isInstanceOf(AofEnd.Torn.class);
-      assertThat(((AofEnd.Torn) scan.end).keepBytes()).isEqualTo(last);
+      assertThat(scan.end).as("zeros from %d", size).isInstanceOf(AofScanResult.Torn.class);
+      assertThat(((AofScanResult.Torn) scan.end).keepBytes()).isEqualTo(last);
       zeroed[zeroed.length - 1] = 1;
-      assertThat(scan(zeroed).end).isInstanceOf(AofEnd.Damaged.class);
+      assertThat(scan(zeroed).end).isInstanceOf(AofScanResult.Damaged.class);
     }
   }
 
@@ -80,7 +80,7 @@ class AofReaderTest {
     Random random = new Random(seed);
     int torn = 0;
     for (int run = 0; run < 1000; run++) {
-      Increment increment = Increment.random(random, 1 + random.nextInt(3), 2000);
+      TestIncrAof increment = TestIncrAof.random(random, 1 + random.nextInt(3), 2000);
       byte[] file = increment.file();
       int last = increment.blockEnds.lowerKey(file.length);
       byte[] disk = reserved(file, last, file.length - last + 1 + random.nextInt(3000));
@@ -95,12 +95,12 @@ class AofReaderTest {
       boolean all = Arrays.equals(file, Arrays.copyOf(disk, file.length));
       Scan scan = scan(disk);
       String description = String.format(Locale.ROOT, "seed %d run %d: %s", seed, run, scan.end);
-      assertThat(scan.end).as(description).isNotInstanceOf(AofEnd.Damaged.class);
+      assertThat(scan.end).as(description).isNotInstanceOf(AofScanResult.Damaged.class);
       int kept = all ? file.length : last;
       assertThat(scan.handedOut())
           .as(description)
           .isEqualTo(Arrays.copyOf(increment.stream(), increment.streamBytesOfBlocks(kept)));
-      torn += scan.end instanceof AofEnd.Torn ? 1 : 0;
+      torn += scan.end instanceof AofScanResult.Torn ? 1 : 0;
     }
     assertThat(torn).isGreaterThan(300);
   }
@@ -112,20 +112,20 @@ class AofReaderTest {
     int start = new String(twoBlocks("w".repeat(2000)).file(), ISO_8859_1).indexOf("www");
     assertThat(start).as("in the sector that is lost").isBetween(SECTOR, 2 * SECTOR);
     String value = "w".repeat(zero - start) + "\0";
-    Increment increment = twoBlocks(value + "w".repeat(2000 - value.length()));
+    TestIncrAof increment = twoBlocks(value + "w".repeat(2000 - value.length()));
     byte[] file = increment.file();
     byte[] disk = reserved(file, zero + 1, 4000);
     assertThat(disk[zero]).isZero();
     Arrays.fill(disk, SECTOR, 2 * SECTOR, (byte) '#');
     Scan scan = scan(disk);
-    assertThat(scan.end).isInstanceOf(AofEnd.Torn.class);
-    assertThat(((AofEnd.Torn) scan.end).keepBytes())
+    assertThat(scan.end).isInstanceOf(AofScanResult.Torn.class);
+    assertThat(((AofScanResult.Torn) scan.end).keepBytes())
         .isEqualTo(increment.blockEnds.lowerKey(file.length).longValue());
   }
 
   /** The second one's value begins in the file's second sector. */
-  private static Increment twoBlocks(String value) {
-    return Increment.checksummed(5)
+  private static TestIncrAof twoBlocks(String value) {
+    return TestIncrAof.checksummed(5)
         .command("SET", "a", "b")
         .close()
         .command("SET", "c", "v".repeat(400))
@@ -135,27 +135,27 @@ class AofReaderTest {
 
   @Test
   void aFlippedBitBeforeAReserveIsDamage() throws IOException {
-    Increment increment = Increment.checksummed(5).command("SET", "a", "v".repeat(3000)).close();
+    TestIncrAof increment = TestIncrAof.checksummed(5).command("SET", "a", "v".repeat(3000)).close();
     byte[] file = increment.file();
     for (int bit = increment.blockEnds.firstKey() * 8; bit < file.length * 8; bit += 11) {
       byte[] flipped = reserved(file, file.length, 4000);
       flipped[bit / 8] ^= (byte) (1 << bit % 8);
       Scan scan = scan(flipped);
       assertThat(scan.handedOut()).as("bit %d", bit).isEmpty();
-      assertThat(scan.end).as("bit %d", bit).isNotInstanceOf(AofEnd.Complete.class);
+      assertThat(scan.end).as("bit %d", bit).isNotInstanceOf(AofScanResult.Complete.class);
     }
   }
 
   @Test
   void aHoleBeforeAnotherBlockIsDamage() throws IOException {
-    Increment increment =
-        Increment.checksummed(5)
+    TestIncrAof increment =
+        TestIncrAof.checksummed(5)
             .command("SET", "a", "v".repeat(3000))
             .close()
             .command("SET", "b", "w")
             .close();
     byte[] file = reserved(increment.file(), increment.file().length, 4000);
     Arrays.fill(file, 2 * SECTOR, 3 * SECTOR, (byte) '#');
-    assertThat(scan(file).end).isInstanceOf(AofEnd.Damaged.class);
+    assertThat(scan(file).end).isInstanceOf(AofScanResult.Damaged.class);
   }
 }

@@ -12,8 +12,8 @@ class AofScannerTest {
 
   @Test
   void handsOutTheStreamWithItsOffsets() {
-    Increment increment =
-        Increment.checksummed(1000)
+    TestIncrAof increment =
+        TestIncrAof.checksummed(1000)
             .command("SELECT", "0")
             .timestamp(12)
             .command("SET", "a", "1")
@@ -23,30 +23,30 @@ class AofScannerTest {
     assertThat(scan.firstOffset).isEqualTo(1000);
     assertThat(scan.annotations).hasSize(2).last().isEqualTo(new AofAnnotation.Timestamp(12));
     assertThat(scan.end)
-        .isEqualTo(new AofEnd.Complete(increment.file().length, 1000 + increment.stream().length));
+        .isEqualTo(new AofScanResult.Complete(increment.file().length, 1000 + increment.stream().length));
   }
 
   @Test
   void piecesOfAnySizeGiveTheSame() {
-    Increment increment = Increment.random(new Random(1), 10, 300);
+    TestIncrAof increment = TestIncrAof.random(new Random(1), 10, 300);
     for (int piece = 1; piece < 700; piece += piece < 50 ? 1 : 97) {
       Scan scan = Scan.of(increment.file(), increment.file().length, piece);
-      assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+      assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
       assertThat(scan.handedOut()).isEqualTo(increment.stream());
     }
   }
 
   @Test
   void nothingIsHandedOutBeforeItsChecksum() {
-    Increment increment = Increment.checksummed(0).command("SET", "a", "1");
+    TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", "1");
     Scan scan = Scan.of(increment.file());
     assertThat(scan.handedOut()).isEmpty();
-    assertThat(scan.end).isInstanceOf(AofEnd.Torn.class);
+    assertThat(scan.end).isInstanceOf(AofScanResult.Torn.class);
   }
 
   @Test
   void aTailTornAtAnyByteIsCutBackToTheLastBlock() {
-    Increment increment = Increment.random(new Random(2), 4, 200);
+    TestIncrAof increment = TestIncrAof.random(new Random(2), 4, 200);
     byte[] file = increment.file();
     for (int size = 0; size < file.length; size++) {
       Scan scan = Scan.of(file, size, 64);
@@ -55,19 +55,19 @@ class AofScannerTest {
           .as("cut to %d bytes", size)
           .isEqualTo(Arrays.copyOf(increment.stream(), increment.streamBytesOfBlocks(size)));
       if (size == blocks) {
-        assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+        assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
       } else {
-        assertThat(scan.end).isInstanceOf(AofEnd.Torn.class);
-        assertThat(((AofEnd.Torn) scan.end).keepBytes()).isEqualTo(blocks);
-        assertThat(((AofEnd.Torn) scan.end).closingLine()).isEmpty();
+        assertThat(scan.end).isInstanceOf(AofScanResult.Torn.class);
+        assertThat(((AofScanResult.Torn) scan.end).keepBytes()).isEqualTo(blocks);
+        assertThat(((AofScanResult.Torn) scan.end).closingLine()).isEmpty();
       }
     }
   }
 
   @Test
   void anUnfinishedTransactionIsCutAtItsStartWithAChecksumInItsPlace() {
-    Increment whole =
-        Increment.checksummed(5)
+    TestIncrAof whole =
+        TestIncrAof.checksummed(5)
             .command("SET", "a", "1")
             .command("MULTI")
             .command("SET", "b", PAYLOAD)
@@ -75,14 +75,14 @@ class AofScannerTest {
             .command("SET", "c", PAYLOAD)
             .close();
     Scan scan = Scan.of(whole.file(), whole.file().length, 10);
-    assertThat(scan.end).isInstanceOf(AofEnd.Torn.class);
-    AofEnd.Torn torn = (AofEnd.Torn) scan.end;
+    assertThat(scan.end).isInstanceOf(AofScanResult.Torn.class);
+    AofScanResult.Torn torn = (AofScanResult.Torn) scan.end;
     int multi = whole.commandStarts.get(1);
     assertThat(torn.keepBytes()).isEqualTo(multi);
     byte[] repaired = Arrays.copyOf(whole.file(), multi + torn.closingLine().length);
     System.arraycopy(torn.closingLine(), 0, repaired, multi, torn.closingLine().length);
     Scan again = Scan.of(repaired);
-    assertThat(again.end).isEqualTo(new AofEnd.Complete(repaired.length, torn.streamOffset()));
+    assertThat(again.end).isEqualTo(new AofScanResult.Complete(repaired.length, torn.streamOffset()));
     assertThat(again.handedOut())
         .isEqualTo(scan.handedOut())
         .asString()
@@ -91,8 +91,8 @@ class AofScannerTest {
 
   @Test
   void aTransactionAcrossBlocksComesWhole() {
-    Increment increment =
-        Increment.checksummed(5)
+    TestIncrAof increment =
+        TestIncrAof.checksummed(5)
             .command("MULTI")
             .command("SET", "b", PAYLOAD)
             .close()
@@ -100,72 +100,72 @@ class AofScannerTest {
             .command("EXEC")
             .close();
     Scan scan = Scan.of(increment.file(), increment.file().length, 50);
-    assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
     assertThat(scan.handedOut()).isEqualTo(increment.stream());
     for (int size = increment.lastBlockEnd(400); size < increment.file().length; size++) {
       Scan torn = Scan.of(increment.file(), size, 50);
       assertThat(torn.handedOut()).isEmpty();
-      assertThat(((AofEnd.Torn) torn.end).keepBytes())
+      assertThat(((AofScanResult.Torn) torn.end).keepBytes())
           .isEqualTo(increment.blockEnds.firstKey().longValue());
     }
   }
 
   @Test
   void blocksInTheMiddleOfDamageAreNoTornTail() {
-    Increment increment = Increment.checksummed(0).command("SET", "a", PAYLOAD).close();
+    TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", PAYLOAD).close();
     increment.command("SET", "b", PAYLOAD).close();
     byte[] file = increment.file();
     int length = new String(file, java.nio.charset.StandardCharsets.ISO_8859_1).indexOf("$100");
     file[length + 1] = '9';
-    assertThat(Scan.of(file).end).isInstanceOf(AofEnd.Damaged.class);
+    assertThat(Scan.of(file).end).isInstanceOf(AofScanResult.Damaged.class);
   }
 
   @Test
   void megabytesWithoutChecksumsCameFromSomebodyElse() {
-    Increment increment = Increment.checksummed(0);
+    TestIncrAof increment = TestIncrAof.checksummed(0);
     String value = "x".repeat(1 << 20);
     for (int i = 0; i < 17; i++) {
       increment.command("SET", "a", value);
     }
     assertThat(Scan.of(increment.file(), increment.file().length, 1 << 16).end)
         .isInstanceOfSatisfying(
-            AofEnd.Damaged.class, end -> assertThat(end.reason()).contains("another server"));
+            AofScanResult.Damaged.class, end -> assertThat(end.reason()).contains("another server"));
   }
 
   @Test
   void aBlockMayBeOneHugeCommand() {
-    Increment increment =
-        Increment.checksummed(0).command("SET", "a", "x".repeat(20 << 20)).close();
+    TestIncrAof increment =
+        TestIncrAof.checksummed(0).command("SET", "a", "x".repeat(20 << 20)).close();
     Scan scan = Scan.of(increment.file(), increment.file().length, 1 << 20);
-    assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
     assertThat(scan.handedOut()).hasSize(increment.stream().length);
   }
 
   @Test
   void aHugeCommandMayShareItsBlock() {
-    Increment increment =
-        Increment.checksummed(0)
+    TestIncrAof increment =
+        TestIncrAof.checksummed(0)
             .command("SELECT", "0")
             .command("SET", "a", "x".repeat(20 << 20))
             .command("SET", "b", "1")
             .close();
     Scan scan = Scan.of(increment.file(), increment.file().length, 1 << 20);
-    assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
     assertThat(scan.handedOut()).hasSize(increment.stream().length);
   }
 
   @Test
   void aValueMayHoldAnIncrement() {
-    byte[] inner = Increment.checksummed(0).command("PING").close().file();
+    byte[] inner = TestIncrAof.checksummed(0).command("PING").close().file();
     String value = new String(inner, StandardCharsets.ISO_8859_1) + "x".repeat(3 << 20);
-    Increment increment = Increment.checksummed(0).command("SET", "a", value).close();
+    TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", value).close();
     Scan scan = Scan.of(increment.file(), increment.file().length, 1 << 18);
-    assertThat(scan.end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(scan.end).isInstanceOf(AofScanResult.Complete.class);
   }
 
   @Test
   void offsetsMustFit() {
-    Increment wrong = Increment.checksummed(0).command("PING");
+    TestIncrAof wrong = TestIncrAof.checksummed(0).command("PING");
     byte[] line = new byte[AofAnnotation.CHECKSUM_BYTES];
     byte[] file = wrong.file();
     int end = wrong.blockEnds.firstKey();
@@ -176,14 +176,14 @@ class AofScannerTest {
     System.arraycopy(line, 0, whole, file.length, line.length);
     assertThat(Scan.of(whole).end)
         .isInstanceOfSatisfying(
-            AofEnd.Damaged.class,
+            AofScanResult.Damaged.class,
             e -> assertThat(e.reason()).contains("has replication offset 15, expected 14"));
   }
 
   @Test
   void commandsLaterThanWantedAreLeftOut() {
-    Increment increment =
-        Increment.checksummed(0)
+    TestIncrAof increment =
+        TestIncrAof.checksummed(0)
             .timestamp(10)
             .command("SET", "a", "1")
             .timestamp(20)
@@ -191,11 +191,11 @@ class AofScannerTest {
             .close();
     byte[] file = increment.file();
     Scan scan = Scan.of(file, file.length, 1000, 15);
-    AofEnd.Torn torn = (AofEnd.Torn) scan.end;
+    AofScanResult.Torn torn = (AofScanResult.Torn) scan.end;
     byte[] cut = Arrays.copyOf(file, (int) torn.keepBytes() + torn.closingLine().length);
     System.arraycopy(torn.closingLine(), 0, cut, (int) torn.keepBytes(), torn.closingLine().length);
-    assertThat(Scan.of(cut).end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(Scan.of(cut).end).isInstanceOf(AofScanResult.Complete.class);
     assertThat(Scan.of(cut).handedOut()).isEqualTo(Arrays.copyOf(increment.stream(), 27));
-    assertThat(Scan.of(file, file.length, 1000, 20).end).isInstanceOf(AofEnd.Complete.class);
+    assertThat(Scan.of(file, file.length, 1000, 20).end).isInstanceOf(AofScanResult.Complete.class);
   }
 }

@@ -11,39 +11,39 @@ class RedisWrittenTest {
 
   @Test
   void everyCompleteCommandCounts() {
-    Increment increment =
-        Increment.plain()
+    TestIncrAof increment =
+        TestIncrAof.plain()
             .command("SELECT", "0")
             .command("set", "a", "1")
             .timestamp(12)
             .command("set", "b", "");
     byte[] file = increment.file();
     Scan whole = Scan.of(file);
-    assertThat(whole.end).isEqualTo(new AofEnd.Complete(file.length, increment.stream().length));
+    assertThat(whole.end).isEqualTo(new AofScanResult.Complete(file.length, increment.stream().length));
     assertThat(whole.handedOut()).isEqualTo(increment.stream());
     int last = increment.commandStarts.getLast();
     for (int size = last + 1; size < file.length; size++) {
       Scan torn = Scan.of(file, size, 7);
-      assertThat(((AofEnd.Torn) torn.end).keepBytes()).isEqualTo(last);
+      assertThat(((AofScanResult.Torn) torn.end).keepBytes()).isEqualTo(last);
       assertThat(torn.handedOut()).isEqualTo(Arrays.copyOf(increment.stream(), 23 + 27));
     }
   }
 
   @Test
   void anEmptyFileIsComplete() {
-    assertThat(Scan.of(new byte[0]).end).isEqualTo(new AofEnd.Complete(0, 0));
+    assertThat(Scan.of(new byte[0]).end).isEqualTo(new AofScanResult.Complete(0, 0));
   }
 
   @Test
   void anUnfinishedTransactionIsCutAtItsStart() {
-    Increment increment =
-        Increment.plain().command("SET", "a", "1").command("multi").command("SET", "b", "2");
+    TestIncrAof increment =
+        TestIncrAof.plain().command("SET", "a", "1").command("multi").command("SET", "b", "2");
     byte[] file = increment.file();
     int multi = increment.commandStarts.get(1);
     for (int size = multi + 15; size <= file.length; size++) {
       Scan scan = Scan.of(file, size, 1000);
-      assertThat(((AofEnd.Torn) scan.end).keepBytes()).isEqualTo(multi);
-      assertThat(((AofEnd.Torn) scan.end).closingLine()).isEmpty();
+      assertThat(((AofScanResult.Torn) scan.end).keepBytes()).isEqualTo(multi);
+      assertThat(((AofScanResult.Torn) scan.end).closingLine()).isEmpty();
       assertThat(scan.handedOut()).hasSize(27);
     }
   }
@@ -74,7 +74,7 @@ class RedisWrittenTest {
         assertThat(scan.end)
             .as(wrong)
             .isInstanceOfSatisfying(
-                AofEnd.Damaged.class,
+                AofScanResult.Damaged.class,
                 end -> assertThat(end.intactBytes()).isEqualTo(good.length()));
         assertThat(scan.handedOut()).asString().isEqualTo(good);
       }
@@ -86,8 +86,8 @@ class RedisWrittenTest {
     byte[] file =
         "#hello\r\n*1\r\n$4\r\nPING\r\n#\r\n# bye\n".getBytes(StandardCharsets.ISO_8859_1);
     Scan scan = Scan.of(file, file.length, 3);
-    assertThat(scan.end).isEqualTo(new AofEnd.Complete(file.length, 14));
+    assertThat(scan.end).isEqualTo(new AofScanResult.Complete(file.length, 14));
     byte[] endless = ("#" + "x".repeat(2000)).getBytes(StandardCharsets.ISO_8859_1);
-    assertThat(Scan.of(endless).end).isInstanceOf(AofEnd.Damaged.class);
+    assertThat(Scan.of(endless).end).isInstanceOf(AofScanResult.Damaged.class);
   }
 }

@@ -17,7 +17,7 @@ final class Scan implements AofVisitor {
   long firstOffset = -1;
 
   long nextOffset = -1;
-  AofEnd end;
+  AofScanResult end;
   private byte[] file;
 
   static Scan of(byte[] file) {

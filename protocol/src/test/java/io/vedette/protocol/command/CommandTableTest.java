@@ -75,7 +75,7 @@ class CommandTableTest {
     assertThat(copy.lastKeyIn(5)).isEqualTo(2);
     assertThat(table.find("object|encoding").firstKey()).isEqualTo(2);
     assertThat(table.find("lcs").keySpecs().getFirst().place())
-        .isEqualTo(new KeyPlace.Range(1, 2, 1));
+        .isEqualTo(new KeyPosition.Range(1, 2, 1));
   }
 
   @Test

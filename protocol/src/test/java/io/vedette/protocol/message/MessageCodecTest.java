@@ -108,7 +108,7 @@ class MessageCodecTest {
   @Test
   void aCheckSaysWhichCopiesAreDownToThoseWhoUnderstandIt() {
     HealthCheck well = new HealthCheck(new Endpoint("s", 1), "shard-0", 1, 2, 3, 4);
-    HealthCheck check = well.with(List.of(new Opinion("shard-1", "node-2", 5, true)));
+    HealthCheck check = well.with(List.of(new DownVote("shard-1", "node-2", 5, true)));
     assertThat(MessageCodec.decode(MessageCodec.encodeExtended(check))).isEqualTo(check);
     assertThat(MessageCodec.decode(MessageCodec.encode(check))).isEqualTo(well);
   }

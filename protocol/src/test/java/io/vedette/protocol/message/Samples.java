@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +53,8 @@ final class Samples {
             random.nextBoolean(),
             List.of(new ReplicaReport(endpoint(), number(), true)),
             HealthReport.More.NOTHING),
-        new Seal(from, text(), number(), random.nextBoolean()),
-        new Sealed(
+        new Fence(from, text(), number(), random.nextBoolean()),
+        new FenceAck(
             from,
             text(),
             text(),
@@ -64,7 +64,7 @@ final class Samples {
             CopyRole.REPLICA,
             progress(),
             0),
-        new Opinions(
+        new DownVotes(
             from,
             "vedette",
             text(),
@@ -76,7 +76,7 @@ final class Samples {
             version(),
             random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
             number(),
-            List.of(new Opinion(text(), text(), number(), random.nextBoolean())),
+            List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
             false),
         new RequestVote(from, number(), version(), List.of(text(), text())),
         new Vote(from, number(), random.nextBoolean(), number()),
@@ -119,8 +119,8 @@ final class Samples {
     return new Topology(after.version(), after.shards(), List.of(move, next), random.nextInt(3));
   }
 
-  private Progress progress() {
-    return new Progress("0".repeat(40), number(), number(), number(), random.nextBoolean());
+  private ReplicationProgress progress() {
+    return new ReplicationProgress("0".repeat(40), number(), number(), number(), random.nextBoolean());
   }
 
   private Endpoint endpoint() {
@@ -131,8 +131,8 @@ final class Samples {
     return 1 + random.nextInt(65_535);
   }
 
-  private Version version() {
-    return new Version(number(), number());
+  private TopologyVersion version() {
+    return new TopologyVersion(number(), number());
   }
 
   private long number() {

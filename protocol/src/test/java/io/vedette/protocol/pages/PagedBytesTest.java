@@ -68,8 +68,8 @@ class PagedBytesTest {
 
   @Test
   void whatIsForgottenIsFoundByTheCollector() {
-    PagePool pool = new PagePool(java.nio.ByteBuffer::allocate, () -> {});
-    Claims claims = new Claims(pool);
+    BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {});
+    PageLeakTracker claims = new PageLeakTracker(pool);
     fillAndForget(claims);
     assertThat(pool.usedBytes()).isPositive();
     for (int i = 0; pool.usedBytes() > 0 && i < 200; i++) {
@@ -79,7 +79,7 @@ class PagedBytesTest {
     assertThat(pool.usedBytes()).isZero();
   }
 
-  private static void fillAndForget(Claims claims) {
+  private static void fillAndForget(PageLeakTracker claims) {
     new PagedBytes(100_000, claims).fill(new byte[100_000], 0, 100_000);
   }
 }

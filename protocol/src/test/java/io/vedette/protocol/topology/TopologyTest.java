@@ -23,7 +23,7 @@ class TopologyTest {
   @Test
   void slotsSplitAsRedisClusterWouldAndEverySlotHasItsShard() {
     Topology topology =
-        new Topology(new Version(1, 1), List.of(shard(0, 3), shard(1, 3), shard(2, 3)));
+        new Topology(new TopologyVersion(1, 1), List.of(shard(0, 3), shard(1, 3), shard(2, 3)));
     assertThat(topology.shards().getFirst().slots().toString()).isEqualTo("0-5460");
     for (int slot = 0; slot < SlotRange.SLOTS; slot++) {
       assertThat(topology.shardOfSlot(slot).orElseThrow().slots().contains(slot)).isTrue();
@@ -34,7 +34,7 @@ class TopologyTest {
 
   @Test
   void gapsAndForeignMastersAreRefused() {
-    assertThatThrownBy(() -> new Topology(new Version(1, 1), List.of(shard(0, 2))))
+    assertThatThrownBy(() -> new Topology(new TopologyVersion(1, 1), List.of(shard(0, 2))))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> shard(0, 1).withMaster("node-9", 1, 2))
         .isInstanceOf(IllegalArgumentException.class);
@@ -71,16 +71,16 @@ class TopologyTest {
   void aShardMayHaveNoSlotsButNoneMayHaveThoseOfAnother() {
     Shard all = shard(0, 2).withSlots(SlotSet.even(0, 1));
     Topology topology =
-        new Topology(new Version(1, 1), List.of(all, shard(1, 2).withSlots(SlotSet.NONE)));
+        new Topology(new TopologyVersion(1, 1), List.of(all, shard(1, 2).withSlots(SlotSet.NONE)));
     assertThat(topology.shardOfSlot(16_383)).contains(all);
-    assertThatThrownBy(() -> new Topology(new Version(1, 1), List.of(all, shard(1, 2))))
+    assertThatThrownBy(() -> new Topology(new TopologyVersion(1, 1), List.of(all, shard(1, 2))))
         .hasMessageContaining("also assigned to another shard");
   }
 
   @Test
   void whatIsOnItsWayIsHiddenWhereItIsNotOwned() {
     SlotMove move =
-        new SlotMove(new Version(1, 1), SlotSet.even(0, 9), "a", "b", SlotMove.Phase.COPYING);
+        new SlotMove(new TopologyVersion(1, 1), SlotSet.even(0, 9), "a", "b", SlotMove.Phase.COPYING);
     assertThat(move.isHiddenAt("b")).isTrue();
     assertThat(move.isHiddenAt("a")).isFalse();
     assertThat(move.in(SlotMove.Phase.CLEANING).isHiddenAt("a")).isTrue();
@@ -91,8 +91,8 @@ class TopologyTest {
 
   @Test
   void versionsOrderByEpochFirst() {
-    assertThat(new Version(2, 0).isNewerThan(new Version(1, 9))).isTrue();
-    assertThat(new Version(2, 1).isNewerThan(new Version(2, 1))).isFalse();
+    assertThat(new TopologyVersion(2, 0).isNewerThan(new TopologyVersion(1, 9))).isTrue();
+    assertThat(new TopologyVersion(2, 1).isNewerThan(new TopologyVersion(2, 1))).isFalse();
   }
 
   @Test

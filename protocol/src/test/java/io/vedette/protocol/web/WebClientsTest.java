@@ -26,7 +26,7 @@ class WebClientsTest {
 
   private final Users users = new Users();
   private final WebUsers known = new WebUsers(users);
-  private final CompletableFuture<WebAnswer> never = new CompletableFuture<>();
+  private final CompletableFuture<WebResponse> never = new CompletableFuture<>();
   private final CompletableFuture<List<String>> troubles =
       CompletableFuture.completedFuture(new ArrayList<>());
   private boolean isEnding;
@@ -37,10 +37,10 @@ class WebClientsTest {
           .get("/ready", WebRoutes.Audience.ALL, WebHealth.ready(() -> isEnding, () -> troubles))
           .get("/never", WebRoutes.Audience.READERS, _ -> never)
           .post("/do", request -> answer(new String(request.body(), StandardCharsets.UTF_8)));
-  private WebClients clients = new WebClients(routes, new WebGuard(false, known));
+  private WebClients clients = new WebClients(routes, new WebAuthenticator(false, known));
 
-  private static CompletableFuture<WebAnswer> answer(String line) {
-    return CompletableFuture.completedFuture(WebAnswer.text(200, line));
+  private static CompletableFuture<WebResponse> answer(String line) {
+    return CompletableFuture.completedFuture(WebResponse.text(200, line));
   }
 
   private static String name(WebRequest request) {
@@ -106,7 +106,7 @@ class WebClientsTest {
     assertThat(ask(client, "GET /nothing HTTP/1.1")).contains("401");
     user("ada", "on", ">secret");
     assertThat(ask(client, "GET /who HTTP/1.1", login("ada:secret"))).endsWith("ada{}\n");
-    clients = new WebClients(routes, new WebGuard(true, known));
+    clients = new WebClients(routes, new WebAuthenticator(true, known));
     assertThat(ask(connect(THERE), "GET /who HTTP/1.1")).endsWith("nobody{}\n");
   }
 
@@ -170,7 +170,7 @@ class WebClientsTest {
     assertThat(asking.isOpen()).isTrue();
     assertThat(idle.getFirst().isOpen()).isFalse();
     assertThat(idle.get(1).isOpen()).isTrue();
-    never.complete(WebAnswer.text(200, "at last"));
+    never.complete(WebResponse.text(200, "at last"));
     assertThat(answered(asking)).endsWith("at last\n");
     asking.advanceTimeBy(WebConnection.STEP_MS, TimeUnit.MILLISECONDS);
     asking.runScheduledPendingTasks();

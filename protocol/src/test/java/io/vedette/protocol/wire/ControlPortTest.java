@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ControlPortTest {
   private static final String SECRET = "0123456789abcdef0123456789abcdef";
   private static final String OTHER_SECRET = "fedcba9876543210fedcba9876543210";
-  private static final Identity HERE = new Identity(new Endpoint("10.0.0.1", 7000), 1);
-  private static final Identity THERE = new Identity(new Endpoint("10.0.0.2", 7000), 2);
+  private static final ProcessIdentity HERE = new ProcessIdentity(new Endpoint("10.0.0.1", 7000), 1);
+  private static final ProcessIdentity THERE = new ProcessIdentity(new Endpoint("10.0.0.2", 7000), 2);
   private static final ControlMessage MESSAGE =
       new TopologyUpdate(THERE.control(), Topology.none());
 
   @TempDir private Path folder;
   private final List<String> heard = new ArrayList<>();
-  private Admission members;
+  private PeerAuthentication members;
 
   private final ControlPort.Listener listener =
       new ControlPort.Listener() {
@@ -56,7 +56,7 @@ class ControlPortTest {
 
         @Override
         public void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply) {
-          reply.accept(Frames.reply(0, isSealed, subject));
+          reply.accept(ControlFrames.reply(0, isSealed, subject));
         }
 
         @Override
@@ -75,11 +75,11 @@ class ControlPortTest {
     members = admission("db", false, SECRET);
   }
 
-  private Admission admission(String database, boolean isOpen, String... secrets)
+  private PeerAuthentication admission(String database, boolean isOpen, String... secrets)
       throws IOException, ConfigException {
     Path file = Files.createTempFile(folder, "secret", "");
     Files.write(file, List.of(secrets));
-    return Admission.of(
+    return PeerAuthentication.of(
         file.toString(),
         isOpen ? Openness.YES : Openness.UNLESS_SECRET,
         database,
@@ -89,13 +89,13 @@ class ControlPortTest {
   /** A connection to a port, whose other end is this test. */
   private final class Line {
     private final EmbeddedChannel port = new EmbeddedChannel();
-    private SealedSession session;
+    private EncryptedSession session;
 
-    Line(Admission admission) {
-      this(admission, Frames.PREFACE);
+    Line(PeerAuthentication admission) {
+      this(admission, ControlFrames.PREFACE);
     }
 
-    Line(Admission admission, byte[] start) {
+    Line(PeerAuthentication admission, byte[] start) {
       new ControlPort(Transport.NIO, port.eventLoop(), HERE, admission, listener).accept(port);
       send(start);
     }
@@ -127,16 +127,16 @@ class ControlPortTest {
     }
 
     /** Greets as a process with that admission does, and proves what it can. */
-    Line greet(Admission as) {
-      Admission.Offer offer = as.offer(THERE);
+    Line greet(PeerAuthentication as) {
+      PeerAuthentication.Offer offer = as.offer(THERE);
       frame(offer.greeting());
       byte[] answer = answer();
       if (answer != null) {
-        Admission.session(offer, answer)
+        PeerAuthentication.session(offer, answer)
             .ifPresent(
                 begun -> {
                   session = begun;
-                  frame(session.seal(Frames.proof()));
+                  frame(session.seal(ControlFrames.proof()));
                 });
       }
       return this;
@@ -150,32 +150,32 @@ class ControlPortTest {
   @Test
   void aMemberIsHeardAndBothProveThemselves() throws Exception {
     Line line = new Line(members).greet(members);
-    assertThat(line.session.open(line.answer())).isEqualTo(Frames.proof());
-    line.frame(line.session.seal(Frames.message(Role.SENTINEL, MESSAGE)));
-    line.frame(line.session.seal(Frames.ask()));
+    assertThat(line.session.open(line.answer())).isEqualTo(ControlFrames.proof());
+    line.frame(line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE)));
+    line.frame(line.session.seal(ControlFrames.ask()));
     assertThat(heard).containsExactly("10.0.0.2:7000 2", "SENTINEL TopologyUpdate");
-    assertThat(line.session.open(line.answer())).isEqualTo(Frames.answer());
+    assertThat(line.session.open(line.answer())).isEqualTo(ControlFrames.answer());
   }
 
   /** Only a process that is configured like this one, and on this machine, can. */
   @Test
   void nobodyElseTakesTheProcessesPlace() throws Exception {
     Line line = new Line(members).greet(members);
-    line.frame(line.session.seal(Frames.succeed(1, "")));
+    line.frame(line.session.seal(ControlFrames.succeed(1, "")));
     assertThat(heard).containsExactly("10.0.0.2:7000 2");
   }
 
   @Test
   void whoeverCannotProveTheSecretIsRefusedWithoutEffect() throws Exception {
-    for (Admission stranger :
+    for (PeerAuthentication stranger :
         List.of(
-            Admission.ALL,
+            PeerAuthentication.ALL,
             admission("db", false, OTHER_SECRET),
             admission("other", true, SECRET))) {
       Line line = new Line(members).greet(stranger);
       assertThat(line.isOpen()).isFalse();
     }
-    assertThat(new Line(members, Frames.REMOTING_PREFACE).isOpen()).isFalse();
+    assertThat(new Line(members, ControlFrames.REMOTING_PREFACE).isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
 
@@ -198,7 +198,7 @@ class ControlPortTest {
   void aMessageThatIsNotSealedIsNoMessage() throws Exception {
     Line line = new Line(members);
     line.frame(members.offer(THERE).greeting());
-    line.frame(Frames.message(Role.SENTINEL, MESSAGE));
+    line.frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     assertThat(line.isOpen()).isFalse();
     assertThat(heard).isEmpty();
   }
@@ -208,7 +208,7 @@ class ControlPortTest {
     for (int how = 0; how < 3; how++) {
       Line line = new Line(members).greet(members);
       heard.clear();
-      byte[] frame = line.session.seal(Frames.message(Role.SENTINEL, MESSAGE));
+      byte[] frame = line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE));
       switch (how) {
         case 0 -> {
           line.frame(frame);
@@ -219,7 +219,7 @@ class ControlPortTest {
           frame[3] ^= 1;
           line.frame(frame);
         }
-        default -> line.frame(line.session.seal(Frames.message(Role.SENTINEL, MESSAGE)));
+        default -> line.frame(line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE)));
       }
       assertThat(line.isOpen()).isFalse();
       assertThat(heard).isEmpty();
@@ -228,12 +228,12 @@ class ControlPortTest {
 
   @Test
   void aRecordedConnectionCannotBePlayedAgain() throws Exception {
-    Admission.Offer offer = members.offer(THERE);
+    PeerAuthentication.Offer offer = members.offer(THERE);
     Line first = new Line(members);
     first.frame(offer.greeting());
-    SealedSession session = Admission.session(offer, first.answer()).orElseThrow();
-    byte[] proof = session.seal(Frames.proof());
-    byte[] message = session.seal(Frames.message(Role.SENTINEL, MESSAGE));
+    EncryptedSession session = PeerAuthentication.session(offer, first.answer()).orElseThrow();
+    byte[] proof = session.seal(ControlFrames.proof());
+    byte[] message = session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE));
     first.frame(proof);
     first.frame(message);
     assertThat(heard).hasSize(2);
@@ -248,7 +248,7 @@ class ControlPortTest {
 
   @Test
   void oneSecretFollowsAnotherWhileAllRun() throws Exception {
-    Admission both = admission("db", false, OTHER_SECRET, SECRET);
+    PeerAuthentication both = admission("db", false, OTHER_SECRET, SECRET);
     new Line(both).greet(members);
     new Line(both).greet(admission("db", false, OTHER_SECRET));
     assertThat(heard).hasSize(2);
@@ -256,10 +256,10 @@ class ControlPortTest {
 
   @Test
   void anOpenPortHearsThoseWithoutASecretToo() throws Exception {
-    Admission open = admission("db", true, SECRET);
-    new Line(open).greet(Admission.ALL).frame(Frames.message(Role.SENTINEL, MESSAGE));
+    PeerAuthentication open = admission("db", true, SECRET);
+    new Line(open).greet(PeerAuthentication.ALL).frame(ControlFrames.message(Role.SENTINEL, MESSAGE));
     new Line(open).greet(members);
-    new Line(Admission.ALL).greet(open);
+    new Line(PeerAuthentication.ALL).greet(open);
     assertThat(heard).hasSize(4);
   }
 
@@ -268,7 +268,7 @@ class ControlPortTest {
     long seed = Long.getLong("vedette.seed", System.nanoTime());
     Random random = new Random(seed);
     byte[] greeting = members.offer(THERE).greeting();
-    byte[] message = Frames.message(Role.SENTINEL, MESSAGE);
+    byte[] message = ControlFrames.message(Role.SENTINEL, MESSAGE);
     for (int i = 0; i < 1_000; i++) {
       Line line = new Line(members);
       for (int part = 0; part < 4; part++) {
@@ -290,10 +290,10 @@ class ControlPortTest {
   @Test
   void withoutASecretAPortIsOpenUnlessThatIsForbidden() throws Exception {
     List<String> anywhere = List.of("*");
-    assertThat(Admission.of("", Openness.UNLESS_SECRET, "db", anywhere).isOpen()).isTrue();
-    assertThat(Admission.of("", Openness.YES, "db", anywhere).isOpen()).isTrue();
+    assertThat(PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", anywhere).isOpen()).isTrue();
+    assertThat(PeerAuthentication.of("", Openness.YES, "db", anywhere).isOpen()).isTrue();
     assertThat(members.isOpen()).isFalse();
-    assertThatThrownBy(() -> Admission.of("", Openness.NO, "db", anywhere))
+    assertThatThrownBy(() -> PeerAuthentication.of("", Openness.NO, "db", anywhere))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("control-secret-file");
   }
@@ -304,7 +304,7 @@ class ControlPortTest {
     assertThatThrownBy(() -> admission("db", false, "# none")).hasMessageContaining("no secret");
     Path file = Files.writeString(folder.resolve("readable"), SECRET);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-    assertThatThrownBy(() -> Admission.of(file.toString(), Openness.NO, "db", List.of("127.0.0.1")))
+    assertThatThrownBy(() -> PeerAuthentication.of(file.toString(), Openness.NO, "db", List.of("127.0.0.1")))
         .hasMessageContaining("chmod 600");
   }
 }

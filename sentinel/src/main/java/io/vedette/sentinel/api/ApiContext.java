@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 /**
  * What the commands of one port share. Confined to the port's event loop.
  *
- * @param control null where a {@link MasterWatch} stands behind the port
+ * @param control null where a {@link RedisSentinelBackend} stands behind the port
  * @param clockMs monotonic clock in milliseconds
  * @param unixClockMs Unix time in milliseconds
  */

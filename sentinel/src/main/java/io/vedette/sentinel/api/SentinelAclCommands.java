@@ -2,7 +2,7 @@ package io.vedette.sentinel.api;
 
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.AclAnswers;
+import io.vedette.protocol.login.AclReplies;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
@@ -17,7 +17,7 @@ final class SentinelAclCommands {
               + " shard copy.");
 
   private final ApiContext context;
-  private final AclAnswers answers;
+  private final AclReplies answers;
 
   /**
    * @param commands which of all the API has
@@ -26,16 +26,16 @@ final class SentinelAclCommands {
   SentinelAclCommands(ApiContext context, Predicate<CommandSpec> commands, Runnable changed) {
     this.context = context;
     this.answers =
-        new AclAnswers(context.users().all(), context.users().access(), commands, changed);
+        new AclReplies(context.users().all(), context.users().access(), commands, changed);
   }
 
   List<ApiCommand> all() {
-    return AclAnswers.NAMES.stream().map(name -> ApiCommand.of("acl|" + name, this::run)).toList();
+    return AclReplies.NAMES.stream().map(name -> ApiCommand.of("acl|" + name, this::run)).toList();
   }
 
   /** The same where all users are this sentinel's own, {@code default} too. */
   List<ApiCommand> ofOwnUsers() {
-    return AclAnswers.NAMES.stream()
+    return AclReplies.NAMES.stream()
         .map(name -> ApiCommand.of("acl|" + name, this::answer))
         .toList();
   }

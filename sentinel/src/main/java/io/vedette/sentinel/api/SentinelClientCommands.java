@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.login.ClientAnswers;
+import io.vedette.protocol.login.ClientReplies;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -9,18 +9,18 @@ import java.util.Collection;
 import java.util.List;
 
 /** CLIENT and its subcommands. */
-final class SentinelClientCommands implements ClientAnswers.Port {
+final class SentinelClientCommands implements ClientReplies.Port {
   private final ApiContext context;
-  private final ClientAnswers answers;
+  private final ClientReplies answers;
 
   SentinelClientCommands(ApiContext context) {
     this.context = context;
-    this.answers = new ClientAnswers(context.users().all());
+    this.answers = new ClientReplies(context.users().all());
   }
 
   List<ApiCommand> all() {
     List<ApiCommand> all = new ArrayList<>();
-    for (String name : ClientAnswers.NAMES) {
+    for (String name : ClientReplies.NAMES) {
       all.add(
           ApiCommand.of(
               "client|" + name,

@@ -49,7 +49,7 @@ final class SentinelCommands {
   }
 
   /** Those of a port that tells of plain Redis masters. */
-  SentinelCommands(ApiContext context, MasterWatch watch) {
+  SentinelCommands(ApiContext context, RedisSentinelBackend watch) {
     this.context = context;
     new SentinelConnectionCommands(context).all().forEach(this::add);
     new SentinelPubSubCommands(context).all().forEach(this::add);
@@ -59,7 +59,7 @@ final class SentinelCommands {
     add(
         ApiCommand.container(
             "acl", new SentinelAclCommands(context, this::has, keep).ofOwnUsers()));
-    new MasterWatchCommands(context, watch).all().forEach(this::add);
+    new RedisSentinelCommands(context, watch).all().forEach(this::add);
   }
 
   private void add(ApiCommand command) {

@@ -19,7 +19,7 @@ public interface SentinelControl {
   <T> void query(Function<SentinelViews, T> look, Consumer<T> answer);
 
   /** Starts a planned failover of a shard. */
-  void failover(String shard, Consumer<FailoverAnswer> answer);
+  void failover(String shard, Consumer<FailoverResult> answer);
 
   /**
    * Has the database get another number of shards.

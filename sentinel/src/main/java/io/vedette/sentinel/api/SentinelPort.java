@@ -10,7 +10,7 @@ import io.vedette.protocol.access.AccessRuleException;
 import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.wire.Exchange;
+import io.vedette.protocol.wire.SettingsReplication;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class SentinelPort implements AutoCloseable {
       EventLoop loop,
       Transport transport,
       ApiIdentity identity,
-      MasterWatch watch,
+      RedisSentinelBackend watch,
       LongSupplier clockMs,
       LongSupplier unixClockMs) {
     this.loop = loop;
@@ -168,7 +168,7 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /** Has the clients be those users that all processes of the database know. */
-  public void follow(Exchange exchange) {
+  public void follow(SettingsReplication exchange) {
     loop.execute(() -> context.users().tell(exchange::say));
     exchange.follow(
         loop,

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.protocol.access.User;
-import io.vedette.protocol.login.ClientFigures;
+import io.vedette.protocol.login.ClientStats;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.login.Request;
 import java.util.LinkedHashSet;
@@ -72,8 +72,8 @@ final class SentinelSession extends ClientState {
   }
 
   @Override
-  protected ClientFigures figures() {
-    return new ClientFigures(
+  protected ClientStats figures() {
+    return new ClientStats(
         -1, 0, channels.size(), patterns.size(), 0, -1, 0, 0, 0, 0, 0, lastCommand, -1);
   }
 

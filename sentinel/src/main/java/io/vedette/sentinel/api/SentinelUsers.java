@@ -1,12 +1,12 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.access.AccessLog;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.DenialLog;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.login.AuthRateLimiter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -21,9 +21,9 @@ final class SentinelUsers {
   private static final int MAX_REFUSALS = 128;
 
   private final Users users = new Users();
-  private final Authenticator authenticator = new Authenticator(users, new GuessLimit());
-  private final AccessLog refusals = new AccessLog();
-  private final SharedAccounts shared;
+  private final Authenticator authenticator = new Authenticator(users, new AuthRateLimiter());
+  private final DenialLog refusals = new DenialLog();
+  private final UserReplication shared;
   private final AccessGuard access;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
 
@@ -38,7 +38,7 @@ final class SentinelUsers {
     access = new AccessGuard(refusals, clockMs, unixClockMs);
     authenticator.password(password);
     // From now on, for the password is nobody else's business.
-    shared = new SharedAccounts(users, (name, rules) -> outlet.accept(name, rules));
+    shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
   void keepRefusals(long most) {

@@ -8,7 +8,7 @@ import static io.vedette.protocol.topology.DatabaseSize.SHARDS;
 
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.wire.Questions;
+import io.vedette.protocol.wire.PeerQueries;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class SizeSettings {
   }
 
   /** Answers the other processes, which have judged who asks them. */
-  public void answer(Questions questions) {
+  public void answer(PeerQueries questions) {
     questions.answer(
         DatabaseSize.TELL,
         _ -> {

@@ -2,7 +2,7 @@ package io.vedette.sentinel.consensus;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
@@ -73,19 +73,19 @@ public final class VoteLedger {
   }
 
   /** Whether the acceptance of this version would survive a restart. */
-  public boolean isAcceptanceDurable(Version version) {
+  public boolean isAcceptanceDurable(TopologyVersion version) {
     return !version.isNewerThan(durable.accepted().version());
   }
 
   /** Why {@link #vote} may not grant; the same candidate may ask twice in an epoch. */
-  public Optional<Refusal> refusal(long epoch, Endpoint candidate, Version candidateAccepted) {
+  public Optional<VoteRejection> refusal(long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     if (state.accepted().version().isNewerThan(candidateAccepted)) {
-      return Optional.of(Refusal.OLD_TOPOLOGY);
+      return Optional.of(VoteRejection.OLD_TOPOLOGY);
     }
     if (epoch > state.epoch() || hasVoted(epoch, candidate)) {
       return Optional.empty();
     }
-    return Optional.of(epoch == state.votedEpoch() ? Refusal.VOTED : Refusal.OLD_EPOCH);
+    return Optional.of(epoch == state.votedEpoch() ? VoteRejection.VOTED : VoteRejection.OLD_EPOCH);
   }
 
   private boolean hasVoted(long epoch, Endpoint candidate) {
@@ -98,7 +98,7 @@ public final class VoteLedger {
    * @return what to persist before the vote leaves; empty when that is under way or done
    * @throws IllegalStateException if {@link #refusal} has a reason against it
    */
-  public Optional<LedgerEvent> vote(long epoch, Endpoint candidate, Version candidateAccepted) {
+  public Optional<LedgerEvent> vote(long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     refuse(refusal(epoch, candidate, candidateAccepted), "vote for " + candidate, epoch);
     observe(epoch);
     return hasVoted(epoch, candidate)
@@ -106,7 +106,7 @@ public final class VoteLedger {
         : Optional.of(record(new VoteCast(epoch, candidate)));
   }
 
-  private void refuse(Optional<Refusal> reason, String what, Object when) {
+  private void refuse(Optional<VoteRejection> reason, String what, Object when) {
     if (reason.isPresent()) {
       throw new IllegalStateException(
           "illegal " + what + " in " + when + ": " + reason.get() + "; " + state);
@@ -114,12 +114,12 @@ public final class VoteLedger {
   }
 
   /** Why {@link #accept} may not take a proposal of this version. */
-  public Optional<Refusal> refusal(Version version) {
+  public Optional<VoteRejection> refusal(TopologyVersion version) {
     if (version.epoch() < state.epoch()) {
-      return Optional.of(Refusal.OLD_EPOCH);
+      return Optional.of(VoteRejection.OLD_EPOCH);
     }
     return state.accepted().version().isNewerThan(version)
-        ? Optional.of(Refusal.OLD_TOPOLOGY)
+        ? Optional.of(VoteRejection.OLD_TOPOLOGY)
         : Optional.empty();
   }
 
@@ -127,7 +127,7 @@ public final class VoteLedger {
    * Accepts a proposal.
    *
    * @return what to persist before the acceptance leaves; empty when that is under way or done
-   * @throws IllegalStateException if {@link #refusal(Version)} has a reason against it
+   * @throws IllegalStateException if {@link #refusal(TopologyVersion)} has a reason against it
    */
   public Optional<LedgerEvent> accept(Topology topology) {
     refuse(refusal(topology.version()), "acceptance", topology.version());

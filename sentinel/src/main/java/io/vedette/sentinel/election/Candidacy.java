@@ -17,7 +17,7 @@ public final class Candidacy {
   private static final int ASK_AGAIN_MS = 20;
 
   private final RequestVote request;
-  private final Tally tally;
+  private final VoteTally tally;
   private final long patienceMs;
   private final Set<Endpoint> rivals = new HashSet<>();
   private final Set<Endpoint> refused = new HashSet<>();
@@ -31,7 +31,7 @@ public final class Candidacy {
    */
   Candidacy(RequestVote request, int majority, long patienceMs, long nowMs) {
     this.request = request;
-    this.tally = new Tally(majority);
+    this.tally = new VoteTally(majority);
     this.patienceMs = patienceMs;
     this.askedMs = nowMs;
   }
@@ -40,7 +40,7 @@ public final class Candidacy {
     return request;
   }
 
-  Tally tally() {
+  VoteTally tally() {
     return tally;
   }
 

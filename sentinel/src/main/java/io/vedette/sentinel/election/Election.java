@@ -4,19 +4,19 @@ import io.vedette.protocol.message.RequestVote;
 import io.vedette.protocol.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.consensus.Refusal;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.effect.Refusals;
+import io.vedette.sentinel.effect.RejectionLog;
 import io.vedette.sentinel.election.ElectionState.Candidate;
 import io.vedette.sentinel.election.ElectionState.Following;
 import io.vedette.sentinel.election.ElectionState.Leading;
 import io.vedette.sentinel.election.ElectionState.Waiting;
-import io.vedette.sentinel.monitor.LeasePromises;
+import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
-import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
 /**
  * Decides when this sentinel stands for leader, and how it votes.
  *
- * <p>Sentinels that are heard of are ranked ({@link Precedence}). The first stands the moment
+ * <p>Sentinels that are heard of are ranked ({@link CandidateOrder}). The first stands the moment
  * something needs doing, the next one 60 ms later, and so on: normally one candidate and no split
  * vote, without waiting. Who votes for another holds back for a while, so that the leader can
  * finish. Each candidacy that fails doubles the patience of the next one, so that sentinels on a
@@ -76,12 +76,12 @@ public final class Election {
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private final Monitor monitor;
-  private final LeasePromises promises;
+  private final HealthMonitor monitor;
+  private final LeaseGrants promises;
   private final RandomGenerator random;
-  private final Refusals refusals = new Refusals();
+  private final RejectionLog refusals = new RejectionLog();
   private ElectionState state = new Following(Long.MIN_VALUE);
-  private final Backoff backoff = new Backoff();
+  private final ElectionBackoff backoff = new ElectionBackoff();
   private int failedCandidacies;
 
   /** When this sentinel last voted for another one. */
@@ -90,8 +90,8 @@ public final class Election {
   public Election(
       SentinelConfig config,
       VoteLedger ledger,
-      Monitor monitor,
-      LeasePromises promises,
+      HealthMonitor monitor,
+      LeaseGrants promises,
       RandomGenerator random) {
     this.config = config;
     this.ledger = ledger;
@@ -215,13 +215,13 @@ public final class Election {
             .filter(peer -> peer.isFresh(nowMs))
             .map(PeerObservation::control)
             .toList();
-    int rank = new Precedence(suspectHosts).rank(config.control(), present);
+    int rank = new CandidateOrder(suspectHosts).rank(config.control(), present);
     return rank == 0 ? 0 : rank * patient(RANK_DELAY_MS) + random.nextInt(10);
   }
 
   private void stand(List<String> shards, long nowMs, Outbox out) {
     long epoch = ledger.epoch() + 1;
-    Version accepted = ledger.accepted().version();
+    TopologyVersion accepted = ledger.accepted().version();
     out.persist(ledger.vote(epoch, config.control(), accepted));
     out.emit("+new-epoch", Long.toString(epoch));
     for (String name : shards) {
@@ -265,7 +265,7 @@ public final class Election {
     if (!(state instanceof Candidate candidate)) {
       return;
     }
-    Tally tally = candidate.candidacy().tally();
+    VoteTally tally = candidate.candidacy().tally();
     if (ledger.isVoteDurable(candidate.epoch())) {
       candidate.candidacy().onOwnVote(nowMs);
     }
@@ -284,8 +284,8 @@ public final class Election {
    *
    * @param unfit why this sentinel may promise nothing at present
    */
-  public void onRequestVote(RequestVote request, Optional<Refusal> unfit, long nowMs, Outbox out) {
-    Optional<Refusal> refusal = unfit.or(() -> refusal(request, nowMs));
+  public void onRequestVote(RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
+    Optional<VoteRejection> refusal = unfit.or(() -> refusal(request, nowMs));
     if (state instanceof Candidate candidate && candidate.epoch() == request.epoch()) {
       candidate.candidacy().onRival(request.from(), nowMs);
     }
@@ -301,7 +301,7 @@ public final class Election {
       }
       transitionTo(new Following(nowMs + YIELD_MS + random.nextInt(YIELD_MS / 2)));
     }
-    if (refusal.equals(Optional.of(Refusal.VOTED))
+    if (refusal.equals(Optional.of(VoteRejection.VOTED))
         && state instanceof Following(long holdUntilMs)
         && request.from().compareTo(config.control()) < 0) {
       transitionTo(new Following(Math.max(holdUntilMs, nowMs + GIVE_WAY_MS)));
@@ -311,16 +311,16 @@ public final class Election {
         new Vote(config.control(), request.epoch(), refusal.isEmpty(), ledger.epoch()));
   }
 
-  private Optional<Refusal> refusal(RequestVote request, long nowMs) {
+  private Optional<VoteRejection> refusal(RequestVote request, long nowMs) {
     if (!config.sentinels().contains(request.from())) {
-      return Optional.of(Refusal.STRANGER);
+      return Optional.of(VoteRejection.STRANGER);
     }
     return ledger
         .refusal(request.epoch(), request.from(), request.accepted())
         .or(
             () ->
                 request.shards().stream().anyMatch(shard -> isPromised(shard, nowMs))
-                    ? Optional.of(Refusal.LEASE_PROMISED)
+                    ? Optional.of(VoteRejection.LEASE_PROMISED)
                     : Optional.empty());
   }
 

@@ -5,12 +5,12 @@ import io.vedette.protocol.message.Propose;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.consensus.Refusal;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.effect.Refusals;
-import io.vedette.sentinel.monitor.LeasePromises;
-import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.effect.RejectionLog;
+import io.vedette.sentinel.monitor.LeaseGrants;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +31,12 @@ public final class Acceptor {
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private final Monitor monitor;
-  private final LeasePromises promises;
-  private final Refusals refusals = new Refusals();
+  private final HealthMonitor monitor;
+  private final LeaseGrants promises;
+  private final RejectionLog refusals = new RejectionLog();
 
   public Acceptor(
-      SentinelConfig config, VoteLedger ledger, Monitor monitor, LeasePromises promises) {
+      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, LeaseGrants promises) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -70,16 +70,16 @@ public final class Acceptor {
    * @param unfit why this sentinel may promise nothing at present
    * @return whether the proposal is accepted
    */
-  public boolean onPropose(Propose proposal, Optional<Refusal> unfit, long nowMs, Outbox out) {
+  public boolean onPropose(Propose proposal, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Topology topology = proposal.topology();
     ledger.observe(topology.version().epoch());
-    Optional<Refusal> refusal = unfit.or(() -> refusal(proposal));
+    Optional<VoteRejection> refusal = unfit.or(() -> refusal(proposal));
     if (refusal.isEmpty()) {
       List<Shard> blocked = blocked(topology, proposal.released(), nowMs);
       for (Shard shard : blocked) {
         promises.letLapse(shard, nowMs + config.downAfterMs() + PROPOSE_AGAIN_MS, nowMs);
       }
-      refusal = blocked.isEmpty() ? Optional.empty() : Optional.of(Refusal.LEASE_PROMISED);
+      refusal = blocked.isEmpty() ? Optional.empty() : Optional.of(VoteRejection.LEASE_PROMISED);
     }
     if (refusal.isEmpty()) {
       out.persist(ledger.accept(topology));
@@ -91,9 +91,9 @@ public final class Acceptor {
     return refusal.isEmpty();
   }
 
-  private Optional<Refusal> refusal(Propose proposal) {
+  private Optional<VoteRejection> refusal(Propose proposal) {
     return config.sentinels().contains(proposal.from())
         ? ledger.refusal(proposal.topology().version())
-        : Optional.of(Refusal.STRANGER);
+        : Optional.of(VoteRejection.STRANGER);
   }
 }

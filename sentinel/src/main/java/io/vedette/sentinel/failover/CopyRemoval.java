@@ -1,9 +1,9 @@
 package io.vedette.sentinel.failover;
 
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.Progress;
-import io.vedette.protocol.message.Seal;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.protocol.message.Fence;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -11,8 +11,8 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.CopyObservation;
 import io.vedette.sentinel.monitor.MemberNames;
-import io.vedette.sentinel.monitor.Monitor;
-import io.vedette.sentinel.placement.CopyPlan;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.Optional;
 
 /**
@@ -46,13 +46,13 @@ final class CopyRemoval {
   private static final int GIVE_UP_MS = 900;
 
   private final SentinelConfig config;
-  private final Monitor monitor;
+  private final HealthMonitor monitor;
   private final Shard shard;
   private final CopyLocation copy;
   private final long epoch;
   private final long sinceMs;
   private State state = State.SEALING;
-  private Progress held;
+  private ReplicationProgress held;
   private long askedMs;
 
   /**
@@ -60,9 +60,9 @@ final class CopyRemoval {
    */
   CopyRemoval(
       SentinelConfig config,
-      Monitor monitor,
+      HealthMonitor monitor,
       Shard shard,
-      CopyPlan.Drop drop,
+      CopyPlacement.Drop drop,
       long epoch,
       long nowMs,
       Outbox out) {
@@ -75,7 +75,7 @@ final class CopyRemoval {
     ask(nowMs, out);
   }
 
-  boolean concerns(CopyPlan.Drop drop) {
+  boolean concerns(CopyPlacement.Drop drop) {
     return drop.shard().equals(shard.name()) && drop.copy().node().equals(copy.node());
   }
 
@@ -89,10 +89,10 @@ final class CopyRemoval {
 
   private void ask(long nowMs, Outbox out) {
     askedMs = nowMs;
-    out.toNode(copy.control(), new Seal(config.control(), shard.name(), epoch, false));
+    out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, false));
   }
 
-  void onSealed(Sealed sealed) {
+  void onSealed(FenceAck sealed) {
     if (state == State.SEALING
         && sealed.shard().equals(shard.name())
         && sealed.node().equals(copy.node())

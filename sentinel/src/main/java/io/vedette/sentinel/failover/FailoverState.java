@@ -1,9 +1,9 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.FenceAck;
 import java.util.Map;
 
-/** Where the change of one shard's master stands; see {@link FailoverMachine}. */
+/** Where the change of one shard's master stands; see {@link FailoverStateMachine}. */
 public sealed interface FailoverState {
   /**
    * Copies are asked to obey only this epoch.
@@ -13,7 +13,7 @@ public sealed interface FailoverState {
    * @param firstAnswerMs when the first copy answered; -1 before
    * @param answers latest answer by node
    */
-  record Sealing(long sinceMs, long sentMs, long firstAnswerMs, Map<String, Sealed> answers)
+  record Sealing(long sinceMs, long sentMs, long firstAnswerMs, Map<String, FenceAck> answers)
       implements FailoverState {
     public Sealing {
       answers = Map.copyOf(answers);

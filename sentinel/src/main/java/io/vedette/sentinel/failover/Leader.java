@@ -3,20 +3,20 @@ package io.vedette.sentinel.failover;
 import io.vedette.protocol.message.Accepted;
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Selected;
 import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.monitor.Monitor;
-import io.vedette.sentinel.placement.CopyPlan;
-import io.vedette.sentinel.placement.Placement;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.CopyPlacement;
+import io.vedette.sentinel.placement.InitialPlacement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,11 +34,11 @@ public final class Leader {
 
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private final Monitor monitor;
+  private final HealthMonitor monitor;
   private final Acceptor acceptor;
-  private final Needs needs;
+  private final Reconciler needs;
   private final long epoch;
-  private final Map<String, FailoverMachine> machines = new LinkedHashMap<>();
+  private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
   private final List<SlotHandover> slotHandovers = new ArrayList<>();
   private final List<CopyRemoval> removals = new ArrayList<>();
   private long revision;
@@ -52,9 +52,9 @@ public final class Leader {
   public Leader(
       SentinelConfig config,
       VoteLedger ledger,
-      Monitor monitor,
+      HealthMonitor monitor,
       Acceptor acceptor,
-      Needs needs,
+      Reconciler needs,
       long epoch,
       long nowMs) {
     this.workedMs = nowMs;
@@ -70,7 +70,7 @@ public final class Leader {
     return epoch;
   }
 
-  public Optional<FailoverMachine> machine(String shard) {
+  public Optional<FailoverStateMachine> machine(String shard) {
     return Optional.ofNullable(machines.get(shard));
   }
 
@@ -80,8 +80,8 @@ public final class Leader {
   }
 
   /** Nothing under way, and nothing left that this epoch could do. */
-  public boolean isIdle(Agenda agenda) {
-    return machines.values().stream().noneMatch(FailoverMachine::isActive)
+  public boolean isIdle(Plan agenda) {
+    return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
         && awaitsNoAnswer()
         && !hasStartable(agenda);
   }
@@ -94,7 +94,7 @@ public final class Leader {
     return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
   }
 
-  private boolean hasStartable(Agenda agenda) {
+  private boolean hasStartable(Plan agenda) {
     return agenda.placement()
         || isUncommitted()
         || agenda.failovers().stream().anyMatch(this::isStartable)
@@ -106,7 +106,7 @@ public final class Leader {
         || agenda.dropped().filter(this::isStartable).isPresent();
   }
 
-  private boolean isStartable(CopyPlan.Drop drop) {
+  private boolean isStartable(CopyPlacement.Drop drop) {
     return removals.stream().noneMatch(removal -> removal.concerns(drop));
   }
 
@@ -124,7 +124,7 @@ public final class Leader {
     return ledger.accepted().version().isNewerThan(ledger.committed().version());
   }
 
-  public void onSealed(Sealed sealed, long nowMs, Outbox out) {
+  public void onSealed(FenceAck sealed, long nowMs, Outbox out) {
     machine(sealed.shard()).ifPresent(machine -> machine.onSealed(sealed, nowMs, out));
     slotHandovers.forEach(handover -> handover.onSealed(sealed, nowMs, out));
     removals.forEach(removal -> removal.onSealed(sealed));
@@ -138,7 +138,7 @@ public final class Leader {
    * Takes everything that can be done now a step further; returns a topology when one got
    * committed.
    */
-  public Optional<Topology> advance(Agenda agenda, long nowMs, Outbox out) {
+  public Optional<Topology> advance(Plan agenda, long nowMs, Outbox out) {
     // Whatever keeps it from its work for longer than any lease: in a new epoch all can be begun.
     if (!awaitsNoAnswer()) {
       workedMs = nowMs;
@@ -158,7 +158,7 @@ public final class Leader {
     for (Shard shard : agenda.handovers()) {
       start(shard, true, nowMs, out);
     }
-    for (FailoverMachine machine : machines.values()) {
+    for (FailoverStateMachine machine : machines.values()) {
       if (machine.isActive()) {
         machine.tick(nowMs, out);
         forgetFailedHandover(machine);
@@ -169,7 +169,7 @@ public final class Leader {
     return proposeWhatIsReady(agenda, nowMs, out);
   }
 
-  private void handOverSlots(Agenda agenda, long nowMs, Outbox out) {
+  private void handOverSlots(Plan agenda, long nowMs, Outbox out) {
     Topology committed = ledger.committed();
     for (SlotMove move : agenda.ready()) {
       if (isStartable(move, committed)) {
@@ -187,7 +187,7 @@ public final class Leader {
     }
   }
 
-  private void removeCopies(Agenda agenda, long nowMs, Outbox out) {
+  private void removeCopies(Plan agenda, long nowMs, Outbox out) {
     agenda
         .dropped()
         .filter(this::isStartable)
@@ -210,7 +210,7 @@ public final class Leader {
     if (isStartable(shard)) {
       machines.put(
           shard.name(),
-          new FailoverMachine(
+          new FailoverStateMachine(
               config,
               monitor,
               shard,
@@ -222,20 +222,20 @@ public final class Leader {
     }
   }
 
-  private void forgetFailedHandover(FailoverMachine machine) {
+  private void forgetFailedHandover(FailoverStateMachine machine) {
     if (machine.isPlanned() && machine.state() instanceof FailoverState.Aborted) {
       needs.endHandover(machine.shard().name());
     }
   }
 
-  private Optional<Topology> proposeWhatIsReady(Agenda agenda, long nowMs, Outbox out) {
+  private Optional<Topology> proposeWhatIsReady(Plan agenda, long nowMs, Outbox out) {
     Topology base = ledger.committed();
     if (base.isNone()) {
       return agenda.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
     }
     Topology next = base;
     List<String> released = new ArrayList<>();
-    for (FailoverMachine machine : machines.values()) {
+    for (FailoverStateMachine machine : machines.values()) {
       if (machine.state() instanceof Selected(var node, var incarnation, boolean isReleased)) {
         String name = machine.shard().name();
         Shard changed = base.shard(name).orElseThrow().withMaster(node, incarnation, epoch);
@@ -263,11 +263,11 @@ public final class Leader {
       next = removal.decide(next);
     }
     next = needs.reshape().next(next, epoch, nowMs);
-    released.addAll(Reshape.gone(base, next));
+    released.addAll(ReshardRequests.gone(base, next));
     return next.equals(base) ? Optional.empty() : propose(next, released, nowMs, out);
   }
 
-  private static Topology place(Topology topology, Agenda agenda) {
+  private static Topology place(Topology topology, Plan agenda) {
     Topology next = topology;
     for (Map.Entry<String, List<CopyLocation>> placed : agenda.placed().entrySet()) {
       Shard shard = next.shard(placed.getKey()).orElseThrow();
@@ -286,7 +286,7 @@ public final class Leader {
             .map(Member::announce)
             .limit(config.nodes())
             .toList();
-    return Placement.place(new Version(epoch, 0), nodes, config.shards(), config.replicas());
+    return InitialPlacement.place(new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
   }
 
   private Optional<Topology> propose(
@@ -296,7 +296,7 @@ public final class Leader {
     }
     revision++;
     Proposal next =
-        new Proposal(config, topology.at(new Version(epoch, revision)), released, nowMs);
+        new Proposal(config, topology.at(new TopologyVersion(epoch, revision)), released, nowMs);
     out.persist(ledger.accept(next.topology()));
     next.send(nowMs, out);
     proposal = Optional.of(next);
@@ -319,7 +319,7 @@ public final class Leader {
       proposal = Optional.empty();
       adopted = true;
       Topology committed = pending.topology();
-      for (FailoverMachine machine : machines.values()) {
+      for (FailoverStateMachine machine : machines.values()) {
         Optional<Shard> shard = committed.shard(machine.shard().name());
         if (shard.isEmpty() || shard.get().epoch() == epoch) {
           machine.onCommitted(out);
@@ -341,7 +341,7 @@ public final class Leader {
 
   /** The epoch is over. */
   public void end(Outbox out) {
-    for (FailoverMachine machine : machines.values()) {
+    for (FailoverStateMachine machine : machines.values()) {
       machine.abort("leadership ended", out);
     }
   }

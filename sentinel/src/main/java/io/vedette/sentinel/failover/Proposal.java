@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.election.Tally;
+import io.vedette.sentinel.election.VoteTally;
 import java.util.List;
 
 /** A topology on its way to a majority; sent again until it gets there. */
@@ -16,7 +16,7 @@ final class Proposal {
   private final Topology topology;
   private final List<String> released;
   private final long sinceMs;
-  private final Tally accepted;
+  private final VoteTally accepted;
   private long sentMs;
 
   Proposal(SentinelConfig config, Topology topology, List<String> released, long nowMs) {
@@ -24,7 +24,7 @@ final class Proposal {
     this.topology = topology;
     this.released = List.copyOf(released);
     this.sinceMs = nowMs;
-    this.accepted = new Tally(config.majority());
+    this.accepted = new VoteTally(config.majority());
   }
 
   Topology topology() {

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.Progress;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.protocol.message.FenceAck;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -13,27 +13,27 @@ import java.util.Optional;
  * other, nobody is chosen, since that would lose writes.
  */
 public final class ReplicaSelector {
-  private static final Comparator<Progress> MOST_DATA =
-      Comparator.comparingLong(Progress::dataEpoch)
-          .thenComparingLong(Progress::appliedOffset)
-          .thenComparing(Progress::intact)
-          .thenComparingLong(Progress::fsyncedOffset);
+  private static final Comparator<ReplicationProgress> MOST_DATA =
+      Comparator.comparingLong(ReplicationProgress::dataEpoch)
+          .thenComparingLong(ReplicationProgress::appliedOffset)
+          .thenComparing(ReplicationProgress::intact)
+          .thenComparingLong(ReplicationProgress::fsyncedOffset);
 
-  private static final Comparator<Sealed> BEST =
-      Comparator.comparing(Sealed::progress, MOST_DATA)
-          .thenComparing(Sealed::priority, Comparator.reverseOrder())
-          .thenComparing(Sealed::node, Comparator.reverseOrder());
+  private static final Comparator<FenceAck> BEST =
+      Comparator.comparing(FenceAck::progress, MOST_DATA)
+          .thenComparing(FenceAck::priority, Comparator.reverseOrder())
+          .thenComparing(FenceAck::node, Comparator.reverseOrder());
 
   private ReplicaSelector() {}
 
-  public static Optional<Sealed> select(Collection<Sealed> sealed) {
-    Optional<Sealed> best = sealed.stream().filter(s -> s.priority() != 0).max(BEST);
-    Optional<Progress> most = sealed.stream().map(Sealed::progress).max(MOST_DATA);
+  public static Optional<FenceAck> select(Collection<FenceAck> sealed) {
+    Optional<FenceAck> best = sealed.stream().filter(s -> s.priority() != 0).max(BEST);
+    Optional<ReplicationProgress> most = sealed.stream().map(FenceAck::progress).max(MOST_DATA);
     return best.filter(s -> holdsAsMuch(s.progress(), most.orElseThrow()));
   }
 
   /** At least the same history up to the same offset. */
-  static boolean holdsAsMuch(Progress one, Progress other) {
+  static boolean holdsAsMuch(ReplicationProgress one, ReplicationProgress other) {
     if (one.dataEpoch() != other.dataEpoch()) {
       return one.dataEpoch() > other.dataEpoch();
     }

@@ -2,9 +2,9 @@ package io.vedette.sentinel.failover;
 
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.Progress;
-import io.vedette.protocol.message.Seal;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.protocol.message.Fence;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
@@ -44,7 +44,7 @@ final class SlotHandover {
   private final long epoch;
   private final long sinceMs;
   private State state = State.SEALING;
-  private Progress sealedAt;
+  private ReplicationProgress sealedAt;
   private long askedMs;
 
   /**
@@ -89,7 +89,7 @@ final class SlotHandover {
   private void ask(long nowMs, Outbox out) {
     askedMs = nowMs;
     if (state == State.SEALING) {
-      out.toNode(from.masterCopy().control(), new Seal(config.control(), from.name(), epoch, true));
+      out.toNode(from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true));
     } else if (state == State.CATCHING_UP) {
       out.toNode(
           to.masterCopy().control(),
@@ -103,7 +103,7 @@ final class SlotHandover {
     }
   }
 
-  void onSealed(Sealed sealed, long nowMs, Outbox out) {
+  void onSealed(FenceAck sealed, long nowMs, Outbox out) {
     if (state == State.SEALING
         && sealed.shard().equals(from.name())
         && from.isMaster(sealed.node(), sealed.incarnation())

@@ -53,7 +53,7 @@ public final class FileJournal extends AsyncWriteJournal {
       List<JournalRecord> events,
       Promise<Iterable<Optional<Exception>>> promise) {}
 
-  private final DurableFolder folder;
+  private final DurableDirectory folder;
   private final Serialization serialization;
   private final Map<String, JournalFile> files = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
@@ -62,7 +62,7 @@ public final class FileJournal extends AsyncWriteJournal {
 
   /** Called by Akka with the plugin's section of the configuration. */
   public FileJournal(Config config) throws IOException {
-    folder = DurableFolder.open(Path.of(config.getString("dir")));
+    folder = DurableDirectory.open(Path.of(config.getString("dir")));
     serialization = SerializationExtension.get(context().system());
   }
 
@@ -133,7 +133,7 @@ public final class FileJournal extends AsyncWriteJournal {
       failing = true;
       failingSinceNanos = System.nanoTime();
       LOG.error("Cannot write the journal in {}; retrying", folder.path(), cause);
-      context().system().eventStream().publish(new JournalTrouble(cause.toString()));
+      context().system().eventStream().publish(new JournalDiskEvent(cause.toString()));
     }
   }
 
@@ -144,7 +144,7 @@ public final class FileJournal extends AsyncWriteJournal {
           "Writes to the journal in {} resumed after {} ms",
           folder.path(),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - failingSinceNanos));
-      context().system().eventStream().publish(new JournalTrouble(""));
+      context().system().eventStream().publish(new JournalDiskEvent(""));
     }
   }
 

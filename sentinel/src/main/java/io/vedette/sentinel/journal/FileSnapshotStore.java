@@ -21,12 +21,12 @@ import scala.concurrent.Future;
  * events between may be gone.
  */
 public final class FileSnapshotStore extends SnapshotStore {
-  private final DurableFolder folder;
+  private final DurableDirectory folder;
   private final Serialization serialization;
 
   /** Called by Akka with the plugin's section of the configuration. */
   public FileSnapshotStore(Config config) throws IOException {
-    folder = DurableFolder.open(Path.of(config.getString("dir")));
+    folder = DurableDirectory.open(Path.of(config.getString("dir")));
     serialization = SerializationExtension.get(context().system());
   }
 

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * the disk holds is unknown, until {@link #repair} has written it anew. Confined to one thread.
  */
 public final class JournalFile implements Closeable {
-  private final DurableFolder folder;
+  private final DurableDirectory folder;
   private final Path path;
   private final List<JournalRecord> events = new ArrayList<>();
   private FileChannel channel;
@@ -33,7 +33,7 @@ public final class JournalFile implements Closeable {
 
   private IOException failure;
 
-  private JournalFile(DurableFolder folder, Path path) {
+  private JournalFile(DurableDirectory folder, Path path) {
     this.folder = folder;
     this.path = path;
   }
@@ -43,7 +43,7 @@ public final class JournalFile implements Closeable {
    *
    * @throws DamagedFileException if the file is not what was written
    */
-  public static JournalFile open(DurableFolder folder, String persistenceId) throws IOException {
+  public static JournalFile open(DurableDirectory folder, String persistenceId) throws IOException {
     JournalFile journal = new JournalFile(folder, folder.file(persistenceId, ".journal"));
     if (!Files.exists(journal.path)) {
       folder.replace(journal.path, RecordFormat.fileHeader());

@@ -34,7 +34,7 @@ final class JournalSnapshotFile {
   record Entry(Path path, long sequenceNr, long timestampMs) {}
 
   static void write(
-      DurableFolder folder, String id, long sequenceNr, long timestampMs, byte[] payload)
+      DurableDirectory folder, String id, long sequenceNr, long timestampMs, byte[] payload)
       throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putInt(VERSION).putLong(sequenceNr).putLong(timestampMs);
@@ -42,12 +42,12 @@ final class JournalSnapshotFile {
     folder.replace(path(folder, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
   }
 
-  private static Path path(DurableFolder folder, String id, long sequenceNr, long timestampMs) {
+  private static Path path(DurableDirectory folder, String id, long sequenceNr, long timestampMs) {
     return folder.file(id, SUFFIX + sequenceNr + "-" + timestampMs);
   }
 
   /** Snapshots of an id, newest first. */
-  static List<Entry> list(DurableFolder folder, String id) throws IOException {
+  static List<Entry> list(DurableDirectory folder, String id) throws IOException {
     String prefix = folder.file(id, SUFFIX).getFileName().toString();
     List<Entry> found = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder.path())) {

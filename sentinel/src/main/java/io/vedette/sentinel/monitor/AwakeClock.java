@@ -11,7 +11,7 @@ public final class AwakeClock {
 
   private long tickedMs;
   private long awakeMs;
-  private long sleepMs = Pace.BUSY_MS;
+  private long sleepMs = TickScheduler.BUSY_MS;
 
   public AwakeClock(long nowMs) {
     tickedMs = nowMs;

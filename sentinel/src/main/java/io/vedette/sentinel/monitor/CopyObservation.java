@@ -5,7 +5,7 @@ import io.vedette.protocol.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 
 /**
@@ -38,11 +38,11 @@ public final class CopyObservation {
   private long downSinceMs = -1;
   private int eagerChecks = EAGER_CHECKS;
   private long appointedIn;
-  private Version converting = Version.NONE;
+  private TopologyVersion converting = TopologyVersion.NONE;
   private Optional<CopyWeight> weight = Optional.empty();
 
   /** What the copy weighed before it knew this does not count any more. */
-  private Version weighedSince = Version.NONE;
+  private TopologyVersion weighedSince = TopologyVersion.NONE;
 
   private SlotSet slots = SlotSet.NONE;
 
@@ -62,7 +62,7 @@ public final class CopyObservation {
   }
 
   /** A topology is committed, in which the shard may have other slots. */
-  void follows(SlotSet now, Version since) {
+  void follows(SlotSet now, TopologyVersion since) {
     if (!now.equals(slots)) {
       slots = now;
       weighedSince = since;
@@ -149,7 +149,7 @@ public final class CopyObservation {
   }
 
   /** Whether this is the first time that an old master is told of this topology. */
-  boolean startsConversion(Version topology) {
+  boolean startsConversion(TopologyVersion topology) {
     boolean first = !converting.equals(topology);
     converting = topology;
     return first;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.Opinions;
+import io.vedette.protocol.message.DownVotes;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -25,7 +25,7 @@ public final class MemberNames {
     return copy.node().equals(shard.master()) ? master(shard) : replica(shard, copy);
   }
 
-  public static String sentinel(Shard shard, Opinions peer) {
+  public static String sentinel(Shard shard, DownVotes peer) {
     Endpoint api = peer.api();
     return "sentinel " + peer.id() + " " + api.host() + " " + api.port() + " @ " + at(shard);
   }

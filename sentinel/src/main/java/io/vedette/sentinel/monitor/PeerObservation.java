@@ -1,7 +1,7 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.Opinion;
-import io.vedette.protocol.message.Opinions;
+import io.vedette.protocol.message.DownVote;
+import io.vedette.protocol.message.DownVotes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import java.util.Optional;
@@ -12,7 +12,7 @@ public final class PeerObservation {
   static final int FRESH_MS = 1_500;
 
   private final Endpoint control;
-  private Optional<Opinions> last = Optional.empty();
+  private Optional<DownVotes> last = Optional.empty();
   private long heardMs = Long.MIN_VALUE / 2;
   private long heardAwakeMs;
   private boolean down;
@@ -25,7 +25,7 @@ public final class PeerObservation {
     return control;
   }
 
-  public Optional<Opinions> last() {
+  public Optional<DownVotes> last() {
     return last;
   }
 
@@ -33,7 +33,7 @@ public final class PeerObservation {
     return heardMs;
   }
 
-  void onOpinions(Opinions opinions, long awakeMs, long nowMs) {
+  void onOpinions(DownVotes opinions, long awakeMs, long nowMs) {
     last = Optional.of(opinions);
     heardMs = nowMs;
     heardAwakeMs = awakeMs;
@@ -48,7 +48,7 @@ public final class PeerObservation {
     if (last.isEmpty() || !isFresh(nowMs)) {
       return false;
     }
-    for (Opinion opinion : last.get().down()) {
+    for (DownVote opinion : last.get().down()) {
       if (opinion.shard().equals(shard.name())
           && opinion.node().equals(shard.master())
           && opinion.epoch() == shard.epoch()) {

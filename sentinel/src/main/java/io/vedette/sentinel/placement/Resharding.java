@@ -2,7 +2,7 @@ package io.vedette.sentinel.placement;
 
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.MoveProgress;
+import io.vedette.protocol.message.SlotMoveProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -12,7 +12,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyObservation;
 import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +33,9 @@ public final class Resharding {
   private static final long MOST_BEHIND_BYTES = 4L << 20;
 
   private final SentinelConfig config;
-  private final Monitor monitor;
+  private final HealthMonitor monitor;
 
-  public Resharding(SentinelConfig config, Monitor monitor) {
+  public Resharding(SentinelConfig config, HealthMonitor monitor) {
     this.config = config;
     this.monitor = monitor;
   }
@@ -90,10 +90,10 @@ public final class Resharding {
     }
     Topology next = begin(topology, shards, 0, nowMs);
     if (shards == SAME && next.moves().isEmpty()) {
-      return Optional.of("BALANCED " + Imbalance.of(topology, monitor).text());
+      return Optional.of("BALANCED " + ShardImbalance.of(topology, monitor).text());
     }
     return weights
-        .flatMap(known -> Capacity.lack(next, known, monitor))
+        .flatMap(known -> CapacityCheck.lack(next, known, monitor))
         .map(lack -> "ERR not enough memory for the slots to be migrated: " + lack);
   }
 
@@ -133,7 +133,7 @@ public final class Resharding {
     return shards == SAME && !plan.isWorthIt() ? topology : next.with(plan.moves(epoch));
   }
 
-  /** A shard begins with its master; {@link CopyPlan} gives it replicas. */
+  /** A shard begins with its master; {@link CopyPlacement} gives it replicas. */
   private static Shard shard(Topology topology, List<Announce> nodes, int k, long epoch) {
     Map<String, Integer> masters = new HashMap<>();
     Map<String, Integer> copies = new HashMap<>();
@@ -148,7 +148,7 @@ public final class Resharding {
                     .thenComparing(node -> copies.getOrDefault(node.name(), 0))
                     .thenComparing(Announce::name))
             .orElseThrow();
-    CopyLocation copy = Placement.copyOn(home, k);
+    CopyLocation copy = InitialPlacement.copyOn(home, k);
     return new Shard(
         "shard-" + k, SlotSet.NONE, epoch, home.name(), home.incarnation(), List.of(copy));
   }
@@ -207,15 +207,15 @@ public final class Resharding {
     return switch (move.phase()) {
       case PLANNED, COPYING -> false;
       case CLEANING ->
-          is(topology, move, move.from(), MoveProgress.Stage.CLEAN) && isSaved(topology, move);
-      case DROPPING -> is(topology, move, move.to(), MoveProgress.Stage.CLEAN);
+          is(topology, move, move.from(), SlotMoveProgress.Stage.CLEAN) && isSaved(topology, move);
+      case DROPPING -> is(topology, move, move.to(), SlotMoveProgress.Stage.CLEAN);
     };
   }
 
   /** The new owner reports that it follows the move until it has persisted the last writes. */
   private boolean isSaved(Topology topology, SlotMove move) {
     return report(topology, move.to()).isPresent()
-        && !is(topology, move, move.to(), MoveProgress.Stage.FOLLOWING);
+        && !is(topology, move, move.to(), SlotMoveProgress.Stage.FOLLOWING);
   }
 
   /** What moves to a shard shall have as many copies there as it had. */
@@ -254,7 +254,7 @@ public final class Resharding {
     long written =
         report(topology, move.from()).map(told -> told.progress().appliedOffset()).orElse(0L);
     return progress(topology, move, move.to())
-        .filter(told -> told.stage() == MoveProgress.Stage.FOLLOWING)
+        .filter(told -> told.stage() == SlotMoveProgress.Stage.FOLLOWING)
         .filter(told -> written - told.reachedOffset() <= MOST_BEHIND_BYTES)
         .isPresent();
   }
@@ -263,12 +263,12 @@ public final class Resharding {
     return report(topology, shard).filter(HealthReport::leaseHeld).isPresent();
   }
 
-  private boolean is(Topology topology, SlotMove move, String shard, MoveProgress.Stage stage) {
+  private boolean is(Topology topology, SlotMove move, String shard, SlotMoveProgress.Stage stage) {
     return progress(topology, move, shard).filter(told -> told.stage() == stage).isPresent();
   }
 
   /** What a shard's master says of a move. */
-  public Optional<MoveProgress> progress(Topology topology, SlotMove move, String shard) {
+  public Optional<SlotMoveProgress> progress(Topology topology, SlotMove move, String shard) {
     return report(topology, shard)
         .flatMap(
             told -> told.moves().stream().filter(m -> m.move().equals(move.since())).findFirst());

@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.placement.SlotWeights.Kind;
 import io.vedette.sentinel.placement.SlotWeights.Piece;
 import java.util.ArrayList;
@@ -237,7 +237,7 @@ final class SlotPlan {
           for (SlotSet some : parts(all)) {
             moves.add(
                 new SlotMove(
-                    new Version(epoch, earlier + moves.size()),
+                    new TopologyVersion(epoch, earlier + moves.size()),
                     some,
                     topology.shards().get(pair.from).name(),
                     topology.shards().get(pair.to).name(),

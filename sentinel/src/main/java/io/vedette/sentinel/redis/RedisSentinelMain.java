@@ -23,9 +23,9 @@ import io.vedette.protocol.transport.tls.Tls;
 import io.vedette.protocol.transport.tls.TlsDirectives;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
-import io.vedette.sentinel.redis.watch.Rehearsal;
-import io.vedette.sentinel.redis.watch.Self;
-import io.vedette.sentinel.redis.watch.Watch;
+import io.vedette.sentinel.redis.watch.FailoverWarmup;
+import io.vedette.sentinel.redis.watch.LocalSentinel;
+import io.vedette.sentinel.redis.watch.RedisSentinelCore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,17 +84,17 @@ public final class RedisSentinelMain {
     Service service = service();
     Tls.ofProcess().follow(settings.values, () -> Tls.Entry.PLAIN);
     String id = id();
-    Watch watch = watch(id);
+    RedisSentinelCore watch = watch(id);
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();
-    WatchAdapter outside = new WatchAdapter(loop, identity(id));
+    RedisSentinelAdapter outside = new RedisSentinelAdapter(loop, identity(id));
     // The port first: where it is taken, the file may be that of a sentinel that runs.
     open(outside.port);
     StateFile file = new StateFile(settings.file);
     file.write(watch.lines());
-    Programs programs = new Programs(settings.dir().toFile(), watch::ms);
-    ActorSystem<WatchActor.Input> system =
+    NotificationScripts programs = new NotificationScripts(settings.dir().toFile(), watch::ms);
+    ActorSystem<RedisSentinelActor.Input> system =
         ActorSystem.create(
-            new WatchActor(watch, programs, file, outside).behavior(),
+            new RedisSentinelActor(watch, programs, file, outside).behavior(),
             ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(ControlPlane.config(ConfigFactory.empty())));
     outside.runsIn(system);
@@ -104,7 +104,7 @@ public final class RedisSentinelMain {
     List<Executor> threads = List.of(loop, system.executionContext());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
     service.serves(threads);
-    new Rehearsal(RandomGenerator.getDefault()).play();
+    new FailoverWarmup(RandomGenerator.getDefault()).play();
     return system;
   }
 
@@ -148,15 +148,15 @@ public final class RedisSentinelMain {
     return HexFormat.of().formatHex(random);
   }
 
-  private Watch watch(String id) throws ConfigException {
-    Self self =
-        new Self(
+  private RedisSentinelCore watch(String id) throws ConfigException {
+    LocalSentinel self =
+        new LocalSentinel(
             id,
             port(),
             settings.get(LoginDirectives.REQUIREPASS),
             settings.get(ServiceDirectives.LOGLEVEL),
-            path -> Programs.canRun(settings.dir().toFile(), path));
-    Watch watch = new Watch(self, RandomGenerator.getDefault(), WatchActor.nowMs());
+            path -> NotificationScripts.canRun(settings.dir().toFile(), path));
+    RedisSentinelCore watch = new RedisSentinelCore(self, RandomGenerator.getDefault(), RedisSentinelActor.nowMs());
     List<ConfigException> refused = new ArrayList<>();
     watch.load(
         settings.state.stream().map(ConfigLine::arguments).toList(),

@@ -3,10 +3,10 @@ package io.vedette.sentinel.redis;
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.transport.Transport;
-import io.vedette.sentinel.redis.watch.Order;
-import io.vedette.sentinel.redis.watch.Reply;
-import io.vedette.sentinel.redis.watch.Watch;
-import io.vedette.sentinel.socket.KeptConnection;
+import io.vedette.sentinel.redis.watch.RedisSentinelEffect;
+import io.vedette.sentinel.redis.watch.RedisReply;
+import io.vedette.sentinel.redis.watch.RedisSentinelCore;
+import io.vedette.sentinel.socket.ReconnectingConnection;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,21 +20,21 @@ import java.util.function.Consumer;
 final class ServerLinkAdapter {
   /** Takes what the watch shall be told, and on which time. */
   @FunctionalInterface
-  interface Inlet extends Consumer<BiConsumer<Watch, Long>> {}
+  interface Inlet extends Consumer<BiConsumer<RedisSentinelCore, Long>> {}
 
-  private interface Listener extends KeptConnection.Listener {
-    void replied(Reply reply);
+  private interface Listener extends ReconnectingConnection.Listener {
+    void replied(RedisReply reply);
   }
 
   private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
-  private final KeptConnection commands;
-  private final KeptConnection hellos;
+  private final ReconnectingConnection commands;
+  private final ReconnectingConnection hellos;
 
   /**
    * @param name by which operators know the connections
    */
-  ServerLinkAdapter(EventLoop loop, Order.Connect order, String name, Inlet inlet) {
+  ServerLinkAdapter(EventLoop loop, RedisSentinelEffect.Connect order, String name, Inlet inlet) {
     commands =
         connection(loop, order, greeting(order, name + "-cmd"), new Commands(order.link(), inlet));
     if (order.subscribe() == null) {
@@ -46,20 +46,20 @@ final class ServerLinkAdapter {
     }
   }
 
-  private static KeptConnection connection(
-      EventLoop loop, Order.Connect order, List<String[]> greeting, Listener listener) {
+  private static ReconnectingConnection connection(
+      EventLoop loop, RedisSentinelEffect.Connect order, List<String[]> greeting, Listener listener) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     greeting.forEach(command -> bytes.writeBytes(CommandText.of(command)));
-    return new KeptConnection(
+    return new ReconnectingConnection(
         loop,
         Transport.NIO,
         order.endpoint(),
         bytes.toByteArray(),
-        () -> new ReplyReader(greeting.size(), listener::replied),
+        () -> new RedisReplyParser(greeting.size(), listener::replied),
         listener);
   }
 
-  private static List<String[]> greeting(Order.Connect order, String name) {
+  private static List<String[]> greeting(RedisSentinelEffect.Connect order, String name) {
     List<String[]> greeting = new ArrayList<>();
     if (!order.password().isEmpty()) {
       greeting.add(
@@ -78,7 +78,7 @@ final class ServerLinkAdapter {
     }
   }
 
-  void send(Order.Send order) {
+  void send(RedisSentinelEffect.Send order) {
     commands.send(order.opening(), CommandText.of(order.words().toArray(String[]::new)));
   }
 
@@ -113,7 +113,7 @@ final class ServerLinkAdapter {
     }
 
     @Override
-    public void replied(Reply reply) {
+    public void replied(RedisReply reply) {
       inlet.accept((watch, nowMs) -> watch.replied(link, reply, nowMs));
     }
   }
@@ -129,7 +129,7 @@ final class ServerLinkAdapter {
     public void refused() {}
 
     @Override
-    public void replied(Reply reply) {
+    public void replied(RedisReply reply) {
       // message, channel, text
       if (reply.items().size() == 3 && reply.items().get(2).text() != null) {
         String text = reply.items().get(2).text();

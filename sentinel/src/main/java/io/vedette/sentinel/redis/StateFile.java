@@ -3,8 +3,8 @@ package io.vedette.sentinel.redis;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.vedette.protocol.config.ConfigWords;
-import io.vedette.sentinel.journal.DurableFolder;
+import io.vedette.protocol.config.ConfigTokenizer;
+import io.vedette.sentinel.journal.DurableDirectory;
 import io.vedette.sentinel.redis.watch.StateLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +58,7 @@ final class StateFile {
       isInDoubt = true;
       keepRights(file);
       ByteBuffer bytes = ByteBuffer.wrap(next.getBytes(StandardCharsets.ISO_8859_1));
-      DurableFolder.open(file.getParent()).replace(file, bytes);
+      DurableDirectory.open(file.getParent()).replace(file, bytes);
       isInDoubt = false;
     }
     changed.clear();
@@ -78,7 +78,7 @@ final class StateFile {
     state.forEach(line -> missing.put(StateLine.subject(line.words()), line));
     List<String> lines = new ArrayList<>();
     for (String text : (Iterable<String>) present.lines()::iterator) {
-      List<String> words = ConfigWords.split(text.strip()).orElse(List.of());
+      List<String> words = ConfigTokenizer.split(text.strip()).orElse(List.of());
       if (words.size() < 2 || !words.getFirst().toLowerCase(Locale.ROOT).equals(SENTINEL)) {
         lines.add(text);
         continue;
@@ -117,6 +117,6 @@ final class StateFile {
   }
 
   private static String quoted(List<String> words) {
-    return String.join(" ", words.stream().map(ConfigWords::quoteIfNeeded).toList());
+    return String.join(" ", words.stream().map(ConfigTokenizer::quoteIfNeeded).toList());
   }
 }

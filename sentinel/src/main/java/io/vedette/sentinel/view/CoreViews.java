@@ -1,8 +1,8 @@
 package io.vedette.sentinel.view;
 
 import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.MoveProgress;
-import io.vedette.protocol.message.Opinions;
+import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.protocol.message.DownVotes;
 import io.vedette.protocol.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -11,15 +11,15 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
-import io.vedette.sentinel.failover.FailoverMachine;
+import io.vedette.sentinel.failover.FailoverStateMachine;
 import io.vedette.sentinel.failover.FailoverState;
 import io.vedette.sentinel.failover.Leader;
-import io.vedette.sentinel.failover.Needs;
-import io.vedette.sentinel.failover.Rewiring;
+import io.vedette.sentinel.failover.Reconciler;
+import io.vedette.sentinel.failover.ReplicaResyncTracker;
 import io.vedette.sentinel.monitor.CopyObservation;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
 import io.vedette.sentinel.monitor.Tilt;
 import java.util.ArrayList;
@@ -31,24 +31,24 @@ import java.util.SequencedMap;
 public final class CoreViews implements SentinelViews {
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private final Monitor monitor;
+  private final HealthMonitor monitor;
   private final Tilt tilt;
   private final String diskStall;
   private final Optional<Leader> leader;
-  private final Rewiring rewiring;
-  private final Needs needs;
+  private final ReplicaResyncTracker rewiring;
+  private final Reconciler needs;
   private final long nowMs;
   private final StateMaps maps;
 
   public CoreViews(
       SentinelConfig config,
       VoteLedger ledger,
-      Monitor monitor,
+      HealthMonitor monitor,
       Tilt tilt,
       String diskStall,
       Optional<Leader> leader,
-      Rewiring rewiring,
-      Needs needs,
+      ReplicaResyncTracker rewiring,
+      Reconciler needs,
       long nowMs) {
     this.config = config;
     this.ledger = ledger;
@@ -131,7 +131,7 @@ public final class CoreViews implements SentinelViews {
 
   private Optional<String> failoverState(String shard) {
     Optional<FailoverState> state =
-        leader.flatMap(l -> l.machine(shard)).map(FailoverMachine::state);
+        leader.flatMap(l -> l.machine(shard)).map(FailoverStateMachine::state);
     if (state.isPresent()) {
       switch (state.get()) {
         case FailoverState.Sealing _ -> {
@@ -215,7 +215,7 @@ public final class CoreViews implements SentinelViews {
     if (!isKnown(name)) {
       return Optional.empty();
     }
-    List<Opinions> all = monitor.peers().stream().flatMap(p -> p.last().stream()).toList();
+    List<DownVotes> all = monitor.peers().stream().flatMap(p -> p.last().stream()).toList();
     List<SequencedMap<String, String>> sentinels = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
       peer.last().ifPresent(last -> sentinels.add(maps.sentinel(peer, last, all)));
@@ -341,13 +341,13 @@ public final class CoreViews implements SentinelViews {
 
   private MoveView describe(SlotMove move) {
     String acting = move.phase() == SlotMove.Phase.CLEANING ? move.from() : move.to();
-    Optional<MoveProgress> progress = needs.resharding().progress(topology(), move, acting);
+    Optional<SlotMoveProgress> progress = needs.resharding().progress(topology(), move, acting);
     // The new owner still saves while the old owner deletes.
     String trouble =
         progress
             .filter(told -> !told.trouble().isEmpty())
             .or(() -> needs.resharding().progress(topology(), move, move.to()))
-            .map(MoveProgress::trouble)
+            .map(SlotMoveProgress::trouble)
             .orElse("");
     return progress
         .map(told -> new MoveView(move, told.keys(), told.expectedKeys(), trouble))

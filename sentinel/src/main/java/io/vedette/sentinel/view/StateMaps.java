@@ -2,8 +2,8 @@ package io.vedette.sentinel.view;
 
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.Opinions;
-import io.vedette.protocol.message.Progress;
+import io.vedette.protocol.message.DownVotes;
+import io.vedette.protocol.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -146,12 +146,12 @@ final class StateMaps {
     map.put("slave-priority", Integer.toString(report.map(HealthReport::priority).orElse(100)));
     map.put(
         "slave-repl-offset",
-        Long.toString(report.map(HealthReport::progress).map(Progress::appliedOffset).orElse(0L)));
+        Long.toString(report.map(HealthReport::progress).map(ReplicationProgress::appliedOffset).orElse(0L)));
     map.put("replica-announced", "1");
     return map;
   }
 
-  SequencedMap<String, String> sentinel(PeerObservation peer, Opinions last, List<Opinions> all) {
+  SequencedMap<String, String> sentinel(PeerObservation peer, DownVotes last, List<DownVotes> all) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     String flags = peer.isDown() ? "s_down,sentinel,disconnected" : "sentinel";
     identity(map, last.id(), last.api(), last.id(), flags);
@@ -169,13 +169,13 @@ final class StateMaps {
     return map;
   }
 
-  private String idOf(Endpoint control, List<Opinions> all) {
+  private String idOf(Endpoint control, List<DownVotes> all) {
     if (control.equals(config.control())) {
       return config.id();
     }
     return all.stream()
         .filter(other -> other.from().equals(control))
-        .map(Opinions::id)
+        .map(DownVotes::id)
         .findFirst()
         .orElse("?");
   }

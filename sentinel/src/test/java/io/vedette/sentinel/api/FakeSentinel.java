@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
@@ -33,7 +33,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   volatile Endpoint master = new Endpoint("127.0.0.1", 7001);
   volatile Endpoint replica = new Endpoint("127.0.0.1", 7002);
-  volatile FailoverAnswer failoverAnswer = FailoverAnswer.STARTED;
+  volatile FailoverResult failoverAnswer = FailoverResult.STARTED;
   volatile String failedOver = "";
   volatile String asked = "";
   volatile String told = "";
@@ -46,7 +46,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public void failover(String shard, Consumer<FailoverAnswer> answer) {
+  public void failover(String shard, Consumer<FailoverResult> answer) {
     failedOver = shard;
     thread.execute(() -> answer.accept(failoverAnswer));
   }
@@ -125,7 +125,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     CopyLocation one = new CopyLocation("node-1", master, CONTROL);
     CopyLocation two = new CopyLocation("node-2", replica, new Endpoint("127.0.0.1", 9002));
     return new Topology(
-        new Version(3, 1),
+        new TopologyVersion(3, 1),
         List.of(new Shard("shard-0", SlotSet.even(0, 1), 3, "node-1", 1L, List.of(one, two))));
   }
 

@@ -80,13 +80,13 @@ class SentinelApiTest {
   void failoverTellsHowItGoes() throws IOException {
     assertThat(client.call("SENTINEL FAILOVER shard-0")).isEqualTo("+OK");
     assertThat(fixture.sentinel.failedOver).isEqualTo("shard-0");
-    fixture.sentinel.failoverAnswer = FailoverAnswer.IN_PROGRESS;
+    fixture.sentinel.failoverAnswer = FailoverResult.IN_PROGRESS;
     assertThat(client.call("SENTINEL FAILOVER shard-0"))
         .isEqualTo("-INPROG Failover already in progress");
-    fixture.sentinel.failoverAnswer = FailoverAnswer.NO_GOOD_REPLICA;
+    fixture.sentinel.failoverAnswer = FailoverResult.NO_GOOD_REPLICA;
     assertThat(client.call("SENTINEL FAILOVER shard-0"))
         .isEqualTo("-NOGOODSLAVE No suitable replica to promote");
-    fixture.sentinel.failoverAnswer = FailoverAnswer.UNKNOWN_SHARD;
+    fixture.sentinel.failoverAnswer = FailoverResult.UNKNOWN_SHARD;
     assertThat(client.call("SENTINEL FAILOVER shard-9"))
         .isEqualTo("-ERR No such master with that name");
     assertThat(client.call("SENTINEL FAILOVER vedette"))

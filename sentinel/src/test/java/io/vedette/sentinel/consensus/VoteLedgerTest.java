@@ -9,7 +9,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
@@ -24,65 +24,65 @@ class VoteLedgerTest {
   private static Topology topology(long epoch, long revision) {
     List<CopyLocation> copies = List.of(new CopyLocation("node-1", A, B));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), epoch, "node-1", 7, copies);
-    return new Topology(new Version(epoch, revision), List.of(shard));
+    return new Topology(new TopologyVersion(epoch, revision), List.of(shard));
   }
 
   @Test
   void oneVoteInAnEpochAlsoAfterARestart() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
-    assertThat(ledger.refusal(1, A, Version.NONE)).isEmpty();
-    assertThat(ledger.vote(1, A, Version.NONE)).contains(new VoteCast(1, A));
-    assertThat(ledger.refusal(1, B, Version.NONE)).contains(Refusal.VOTED);
+    assertThat(ledger.refusal(1, A, TopologyVersion.NONE)).isEmpty();
+    assertThat(ledger.vote(1, A, TopologyVersion.NONE)).contains(new VoteCast(1, A));
+    assertThat(ledger.refusal(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
     VoteLedger restarted = new VoteLedger(LedgerState.EMPTY.apply(new VoteCast(1, A)));
-    assertThat(restarted.refusal(1, B, Version.NONE)).contains(Refusal.VOTED);
-    assertThat(restarted.refusal(1, A, Version.NONE)).isEmpty();
-    assertThat(restarted.vote(1, A, Version.NONE)).as("nothing more to persist").isEmpty();
-    assertThat(restarted.refusal(2, B, Version.NONE)).isEmpty();
+    assertThat(restarted.refusal(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
+    assertThat(restarted.refusal(1, A, TopologyVersion.NONE)).isEmpty();
+    assertThat(restarted.vote(1, A, TopologyVersion.NONE)).as("nothing more to persist").isEmpty();
+    assertThat(restarted.refusal(2, B, TopologyVersion.NONE)).isEmpty();
   }
 
   @Test
   void noVoteForACandidateThatMissedATopology() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 2));
-    assertThat(ledger.refusal(4, A, new Version(3, 1))).contains(Refusal.OLD_TOPOLOGY);
-    assertThat(ledger.refusal(4, A, new Version(3, 2))).isEmpty();
+    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_TOPOLOGY);
+    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 2))).isEmpty();
   }
 
   @Test
   void anAcceptanceEndsEarlierEpochs() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 1));
-    assertThat(ledger.refusal(3, A, new Version(3, 1))).contains(Refusal.OLD_EPOCH);
-    assertThat(ledger.refusal(new Version(2, 9))).contains(Refusal.OLD_EPOCH);
-    assertThat(ledger.refusal(new Version(3, 2))).isEmpty();
-    ledger.vote(5, A, new Version(3, 1));
-    assertThat(ledger.refusal(new Version(4, 1))).contains(Refusal.OLD_EPOCH);
-    assertThat(ledger.refusal(new Version(5, 1))).isEmpty();
+    assertThat(ledger.refusal(3, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.refusal(new TopologyVersion(2, 9))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.refusal(new TopologyVersion(3, 2))).isEmpty();
+    ledger.vote(5, A, new TopologyVersion(3, 1));
+    assertThat(ledger.refusal(new TopologyVersion(4, 1))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.refusal(new TopologyVersion(5, 1))).isEmpty();
   }
 
   @Test
   void whatIsRefusedCannotBeDoneEither() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
-    ledger.vote(3, A, Version.NONE);
-    assertThatThrownBy(() -> ledger.vote(3, B, Version.NONE))
+    ledger.vote(3, A, TopologyVersion.NONE);
+    assertThatThrownBy(() -> ledger.vote(3, B, TopologyVersion.NONE))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining(Refusal.VOTED.toString());
+        .hasMessageContaining(VoteRejection.VOTED.toString());
     assertThatThrownBy(() -> ledger.accept(topology(2, 1)))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining(Refusal.OLD_EPOCH.toString());
+        .hasMessageContaining(VoteRejection.OLD_EPOCH.toString());
   }
 
   @Test
   void ownPromisesCountOnceTheyAreOnDisk() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
-    List<LedgerEvent> vote = ledger.vote(1, A, Version.NONE).stream().toList();
+    List<LedgerEvent> vote = ledger.vote(1, A, TopologyVersion.NONE).stream().toList();
     List<LedgerEvent> acceptance = ledger.accept(topology(1, 1)).stream().toList();
     assertThat(ledger.isVoteDurable(1)).isFalse();
     ledger.onPersisted(vote);
     assertThat(ledger.isVoteDurable(1)).isTrue();
-    assertThat(ledger.isAcceptanceDurable(new Version(1, 1))).isFalse();
+    assertThat(ledger.isAcceptanceDurable(new TopologyVersion(1, 1))).isFalse();
     ledger.onPersisted(acceptance);
-    assertThat(ledger.isAcceptanceDurable(new Version(1, 1))).isTrue();
+    assertThat(ledger.isAcceptanceDurable(new TopologyVersion(1, 1))).isTrue();
   }
 
   @Test
@@ -101,8 +101,8 @@ class VoteLedgerTest {
     assertThat(ledger.commit(topology(1, 5))).isEmpty();
     ledger.accept(topology(4, 1));
     ledger.commit(topology(3, 1));
-    assertThat(ledger.accepted().version()).isEqualTo(new Version(4, 1));
-    assertThat(ledger.committed().version()).isEqualTo(new Version(3, 1));
+    assertThat(ledger.accepted().version()).isEqualTo(new TopologyVersion(4, 1));
+    assertThat(ledger.committed().version()).isEqualTo(new TopologyVersion(3, 1));
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.vedette.protocol.message.Role;
 import io.vedette.protocol.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
@@ -53,7 +53,7 @@ class WriteAheadTest {
 
   @Test
   void whatComesDuringAWriteIsMergedIntoTheNext() {
-    TopologyAccepted accepted = new TopologyAccepted(new Topology(new Version(2, 1), List.of()));
+    TopologyAccepted accepted = new TopologyAccepted(new Topology(new TopologyVersion(2, 1), List.of()));
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     assertThat(writeAhead.pass(List.of(persist(cast(2)), vote(2)), 1)).isEmpty();
     assertThat(writeAhead.pass(List.of(persist(accepted)), 2)).isEmpty();

@@ -10,15 +10,15 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.consensus.Refusal;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.monitor.LeasePromises;
-import io.vedette.sentinel.monitor.Monitor;
+import io.vedette.sentinel.monitor.LeaseGrants;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,16 +55,16 @@ class AcceptorTest {
   private static final Shard AFTER = BEFORE.withMaster("b", 2, 7);
 
   private static final Propose PROPOSAL =
-      new Propose(LEADER, new Topology(new Version(8, 1), List.of(AFTER)), List.of());
+      new Propose(LEADER, new Topology(new TopologyVersion(8, 1), List.of(AFTER)), List.of());
 
   private final VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
-  private final LeasePromises promises = new LeasePromises(0, DOWN_AFTER_MS);
+  private final LeaseGrants promises = new LeaseGrants(0, DOWN_AFTER_MS);
   private final Acceptor acceptor =
-      new Acceptor(CONFIG, ledger, new Monitor(CONFIG, ledger, promises, 0), promises);
+      new Acceptor(CONFIG, ledger, new HealthMonitor(CONFIG, ledger, promises, 0), promises);
   private final Outbox out = new Outbox();
 
   AcceptorTest() {
-    ledger.accept(new Topology(new Version(6, 1), List.of(BEFORE)));
+    ledger.accept(new Topology(new TopologyVersion(6, 1), List.of(BEFORE)));
     ledger.commit(ledger.accepted());
   }
 
@@ -72,12 +72,12 @@ class AcceptorTest {
     return new CopyLocation(node, new Endpoint("h", port), new Endpoint("h", 100 + port));
   }
 
-  private boolean accepts(Optional<Refusal> unfit, long nowMs) {
+  private boolean accepts(Optional<VoteRejection> unfit, long nowMs) {
     boolean accepted = acceptor.onPropose(PROPOSAL, unfit, nowMs, out);
     assertThat(out.drain())
         .contains(
             new Effect.Send(
-                Role.SENTINEL, LEADER, new Accepted(OWN, new Version(8, 1), accepted, 8)));
+                Role.SENTINEL, LEADER, new Accepted(OWN, new TopologyVersion(8, 1), accepted, 8)));
     return accepted;
   }
 
@@ -108,9 +108,9 @@ class AcceptorTest {
   @Test
   void aProposalThatMayNotBeAcceptedTakesNoLease() {
     promises.promise(BEFORE, 10_500, 10_000);
-    assertThat(accepts(Optional.of(Refusal.TILTED), 10_000)).isFalse();
+    assertThat(accepts(Optional.of(VoteRejection.TILTED), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();
-    ledger.vote(9, OWN, new Version(6, 1));
+    ledger.vote(9, OWN, new TopologyVersion(6, 1));
     assertThat(acceptor.onPropose(PROPOSAL, Optional.empty(), 10_000, out)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();
   }

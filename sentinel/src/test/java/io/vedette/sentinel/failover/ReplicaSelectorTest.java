@@ -3,8 +3,8 @@ package io.vedette.sentinel.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.Progress;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaSelectorTest {
-  private static Sealed sealed(String node, boolean intact, long epoch, long offset, int priority) {
-    Progress progress = new Progress("0".repeat(40), epoch, offset, 0, intact);
+  private static FenceAck sealed(String node, boolean intact, long epoch, long offset, int priority) {
+    ReplicationProgress progress = new ReplicationProgress("0".repeat(40), epoch, offset, 0, intact);
     Endpoint from = new Endpoint("h", 1);
-    return new Sealed(from, "shard-0", node, 1, 9, 9, CopyRole.REPLICA, progress, priority);
+    return new FenceAck(from, "shard-0", node, 1, 9, 9, CopyRole.REPLICA, progress, priority);
   }
 
   @ParameterizedTest
@@ -42,16 +42,16 @@ class ReplicaSelectorTest {
       long offsetB,
       int priorityB,
       String winner) {
-    Sealed a = sealed("a", intactA, epochA, offsetA, priorityA);
-    Sealed b = sealed("b", intactB, epochB, offsetB, priorityB);
-    assertThat(ReplicaSelector.select(List.of(a, b))).map(Sealed::node).contains(winner);
-    assertThat(ReplicaSelector.select(List.of(b, a))).map(Sealed::node).contains(winner);
+    FenceAck a = sealed("a", intactA, epochA, offsetA, priorityA);
+    FenceAck b = sealed("b", intactB, epochB, offsetB, priorityB);
+    assertThat(ReplicaSelector.select(List.of(a, b))).map(FenceAck::node).contains(winner);
+    assertThat(ReplicaSelector.select(List.of(b, a))).map(FenceAck::node).contains(winner);
   }
 
   @Test
   void nobodyWinsOverACopyThatHoldsMoreButMayNotBeChosen() {
-    Sealed ahead = sealed("a", true, 1, 200, 0);
-    Sealed behind = sealed("b", true, 1, 199, 100);
+    FenceAck ahead = sealed("a", true, 1, 200, 0);
+    FenceAck behind = sealed("b", true, 1, 199, 100);
     assertThat(ReplicaSelector.select(List.of(ahead, behind))).isEmpty();
     assertThat(ReplicaSelector.select(List.of())).isEmpty();
   }
@@ -100,8 +100,8 @@ class ReplicaSelectorTest {
       int dead,
       int asleep,
       boolean patient,
-      SealQuorum.Answer answer) {
-    List<Sealed> answers = new ArrayList<>();
+      FenceQuorum.Answer answer) {
+    List<FenceAck> answers = new ArrayList<>();
     for (int i = 0; i < intact; i++) {
       answers.add(sealed("i" + i, true, 1, 1, 100));
     }
@@ -111,7 +111,7 @@ class ReplicaSelectorTest {
     for (int i = 0; i < restarted; i++) {
       answers.add(sealed("r" + i, false, 0, 0, 100));
     }
-    assertThat(SealQuorum.judge(answers, copies, expected, dead, asleep, patient))
+    assertThat(FenceQuorum.judge(answers, copies, expected, dead, asleep, patient))
         .isEqualTo(answer);
   }
 }

@@ -18,11 +18,11 @@ class JournalFileTest {
   private static final String ID = "sentinel/1";
 
   @TempDir Path dir;
-  private DurableFolder folder;
+  private DurableDirectory folder;
 
   @BeforeEach
   void openFolder() throws IOException {
-    folder = DurableFolder.open(dir.resolve("journal"));
+    folder = DurableDirectory.open(dir.resolve("journal"));
   }
 
   @Test

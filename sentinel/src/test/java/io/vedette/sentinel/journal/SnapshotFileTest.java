@@ -17,7 +17,7 @@ class SnapshotFileTest {
 
   @Test
   void listsTheNewestFirst() throws IOException {
-    DurableFolder folder = DurableFolder.open(dir);
+    DurableDirectory folder = DurableDirectory.open(dir);
     JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
     JournalSnapshotFile.write(folder, "s", 12, 90, new byte[] {9});
     JournalSnapshotFile.write(folder, "s-2", 77, 90, PAYLOAD);
@@ -30,7 +30,7 @@ class SnapshotFileTest {
 
   @Test
   void refusesEveryFlippedBitAndEveryCut() throws IOException {
-    DurableFolder folder = DurableFolder.open(dir);
+    DurableDirectory folder = DurableDirectory.open(dir);
     JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
     JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(folder, "s").getFirst();
     byte[] whole = Files.readAllBytes(entry.path());
@@ -50,7 +50,7 @@ class SnapshotFileTest {
 
   @Test
   void namesAVersionThatItDoesNotKnow() throws IOException {
-    DurableFolder folder = DurableFolder.open(dir);
+    DurableDirectory folder = DurableDirectory.open(dir);
     JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
     JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(folder, "s").getFirst();
     byte[] later = Files.readAllBytes(entry.path());

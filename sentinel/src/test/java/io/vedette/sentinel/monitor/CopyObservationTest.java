@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.Progress;
+import io.vedette.protocol.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -89,8 +89,8 @@ class CopyObservationTest {
         0,
         CopyRole.MASTER,
         1,
-        Version.NONE,
-        new Progress("0".repeat(40), 1, fsyncedOffset, fsyncedOffset, true),
+        TopologyVersion.NONE,
+        new ReplicationProgress("0".repeat(40), 1, fsyncedOffset, fsyncedOffset, true),
         true,
         0,
         Optional.empty(),

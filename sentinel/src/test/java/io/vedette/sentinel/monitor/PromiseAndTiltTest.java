@@ -23,7 +23,7 @@ class PromiseAndTiltTest {
 
   @Test
   void aPromiseStandsUntilItRunsOutOrTheMasterIsDead() {
-    LeasePromises promises = new LeasePromises(0, 100);
+    LeaseGrants promises = new LeaseGrants(0, 100);
     promises.promise(SHARD, 5_000, 4_000);
     promises.promise(SHARD, 4_500, 4_000);
     assertThat(promises.blocks(SHARD, false, 4_999)).isTrue();
@@ -36,14 +36,14 @@ class PromiseAndTiltTest {
 
   @Test
   void aRestartedSentinelHonoursWhatItMayHavePromised() {
-    LeasePromises promises = new LeasePromises(10_000, 1_000);
+    LeaseGrants promises = new LeaseGrants(10_000, 1_000);
     assertThat(promises.blocks(SHARD, false, 10_999)).isTrue();
     assertThat(promises.blocks(SHARD, false, 11_000)).isFalse();
   }
 
   @Test
   void aVoteAgainstAMasterSuspendsItsGrantsUntilTheMatterIsSettled() {
-    LeasePromises promises = new LeasePromises(0, 100);
+    LeaseGrants promises = new LeaseGrants(0, 100);
     promises.holdOff("shard-0", Optional.of(SHARD), 5, 2_000);
     assertThat(promises.mayGrant(SHARD, 3, 1_999)).isFalse();
     assertThat(promises.mayGrant(SHARD, 3, 2_000)).isTrue();
@@ -84,8 +84,8 @@ class PromiseAndTiltTest {
     for (int nowMs = 1_250; nowMs <= 2_000; nowMs += 250) {
       awake.tick(nowMs);
     }
-    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (Pace.BUSY_MS + AwakeClock.LATE_MS));
+    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (TickScheduler.BUSY_MS + AwakeClock.LATE_MS));
     awake.tick(500);
-    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (Pace.BUSY_MS + AwakeClock.LATE_MS));
+    assertThat(awake.ms()).isEqualTo(1_000 + 4 * (TickScheduler.BUSY_MS + AwakeClock.LATE_MS));
   }
 }

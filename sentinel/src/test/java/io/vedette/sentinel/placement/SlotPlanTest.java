@@ -11,7 +11,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +33,7 @@ class SlotPlanTest {
       SlotSet slots = k < withSlots ? SlotSet.even(k, withSlots) : SlotSet.NONE;
       all.add(new Shard("shard-" + k, slots, 1, "n", 1, List.of(copy)));
     }
-    return new Topology(new Version(1, 1), all);
+    return new Topology(new TopologyVersion(1, 1), all);
   }
 
   private SlotWeights weights(Topology topology) {

@@ -27,7 +27,7 @@ final class Cluster {
   final World world;
   final Map<Endpoint, SimSentinel> sentinels = new LinkedHashMap<>();
   final Map<Endpoint, SimNode> nodes = new LinkedHashMap<>();
-  final Invariants invariants;
+  final SafetyInvariants invariants;
   final int quorum;
   final int shards;
 
@@ -84,7 +84,7 @@ final class Cluster {
     this.world = new World(seed);
     this.shards = shards;
     this.quorum = sentinelCount / 2 + 1;
-    this.invariants = new Invariants(this);
+    this.invariants = new SafetyInvariants(this);
     List<Endpoint> controls =
         IntStream.rangeClosed(1, sentinelCount).mapToObj(i -> new Endpoint("s", i)).toList();
     for (int i = 0; i < sentinelCount; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.api.FailoverAnswer;
+import io.vedette.sentinel.api.FailoverResult;
 import org.junit.jupiter.api.Test;
 
 class FailoverSimTest {
@@ -86,7 +86,7 @@ class FailoverSimTest {
       Cluster cluster = ready(seed);
       SimSentinel asked = cluster.sentinels.values().iterator().next();
       assertThat(asked.core.requestFailover("shard-0", asked.clockMs()))
-          .isEqualTo(FailoverAnswer.STARTED);
+          .isEqualTo(FailoverResult.STARTED);
       awaitNewMaster(cluster, "shard-0", "node-1", 300);
       assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
       cluster.world.runFor(100);

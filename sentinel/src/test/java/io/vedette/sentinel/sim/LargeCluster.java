@@ -8,12 +8,12 @@ import io.vedette.protocol.message.ControlMessage;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.MoveProgress;
-import io.vedette.protocol.message.Progress;
+import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.protocol.message.ReplicationProgress;
 import io.vedette.protocol.message.Published;
 import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Seal;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.Fence;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
@@ -25,7 +25,7 @@ import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
-import io.vedette.sentinel.monitor.Pace;
+import io.vedette.sentinel.monitor.TickScheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class LargeCluster {
   private static final int DOWN_AFTER_MS = 1_000;
   private static final int COPY_SLOTS_MS = 500;
   private static final int RACKS = 10;
-  private static final Progress ALL = new Progress("0".repeat(40), 0, 1, 0, true);
+  private static final ReplicationProgress ALL = new ReplicationProgress("0".repeat(40), 0, 1, 0, true);
 
   final World world;
   final List<Sentinel> sentinels = new ArrayList<>();
@@ -167,7 +167,7 @@ final class LargeCluster {
     }
 
     void start() {
-      world.every(Pace.BUSY_MS, this::tick);
+      world.every(TickScheduler.BUSY_MS, this::tick);
     }
 
     private void tick() {
@@ -290,7 +290,7 @@ final class LargeCluster {
         case TopologyUpdate update -> obey(update.topology());
         case HealthCheck check ->
             copy(check.shard()).ifPresent(copy -> send(check.from(), copy.onCheck(check)));
-        case Seal seal ->
+        case Fence seal ->
             copy(seal.shard()).ifPresent(copy -> send(seal.from(), copy.onSeal(seal)));
         case Published _ -> {
           // Nobody listens.
@@ -363,8 +363,8 @@ final class LargeCluster {
           && lease.isHeld(world.nowMs());
     }
 
-    private Progress progress() {
-      return new Progress(ALL.replId(), dataEpoch, 1, 0, true);
+    private ReplicationProgress progress() {
+      return new ReplicationProgress(ALL.replId(), dataEpoch, 1, 0, true);
     }
 
     HealthReport onCheck(HealthCheck check) {
@@ -391,27 +391,27 @@ final class LargeCluster {
           new HealthReport.More(true, moves(), Optional.empty()));
     }
 
-    private List<MoveProgress> moves() {
-      List<MoveProgress> all = new ArrayList<>();
+    private List<SlotMoveProgress> moves() {
+      List<SlotMoveProgress> all = new ArrayList<>();
       if (role == CopyRole.MASTER) {
         for (SlotMove move : node.known.moves()) {
           if (move.concerns(shard.name()) && move.phase() != SlotMove.Phase.PLANNED) {
             long sinceMs = movesSinceMs.computeIfAbsent(move, m -> world.nowMs());
             boolean isCopied = world.nowMs() - sinceMs >= COPY_SLOTS_MS;
-            MoveProgress.Stage stage =
+            SlotMoveProgress.Stage stage =
                 move.phase() != SlotMove.Phase.COPYING
-                    ? MoveProgress.Stage.CLEAN
-                    : isCopied ? MoveProgress.Stage.FOLLOWING : MoveProgress.Stage.COPYING;
-            all.add(new MoveProgress(move.since(), stage, 0, 0, 1, ""));
+                    ? SlotMoveProgress.Stage.CLEAN
+                    : isCopied ? SlotMoveProgress.Stage.FOLLOWING : SlotMoveProgress.Stage.COPYING;
+            all.add(new SlotMoveProgress(move.since(), stage, 0, 0, 1, ""));
           }
         }
       }
       return all;
     }
 
-    Sealed onSeal(Seal seal) {
+    FenceAck onSeal(Fence seal) {
       promised = Math.max(promised, seal.epoch());
-      return new Sealed(
+      return new FenceAck(
           node.control,
           seal.shard(),
           node.name,

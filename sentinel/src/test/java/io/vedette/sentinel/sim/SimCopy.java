@@ -5,10 +5,10 @@ import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.message.CopyWeight;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.Progress;
+import io.vedette.protocol.message.ReplicationProgress;
 import io.vedette.protocol.message.ReplicaReport;
-import io.vedette.protocol.message.Seal;
-import io.vedette.protocol.message.Sealed;
+import io.vedette.protocol.message.Fence;
+import io.vedette.protocol.message.FenceAck;
 import io.vedette.protocol.message.SlotBand;
 import io.vedette.protocol.message.SlotBands;
 import io.vedette.protocol.topology.CopyLocation;
@@ -224,12 +224,12 @@ final class SimCopy {
         .toList();
   }
 
-  private Progress progress() {
-    return new Progress(
+  private ReplicationProgress progress() {
+    return new ReplicationProgress(
         historyId(dataEpoch), dataEpoch, log.size(), node.cluster.hasDisks ? held() : 0, intact);
   }
 
-  void onSeal(Seal seal) {
+  void onSeal(Fence seal) {
     if (seal.epoch() > promised) {
       promised = seal.epoch();
       if (!seal.handover()) {
@@ -239,7 +239,7 @@ final class SimCopy {
     }
     node.toSentinel(
         seal.from(),
-        new Sealed(
+        new FenceAck(
             node.control,
             shardName,
             node.name,

@@ -1,14 +1,14 @@
 package io.vedette.sentinel.sim;
 
-import io.vedette.protocol.lease.StandIn;
-import io.vedette.protocol.lease.UnbrokenClock;
+import io.vedette.protocol.lease.HeartbeatResponder;
+import io.vedette.protocol.lease.SuspendAwareClock;
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
 import io.vedette.protocol.message.Published;
 import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Seal;
+import io.vedette.protocol.message.Fence;
 import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
@@ -46,8 +46,8 @@ final class SimNode extends Process {
   /** Connections that copies of this node have made so far. */
   long links;
 
-  private final UnbrokenClock leaseClock = new UnbrokenClock(this::clockMs, world::nowMs);
-  private final Map<String, StandIn> standIns = new HashMap<>();
+  private final SuspendAwareClock leaseClock = new SuspendAwareClock(this::clockMs, world::nowMs);
+  private final Map<String, HeartbeatResponder> standIns = new HashMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private boolean busy;
 
@@ -103,8 +103,8 @@ final class SimNode extends Process {
     }
   }
 
-  StandIn standIn(String shard) {
-    return standIns.computeIfAbsent(shard, name -> new StandIn());
+  HeartbeatResponder standIn(String shard) {
+    return standIns.computeIfAbsent(shard, name -> new HeartbeatResponder());
   }
 
   @Override
@@ -173,7 +173,7 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(asked.shard()))
                       .ifPresent(copy -> copy.slots.onCatchUp(asked)));
-      case Seal seal ->
+      case Fence seal ->
           whenFree(
               () ->
                   Optional.ofNullable(copies.get(seal.shard()))

@@ -12,7 +12,7 @@ import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
-import io.vedette.sentinel.monitor.Pace;
+import io.vedette.sentinel.monitor.TickScheduler;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +57,7 @@ final class SimSentinel extends Process {
   void onStart() {
     core = new SentinelCore(config, new Random(world.random.nextLong()), durable(), clockMs());
     every(
-        Pace.BUSY_MS,
+        TickScheduler.BUSY_MS,
         () -> {
           tripwires.stream().filter(endpoint -> !isReachable(endpoint)).forEach(deaf::add);
           if (clockMs() >= core.tickDueMs()) {

@@ -3,13 +3,13 @@ package io.vedette.sentinel.sim;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CaughtUp;
 import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.MoveProgress;
+import io.vedette.protocol.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,13 +134,13 @@ final class SimSlots {
     if (arriving != null) {
       Shard from = topology.shard(arriving.from()).orElseThrow();
       SimNode other = node.cluster.nodes.get(from.masterCopy().control());
-      Version move = arriving.since();
+      TopologyVersion move = arriving.since();
       node.world.send(
           node.control, other.control, () -> answer(other, from.name(), from.epoch(), move));
     }
   }
 
-  private void answer(SimNode other, String shard, long epoch, Version move) {
+  private void answer(SimNode other, String shard, long epoch, TopologyVersion move) {
     SimCopy source = other.copies.get(shard);
     if (source != null && source.role == CopyRole.MASTER && source.dataEpoch() >= epoch) {
       List<Long> log = source.log;
@@ -149,7 +149,7 @@ final class SimSlots {
     }
   }
 
-  private void onLog(Version move, long epoch, List<Long> log) {
+  private void onLog(TopologyVersion move, long epoch, List<Long> log) {
     if (arriving == null || !arriving.since().equals(move) || epoch < readEpoch || loads) {
       return;
     }
@@ -220,15 +220,15 @@ final class SimSlots {
     }
   }
 
-  List<MoveProgress> progress() {
-    List<MoveProgress> all = new ArrayList<>();
+  List<SlotMoveProgress> progress() {
+    List<SlotMoveProgress> all = new ArrayList<>();
     if (arriving != null) {
-      MoveProgress.Stage stage =
-          follows ? MoveProgress.Stage.FOLLOWING : MoveProgress.Stage.COPYING;
-      all.add(new MoveProgress(arriving.since(), stage, 0, 0, read.size(), ""));
+      SlotMoveProgress.Stage stage =
+          follows ? SlotMoveProgress.Stage.FOLLOWING : SlotMoveProgress.Stage.COPYING;
+      all.add(new SlotMoveProgress(arriving.since(), stage, 0, 0, read.size(), ""));
     }
     for (SlotMove move : cleaned) {
-      all.add(new MoveProgress(move.since(), MoveProgress.Stage.CLEAN, 0, 0, 0, ""));
+      all.add(new SlotMoveProgress(move.since(), SlotMoveProgress.Stage.CLEAN, 0, 0, 0, ""));
     }
     return all;
   }

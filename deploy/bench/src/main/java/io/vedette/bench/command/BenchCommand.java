@@ -3,7 +3,7 @@ package io.vedette.bench.command;
 import io.vedette.bench.Bench;
 import io.vedette.bench.ClusterBench;
 import io.vedette.bench.figure.BenchReport;
-import io.vedette.cluster.option.AnyCluster;
+import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the output as JSON.")
   private boolean json;
 
-  @Mixin private AnyCluster cluster;
+  @Mixin private ClusterSelection cluster;
 
   @Override
   public Integer call() {

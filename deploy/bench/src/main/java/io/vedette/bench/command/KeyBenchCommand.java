@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.KeyBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.bench.load.KeyLoad;
 import io.vedette.protocol.text.Json;
 import java.util.List;
@@ -40,7 +40,7 @@ final class KeyBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    FigureTable table =
+    ResultTable table =
         new KeyBench(
                 quick,
                 keys,

@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.MemoryBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ final class MemoryBenchCommand implements Callable<Integer> {
   public Integer call() {
     MemoryBench bench =
         new MemoryBench(seconds, limitMib, rounds, line -> System.err.println("  " + line));
-    FigureTable table = bench.run();
+    ResultTable table = bench.run();
     System.out.print(json ? Json.write(table.figures()) + "\n" : table.text() + bench.plot());
     return 0;
   }

@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.PersistenceBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,7 +37,7 @@ final class PersistenceBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     int size = keys > 0 ? keys : quick ? QUICK_KEYS : KEYS;
-    FigureTable report =
+    ResultTable report =
         new PersistenceBench(quick, size, rounds, line -> System.err.println("  " + line)).run();
     System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
     return 0;

@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.ScriptBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ final class ScriptBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    FigureTable report =
+    ResultTable report =
         new ScriptBench(quick, rounds, line -> System.err.println("  " + line)).run();
     System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
     return 0;

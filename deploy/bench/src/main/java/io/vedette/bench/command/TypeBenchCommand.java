@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.TypeBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ final class TypeBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    FigureTable table = new TypeBench(quick, rounds, line -> System.err.println("  " + line)).run();
+    ResultTable table = new TypeBench(quick, rounds, line -> System.err.println("  " + line)).run();
     System.out.print(json ? Json.write(table.figures()) + "\n" : table.text());
     return 0;
   }

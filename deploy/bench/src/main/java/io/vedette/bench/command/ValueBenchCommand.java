@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.ValueBench;
-import io.vedette.bench.figure.FigureTable;
+import io.vedette.bench.figure.ResultTable;
 import io.vedette.protocol.text.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ final class ValueBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    FigureTable table =
+    ResultTable table =
         new ValueBench(quick, rounds, line -> System.err.println("  " + line)).run();
     System.out.print(json ? Json.write(table.figures()) + "\n" : table.text());
     return 0;

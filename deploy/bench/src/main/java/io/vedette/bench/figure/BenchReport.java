@@ -21,7 +21,7 @@ public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
    * One workload: rounds of the side that is measured, and as many of the one it is compared with,
    * each taken right after the other side's.
    */
-  public record Row(Workload workload, List<Round> rounds, List<Round> references) {
+  public record Row(BenchWorkload workload, List<Round> rounds, List<Round> references) {
     public Row {
       rounds = List.copyOf(rounds);
       references = List.copyOf(references);

@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public final class CacheLoad {
   }
 
   /** The share of requests that found their key; the same requests for every server. */
-  public double hitRatio(Contender server, int requests) throws IOException {
+  public double hitRatio(BenchServer server, int requests) throws IOException {
     Random random = new Random(1);
     String value = "v".repeat(VALUE_BYTES);
     String[] keys = new String[GROUP];
@@ -51,7 +51,7 @@ public final class CacheLoad {
             keys[missed++] = keys[i];
           }
         }
-        try (Pipeline pipeline = new Pipeline(client)) {
+        try (LoadPipeline pipeline = new LoadPipeline(client)) {
           for (int i = 0; i < missed; i++) {
             pipeline.send("SET", keys[i], value);
           }

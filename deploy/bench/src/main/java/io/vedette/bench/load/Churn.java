@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class Churn {
   private Churn() {}
 
   /** Resident memory of a server under the load, in bytes, every quarter of a second. */
-  public static List<Long> residentBytes(Contender server, int seconds) throws IOException {
+  public static List<Long> residentBytes(BenchServer server, int seconds) throws IOException {
     long until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     ClientThreads clients =
         ClientThreads.start(

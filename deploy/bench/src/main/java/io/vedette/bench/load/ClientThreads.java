@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class ClientThreads {
   private ClientThreads() {}
 
   /** Connects so many clients, numbered from 0, and lets them work. */
-  public static ClientThreads start(Contender server, Thread.Builder kind, int count, Work work) {
+  public static ClientThreads start(BenchServer server, Thread.Builder kind, int count, Work work) {
     ClientThreads clients = new ClientThreads();
     for (int i = 0; i < count; i++) {
       int number = i;
@@ -33,7 +33,7 @@ public final class ClientThreads {
     return clients;
   }
 
-  private void run(Contender server, int number, Work work) {
+  private void run(BenchServer server, int number, Work work) {
     try (RespClient client = server.connect()) {
       work.run(client, number);
     } catch (IOException | RuntimeException e) {

@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.Contender;
+import io.vedette.bench.contender.BenchServer;
 import io.vedette.bench.figure.Latencies;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -15,7 +15,7 @@ public final class DurableWrites {
   private DurableWrites() {}
 
   /** Times of the WAITAOF of one client. */
-  public static Latencies oneClient(Contender master, int pairs) throws IOException {
+  public static Latencies oneClient(BenchServer master, int pairs) throws IOException {
     Latencies latencies = new Latencies();
     try (RespClient client = master.connect()) {
       for (int i = -WARM_UP; i < pairs; i++) {
@@ -38,7 +38,7 @@ public final class DurableWrites {
   }
 
   /** Pairs a second that so many clients reach together. */
-  public static double pairsPerSecond(Contender master, int clients, int seconds) {
+  public static double pairsPerSecond(BenchServer master, int clients, int seconds) {
     LongAdder pairs = new LongAdder();
     long until = System.nanoTime() + seconds * 1_000_000_000L;
     ClientThreads.start(

@@ -1,11 +1,11 @@
 package io.vedette.bench.load;
 
 import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.Workload;
+import io.vedette.bench.figure.BenchWorkload;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.process.Program;
+import io.vedette.cluster.process.ExternalProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class RedisBenchmark {
   private RedisBenchmark() {}
 
   /** One round against a server, with the CPU time that its process used for it. */
-  public static Round run(Address at, ProcessId server, Workload workload) {
+  public static Round run(Address at, ProcessId server, BenchWorkload workload) {
     long before = server.cpuNanos();
     double requestsPerSecond = run(at, workload);
     double cpuMicros = (server.cpuNanos() - before) / NANOS_PER_MICRO / workload.requests();
@@ -30,7 +30,7 @@ public final class RedisBenchmark {
   /** Sets so many random ones of so many keys. */
   public static void fill(Address at, int keys, int valueBytes) {
     List<String> more = List.of("-r", Integer.toString(keys), "-d", Integer.toString(valueBytes));
-    run(at, new Workload("SET", 64, keys, 1), more);
+    run(at, new BenchWorkload("SET", 64, keys, 1), more);
   }
 
   /**
@@ -65,7 +65,7 @@ public final class RedisBenchmark {
     List<String> line = new ArrayList<>(program(at, connections, pipeline, requests));
     line.addAll(List.of("-r", Integer.toString(range)));
     line.addAll(command);
-    return columns(Program.run(line, BOUND).text());
+    return columns(ExternalProgram.run(line, BOUND).text());
   }
 
   /**
@@ -81,16 +81,16 @@ public final class RedisBenchmark {
     return last.substring(1, last.length() - 1).split("\",\"");
   }
 
-  private static double run(Address at, Workload workload) {
+  private static double run(Address at, BenchWorkload workload) {
     return run(at, workload, List.of());
   }
 
-  private static double run(Address at, Workload workload, List<String> more) {
+  private static double run(Address at, BenchWorkload workload, List<String> more) {
     List<String> command =
         new ArrayList<>(program(at, CONNECTIONS, workload.pipeline(), workload.requests()));
     command.addAll(List.of("-t", workload.command().toLowerCase(Locale.ROOT)));
     command.addAll(more);
-    return Double.parseDouble(columns(Program.run(command, BOUND).text())[1]);
+    return Double.parseDouble(columns(ExternalProgram.run(command, BOUND).text())[1]);
   }
 
   private static List<String> program(Address at, int connections, int pipeline, int requests) {

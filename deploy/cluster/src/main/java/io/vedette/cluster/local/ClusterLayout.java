@@ -33,13 +33,13 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
 
   /** Chooses ports: those of last time where they are free, else the usual ones, else others. */
   static ClusterLayout choose(
-      ClusterOptions options, FreePorts ports, Optional<FormerCluster> former) {
+      ClusterOptions options, FreePorts ports, Optional<PreviousCluster> former) {
     if (options.portFixed() && !ports.takeFixed(options.port())) {
       throw new ClusterException(
           "port " + options.port() + " is in use; choose another with --port");
     }
     int proxyPort = options.portFixed() ? options.port() : ports.near(options.port());
-    Map<String, ClusterMember> last = former.map(FormerCluster::members).orElse(Map.of());
+    Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
     int sentinelPort = FIRST_SENTINEL_PORT;
     for (int i = 1; i <= options.sentinels(); i++) {
@@ -117,8 +117,8 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
       case NODE -> {
         lines.add("dir " + quoted(member.dataDir(dir).toString()));
         options.password().ifPresent(password -> lines.add("masterauth " + quoted(password)));
-        if (!options.sets(SaveAtEnd.DIRECTIVE)) {
-          lines.add(SaveAtEnd.DIRECTIVE + " " + SaveAtEnd.VALUE);
+        if (!options.sets(SaveOnShutdown.DIRECTIVE)) {
+          lines.add(SaveOnShutdown.DIRECTIVE + " " + SaveOnShutdown.VALUE);
         }
       }
       case SENTINEL -> {

@@ -2,7 +2,7 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.web.WebDirectives;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ public record ClusterOptions(
       if (directive.equals(WebDirectives.OPEN.name())) {
         return true;
       }
-      boolean both = directive.equals(Processors.SERVER_CPULIST.name());
+      boolean both = directive.equals(CpuList.SERVER_CPULIST.name());
       return switch (role) {
         case SENTINEL -> SENTINEL_DIRECTIVES.contains(directive);
         case PROXY -> both || directive.startsWith("proxy-");
@@ -160,8 +160,8 @@ public record ClusterOptions(
   }
 
   /** What the folder's data are bound to. */
-  FormerCluster.Shape shape() {
-    return new FormerCluster.Shape(nodes, shards, replicas, sentinels);
+  PreviousCluster.Shape shape() {
+    return new PreviousCluster.Shape(nodes, shards, replicas, sentinels);
   }
 
   /** How many sentinels must agree that a master is down: a majority. */

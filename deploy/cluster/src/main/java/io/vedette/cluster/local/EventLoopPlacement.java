@@ -2,7 +2,7 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +35,10 @@ final class EventLoopPlacement {
   /** What to set where a process may use these processors. */
   static Optional<Setting> of(String allowed) {
     try {
-      BitSet numbers = Processors.parse(allowed).numbers();
+      BitSet numbers = CpuList.parse(allowed).numbers();
       String first = Integer.toString(numbers.nextSetBit(0));
       return numbers.cardinality() == 2
-          ? Optional.of(new Setting(Processors.SERVER_CPULIST.name(), first))
+          ? Optional.of(new Setting(CpuList.SERVER_CPULIST.name(), first))
           : Optional.empty();
     } catch (InvalidValueException _) {
       return Optional.empty();

@@ -1,18 +1,18 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Folders;
-import io.vedette.cluster.Patience;
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.ClusterProcesses.Found;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
-import io.vedette.cluster.process.PortClaims;
+import io.vedette.cluster.process.PortReservations;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.view.CopySpread;
+import io.vedette.cluster.view.PlacementStatus;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -49,14 +49,14 @@ public final class LocalCluster {
   }
 
   /** The state of a cluster some process of which is alive; empty when nothing runs. */
-  public Optional<ClusterState> running() {
-    return ClusterState.load(dir)
+  public Optional<ClusterStateFile> running() {
+    return ClusterStateFile.load(dir)
         .map(state -> state.with(ClusterProcesses.of(dir)))
         .filter(state -> state.processes().stream().anyMatch(one -> one.id().isAlive()));
   }
 
   /** Like {@link #running}, but refuses when nothing runs. */
-  public ClusterState require() {
+  public ClusterStateFile require() {
     return running()
         .orElseThrow(
             () ->
@@ -74,7 +74,7 @@ public final class LocalCluster {
    * @param progress gets a line now and then
    * @return its state when it is ready
    */
-  public ClusterState up(ClusterOptions options, Patience patience, Consumer<String> progress) {
+  public ClusterStateFile up(ClusterOptions options, Timeout patience, Consumer<String> progress) {
     return alone(() -> startAndAwait(options, patience, progress));
   }
 
@@ -105,7 +105,7 @@ public final class LocalCluster {
                   });
           Path data = dir.resolve("data");
           if (Files.exists(data)) {
-            progress.accept("deleting " + data + ", " + Folders.bytes(data) + " bytes");
+            progress.accept("deleting " + data + ", " + Directories.bytes(data) + " bytes");
           }
           forget();
           return null;
@@ -113,26 +113,26 @@ public final class LocalCluster {
   }
 
   private void forget() throws IOException {
-    Folders.delete(dir.resolve("data"));
-    Folders.delete(dir.resolve("config"));
+    Directories.delete(dir.resolve("data"));
+    Directories.delete(dir.resolve("config"));
   }
 
   /** Starts those processes of a running cluster that have ended, and waits until it is ready. */
-  public ClusterState revive(Patience patience, Consumer<String> progress) {
+  public ClusterStateFile revive(Timeout patience, Consumer<String> progress) {
     return alone(() -> reviveAndAwait(patience, progress));
   }
 
   /** Adds a node to a running cluster, and waits until that is ready with it. */
-  public ClusterState join(Patience patience, Consumer<String> progress) {
+  public ClusterStateFile join(Timeout patience, Consumer<String> progress) {
     return alone(
         () -> {
-          ClusterState state = require();
-          try (PortClaims claims = new PortClaims()) {
+          ClusterStateFile state = require();
+          try (PortReservations claims = new PortReservations()) {
             ClusterMember node = new NodeAddition(dir, state).write(FreePorts.search(claims));
             state = restart(state.withAdded(node), node);
             progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
             awaitReady(state, patience, progress);
-            CopySpread.complete(state.roster(), progress);
+            PlacementStatus.complete(state.roster(), progress);
             return state;
           }
         });
@@ -142,8 +142,8 @@ public final class LocalCluster {
   public void remove(String node) {
     alone(
         () -> {
-          ClusterState state = require();
-          ClusterState without = state.without(node);
+          ClusterStateFile state = require();
+          ClusterStateFile without = state.without(node);
           if (!without.equals(state)) {
             new SentinelFiles(dir, without).nodes(without.members(ProcessRole.NODE).size());
             without.save();
@@ -153,8 +153,8 @@ public final class LocalCluster {
         });
   }
 
-  private ClusterState reviveAndAwait(Patience patience, Consumer<String> progress) {
-    ClusterState state = require();
+  private ClusterStateFile reviveAndAwait(Timeout patience, Consumer<String> progress) {
+    ClusterStateFile state = require();
     for (Running one : state.processes()) {
       if (!one.id().isAlive()) {
         state = restart(state, one.member());
@@ -170,12 +170,12 @@ public final class LocalCluster {
    *
    * @param names empty: all
    */
-  public ClusterState restart(List<String> names, Patience patience, Consumer<String> progress) {
+  public ClusterStateFile restart(List<String> names, Timeout patience, Consumer<String> progress) {
     return alone(
         () -> {
           List<ClusterMember> chosen = require().named(names);
-          ClusterState state = reviveAndAwait(patience, progress);
-          SaveAtEnd.ask(state);
+          ClusterStateFile state = reviveAndAwait(patience, progress);
+          SaveOnShutdown.ask(state);
           return new RollingRestart(this, state, patience, progress).run(chosen);
         });
   }
@@ -211,7 +211,7 @@ public final class LocalCluster {
     try (Stream<Path> files = Files.list(dir)) {
       if (!Files.exists(dir.resolve(LOCK_FILE))
           && files.findAny().isPresent()
-          && FormerCluster.in(dir).isEmpty()) {
+          && PreviousCluster.in(dir).isEmpty()) {
         throw new ClusterException(
             dir
                 + " contains unrelated files; --dir must be a new or empty directory, or a"
@@ -220,25 +220,25 @@ public final class LocalCluster {
     }
   }
 
-  private ClusterState startAndAwait(
-      ClusterOptions options, Patience patience, Consumer<String> progress) throws IOException {
+  private ClusterStateFile startAndAwait(
+      ClusterOptions options, Timeout patience, Consumer<String> progress) throws IOException {
     endLeftovers(progress);
-    Optional<FormerCluster> former = FormerCluster.in(dir);
+    Optional<PreviousCluster> former = PreviousCluster.in(dir);
     if (former.isPresent() && !former.get().shape().equals(options.shape())) {
       former.get().requireNoData(options.shape(), dir);
       // What is left are sentinels that know of other shards or nodes, none of which had data.
       forget();
     }
-    try (PortClaims claims = new PortClaims()) {
+    try (PortReservations claims = new PortReservations()) {
       ClusterLayout layout = ClusterLayout.choose(options, FreePorts.search(claims), former);
       layout.write(dir);
       return start(options, layout, patience, progress);
     }
   }
 
-  private ClusterState start(
-      ClusterOptions options, ClusterLayout layout, Patience patience, Consumer<String> progress) {
-    ClusterState state = stateOf(options, layout);
+  private ClusterStateFile start(
+      ClusterOptions options, ClusterLayout layout, Timeout patience, Consumer<String> progress) {
+    ClusterStateFile state = stateOf(options, layout);
     try {
       for (ClusterMember member : layout.members()) {
         state = restart(state, member);
@@ -262,7 +262,7 @@ public final class LocalCluster {
     List<Found> left = ClusterProcesses.of(dir);
     if (!left.isEmpty()) {
       progress.accept("stopping " + left.size() + " processes left over from an earlier start");
-      Ending.saving(dir, progress).end(left);
+      ClusterShutdown.saving(dir, progress).end(left);
     }
   }
 
@@ -275,12 +275,12 @@ public final class LocalCluster {
   }
 
   /** Waits until every shard has a master and its replicas in sync, and the proxy answers. */
-  public void awaitReady(ClusterState state, Patience patience, Consumer<String> progress) {
-    new Readiness(dir, state, progress).await(patience);
+  public void awaitReady(ClusterStateFile state, Timeout patience, Consumer<String> progress) {
+    new ReadinessCheck(dir, state, progress).await(patience);
   }
 
   /** Starts a process again that has ended, with the configuration it had. */
-  public ClusterState restart(ClusterState state, ClusterMember member) {
+  public ClusterStateFile restart(ClusterStateFile state, ClusterMember member) {
     return start(state, member, List.of());
   }
 
@@ -289,9 +289,9 @@ public final class LocalCluster {
    *
    * @return the state with it in the place of the one that had its name
    */
-  ClusterState start(ClusterState state, ClusterMember member, List<String> more) {
+  ClusterStateFile start(ClusterStateFile state, ClusterMember member, List<String> more) {
     Running restarted = new Running(member, launcher.start(member, dir, more));
-    ClusterState next = state.withRestarted(restarted);
+    ClusterStateFile next = state.withRestarted(restarted);
     try {
       next.save();
     } catch (IOException e) {
@@ -308,43 +308,43 @@ public final class LocalCluster {
    */
   public int down(Consumer<String> progress) {
     return end(
-        Ending.saving(dir, progress), () -> ClusterState.load(dir).ifPresent(SaveAtEnd::ask));
+        ClusterShutdown.saving(dir, progress), () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
   }
 
   /** Returns when no {@link #down} is under way; one that was interrupted is completed. */
   public void awaitDown(Consumer<String> progress) {
     Runnable tell = () -> progress.accept("waiting for an earlier 'down' to finish");
-    if (Files.isDirectory(dir) && alone(() -> EndingMark.isAbandoned(dir, tell))) {
+    if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, tell))) {
       down(progress);
     }
   }
 
   /** Ends every process; one that has not gone within 10 s is killed, whatever it holds. */
   public int destroy() {
-    return destroy(Ending.GRACE);
+    return destroy(ClusterShutdown.GRACE);
   }
 
   /** The same with another bound for going by itself. */
   int destroy(Duration grace) {
-    return end(Ending.forced(dir, grace), () -> {});
+    return end(ClusterShutdown.forced(dir, grace), () -> {});
   }
 
-  private int end(Ending ending, Runnable preparation) {
-    try (EndingMark _ = new EndingMark(dir)) {
+  private int end(ClusterShutdown ending, Runnable preparation) {
+    try (ShutdownMarker _ = new ShutdownMarker(dir)) {
       preparation.run();
       List<Found> found = ClusterProcesses.of(dir);
       ending.end(found);
-      ClusterState.delete(dir);
+      ClusterStateFile.delete(dir);
       return found.size();
     } catch (IOException e) {
       throw new ClusterException("cannot clean " + dir + ": " + e.getMessage(), e);
     }
   }
 
-  private ClusterState stateOf(ClusterOptions options, ClusterLayout layout) {
+  private ClusterStateFile stateOf(ClusterOptions options, ClusterLayout layout) {
     List<Running> none = new ArrayList<>();
     layout.members().forEach(member -> none.add(new Running(member, ProcessId.NONE)));
-    return new ClusterState(
+    return new ClusterStateFile(
         dir, options.shards(), options.replicas(), options.password().orElse(""), none);
   }
 }

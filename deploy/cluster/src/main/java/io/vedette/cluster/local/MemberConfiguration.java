@@ -8,7 +8,7 @@ import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigLine;
 import io.vedette.protocol.config.ConfigReader;
 import io.vedette.protocol.transport.tls.ClientIdentity;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives.Openness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       String secret = directives.get("control-secret-file");
       if (secret != null) {
         String database = directives.getOrDefault("database", ClusterLayout.DATABASE);
-        Admission member = Admission.of(secret, Openness.NO, database, LOOPBACK);
+        PeerAuthentication member = PeerAuthentication.of(secret, Openness.NO, database, LOOPBACK);
         logins.add(new Login("", member.login("")));
       }
       if (!password.isEmpty()) {

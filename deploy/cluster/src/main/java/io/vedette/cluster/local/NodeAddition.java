@@ -16,11 +16,11 @@ import java.util.List;
  * Lays out one more node in a cluster's folder: like the last one, with a name and ports of its
  * own. The sentinels' files count it as well, by which the next {@code up} knows it.
  */
-record NodeAddition(Path dir, ClusterState state) {
+record NodeAddition(Path dir, ClusterStateFile state) {
   ClusterMember write(FreePorts ports) throws IOException {
     ClusterMember last =
         state.members(ProcessRole.NODE).stream()
-            .map(ClusterState.Running::member)
+            .map(ClusterStateFile.Running::member)
             .max(Comparator.comparingInt(NodeAddition::number))
             .orElseThrow(
                 () ->

@@ -1,8 +1,8 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
@@ -33,15 +33,15 @@ final class RollingRestart {
   private static final long REPLACED_NS = TimeUnit.SECONDS.toNanos(90);
 
   private final LocalCluster cluster;
-  private final Patience patience;
+  private final Timeout patience;
   private final Consumer<String> progress;
-  private ClusterState state;
+  private ClusterStateFile state;
 
   /**
    * @param state of a cluster that is ready
    */
   RollingRestart(
-      LocalCluster cluster, ClusterState state, Patience patience, Consumer<String> progress) {
+      LocalCluster cluster, ClusterStateFile state, Timeout patience, Consumer<String> progress) {
     this.cluster = cluster;
     this.state = state;
     this.patience = patience;
@@ -49,7 +49,7 @@ final class RollingRestart {
   }
 
   /** Restarts them all; on failure the message says which are left as they were. */
-  ClusterState run(List<ClusterMember> members) {
+  ClusterStateFile run(List<ClusterMember> members) {
     List<ClusterMember> left = new ArrayList<>(members);
     while (!left.isEmpty()) {
       ClusterMember next = next(left);
@@ -105,7 +105,7 @@ final class RollingRestart {
    */
   private boolean isReplaced(ClusterMember proxy) {
     ProcessId old = state.idOf(proxy);
-    ClusterState both = cluster.start(state, proxy, TAKE_OVER);
+    ClusterStateFile both = cluster.start(state, proxy, TAKE_OVER);
     ProcessId young = both.idOf(proxy);
     long startNs = System.nanoTime();
     while (old.isAlive()) {
@@ -123,7 +123,7 @@ final class RollingRestart {
                 + " to hand over to the new "
                 + proxy.name());
       }
-      Pause.ms(POLL_MS);
+      PollInterval.ms(POLL_MS);
     }
     state = both;
     return true;
@@ -149,6 +149,6 @@ final class RollingRestart {
         ClusterProcesses.of(cluster.dir()).stream()
             .filter(one -> one.name().equals(member.name()))
             .toList();
-    Ending.saving(cluster.dir(), progress).end(found);
+    ClusterShutdown.saving(cluster.dir(), progress).end(found);
   }
 }

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 /**
  * What the sentinels' configurations say of the cluster's size, by which the next start knows it.
  */
-record SentinelFiles(Path dir, ClusterState state) {
+record SentinelFiles(Path dir, ClusterStateFile state) {
   private static final String NODES = "nodes ";
   private static final String REPLICAS = "replicas ";
 
   /** There are so many nodes from now on. */
   void nodes(int count) throws IOException {
-    for (ClusterState.Running sentinel : state.members(ProcessRole.SENTINEL)) {
+    for (ClusterStateFile.Running sentinel : state.members(ProcessRole.SENTINEL)) {
       Path file = sentinel.member().configFile(dir);
       PrivateFile.write(
           file, Files.readAllLines(file).stream().map(line -> changed(line, count)).toList());

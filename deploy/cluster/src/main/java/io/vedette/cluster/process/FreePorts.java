@@ -37,7 +37,7 @@ public final class FreePorts {
   }
 
   /** The same, but what it gives no other search with claims does until these are closed. */
-  public static FreePorts search(PortClaims claims) {
+  public static FreePorts search(PortReservations claims) {
     return search(claims::claim);
   }
 

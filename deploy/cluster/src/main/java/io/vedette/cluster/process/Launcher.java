@@ -86,11 +86,11 @@ public final class Launcher {
   }
 
   /** Runs {@code vedette ARGUMENTS...} on the jars as they are, to its end. */
-  public Program.Output run(Duration bound, List<String> arguments) {
+  public ExternalProgram.Output run(Duration bound, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of("env", "VEDETTE_BUILD=never"));
     command.add(script());
     command.addAll(arguments);
-    return Program.run(command, bound);
+    return ExternalProgram.run(command, bound);
   }
 
   /** Starts one process of a cluster; its output is appended to its log file. */

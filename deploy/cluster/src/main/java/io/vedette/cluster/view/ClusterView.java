@@ -1,13 +1,13 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.Together;
+import io.vedette.cluster.Parallel;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.view.Roster.Condition;
-import io.vedette.cluster.view.Roster.Entry;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param members what the membership knows, by role and name
  */
 public record ClusterView(
-    Roster roster,
+    ClusterInventory roster,
     List<SentinelView> sentinels,
     List<ShardView> shards,
     Map<Address, String> nodes,
@@ -79,19 +79,19 @@ public record ClusterView(
   /**
    * Asks everybody, all at once: whoever does not answer costs the same time as all that do not.
    */
-  public static ClusterView look(Roster roster) {
+  public static ClusterView look(ClusterInventory roster) {
     List<Entry> sentinels = roster.members(ProcessRole.SENTINEL);
-    List<SentinelWord> words =
-        Together.each(sentinels, one -> SentinelWord.ask(one.address(), roster.access()));
-    Optional<SentinelWord> latest =
+    List<SentinelReport> words =
+        Parallel.each(sentinels, one -> SentinelReport.ask(one.address(), roster.access()));
+    Optional<SentinelReport> latest =
         words.stream()
             .filter(one -> !one.shards().isEmpty())
-            .max(Comparator.comparingLong(SentinelWord::epoch));
-    List<Reply> newest = latest.map(SentinelWord::shards).orElse(List.of());
-    List<ShardView> shards = Together.each(newest, shard -> ask(shard.fields(), roster.access()));
+            .max(Comparator.comparingLong(SentinelReport::epoch));
+    List<Reply> newest = latest.map(SentinelReport::shards).orElse(List.of());
+    List<ShardView> shards = Parallel.each(newest, shard -> ask(shard.fields(), roster.access()));
     List<ShardView> masters = shards.stream().filter(one -> one.master().isMaster()).toList();
     List<Optional<String>> refusals =
-        Together.each(masters, shard -> refusal(shard, roster.access()));
+        Parallel.each(masters, shard -> refusal(shard, roster.access()));
     boolean hasMasters = !newest.isEmpty() && masters.size() == newest.size();
     return new ClusterView(
         latest.map(one -> roster.withReplicas(one.number("replicas"))).orElse(roster),
@@ -102,7 +102,7 @@ public record ClusterView(
         nodes(newest),
         gaps(roster, sentinels, words),
         refusals.stream().flatMap(Optional::stream).toList(),
-        Together.each(
+        Parallel.each(
             roster.members(ProcessRole.PROXY),
             one ->
                 new ProxyView(
@@ -118,7 +118,7 @@ public record ClusterView(
         MemberView.key(process.role().command(), process.name()), MemberView.NONE);
   }
 
-  private static List<String> gaps(Roster roster, List<Entry> sentinels, List<SentinelWord> words) {
+  private static List<String> gaps(ClusterInventory roster, List<Entry> sentinels, List<SentinelReport> words) {
     List<String> running =
         roster.processes().stream()
             .filter(one -> one.condition() == Condition.RUNNING)
@@ -127,7 +127,7 @@ public record ClusterView(
     List<String> gaps = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       if (words.get(i).isReachable()) {
-        gaps.addAll(Hearing.gaps(sentinels.get(i).name(), words.get(i).processes(), running));
+        gaps.addAll(ConnectivityCheck.gaps(sentinels.get(i).name(), words.get(i).processes(), running));
       }
     }
     return gaps;
@@ -140,7 +140,7 @@ public record ClusterView(
               Stream.of(shard.fields().get("master")),
               shard.fields().get("replicas").items().stream())
           .map(Reply::fields)
-          .forEach(copy -> nodes.put(SentinelWord.address(copy), copy.get("node").text()));
+          .forEach(copy -> nodes.put(SentinelReport.address(copy), copy.get("node").text()));
     }
     return nodes;
   }
@@ -216,11 +216,11 @@ public record ClusterView(
   private static ShardView ask(Map<String, Reply> shard, ClientAccess access) {
     // The master on both sides: replicas that have what it had are in sync while clients write, and
     // an offset read earlier cannot pass for one that is ahead of its master.
-    Address master = SentinelWord.address(shard.get("master").fields());
+    Address master = SentinelReport.address(shard.get("master").fields());
     long beforeBytes = CopyInfo.ask(master, access).offsetBytes();
     List<CopyInfo> replicas = new ArrayList<>();
     for (Reply replica : shard.get("replicas").items()) {
-      replicas.add(CopyInfo.ask(SentinelWord.address(replica.fields()), access));
+      replicas.add(CopyInfo.ask(SentinelReport.address(replica.fields()), access));
     }
     return new ShardView(
         shard.get("name").text(),

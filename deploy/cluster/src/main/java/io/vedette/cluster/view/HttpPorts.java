@@ -1,13 +1,13 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.Together;
+import io.vedette.cluster.Parallel;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.view.Roster.Condition;
-import io.vedette.cluster.view.Roster.Entry;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -19,11 +19,11 @@ final class HttpPorts {
   private HttpPorts() {}
 
   /** The same roster with those that answer, and have such a port. */
-  static Roster find(Roster roster) {
-    return new Roster(
+  static ClusterInventory find(ClusterInventory roster) {
+    return new ClusterInventory(
         roster.shards(),
         roster.replicas(),
-        Together.each(
+        Parallel.each(
             roster.processes(),
             one ->
                 one.http().isPresent() || one.condition() != Condition.RUNNING

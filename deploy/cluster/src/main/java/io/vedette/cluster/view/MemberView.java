@@ -22,9 +22,9 @@ public record MemberView(String release, String state, long forMs) {
   }
 
   /** The latest news of each process, by role and name. */
-  static Map<String, MemberView> latest(List<SentinelWord> words) {
+  static Map<String, MemberView> latest(List<SentinelReport> words) {
     Map<String, MemberView> latest = new HashMap<>();
-    for (SentinelWord word : words) {
+    for (SentinelReport word : words) {
       for (Reply process : word.processes()) {
         Map<String, Reply> fields = process.fields();
         // Sentinels of earlier releases say nothing of it.

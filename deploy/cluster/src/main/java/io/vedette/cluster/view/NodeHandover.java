@@ -1,8 +1,8 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -21,14 +21,14 @@ public final class NodeHandover {
   /** A sentinel gives a handover up after less. */
   private static final int ASK_AGAIN_MS = 3_000;
 
-  private final Roster roster;
-  private final Patience patience;
+  private final ClusterInventory roster;
+  private final Timeout patience;
   private final Consumer<String> progress;
 
   /**
    * @param roster of the cluster, wherever it runs
    */
-  public NodeHandover(Roster roster, Patience patience, Consumer<String> progress) {
+  public NodeHandover(ClusterInventory roster, Timeout patience, Consumer<String> progress) {
     this.roster = roster;
     this.patience = patience;
     this.progress = progress;
@@ -57,7 +57,7 @@ public final class NodeHandover {
         ask(left);
         askedMs = nowMs;
       }
-      Pause.ms(POLL_MS);
+      PollInterval.ms(POLL_MS);
     }
     return masters;
   }

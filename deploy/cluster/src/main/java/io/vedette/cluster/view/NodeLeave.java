@@ -1,8 +1,8 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -21,8 +21,8 @@ public final class NodeLeave {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
 
-  private final Roster roster;
-  private final Patience patience;
+  private final ClusterInventory roster;
+  private final Timeout patience;
   private final Consumer<String> progress;
 
   /** Whether nobody heard of it when it was asked to leave. */
@@ -31,7 +31,7 @@ public final class NodeLeave {
   /**
    * @param roster of the cluster, wherever it runs
    */
-  public NodeLeave(Roster roster, Patience patience, Consumer<String> progress) {
+  public NodeLeave(ClusterInventory roster, Timeout patience, Consumer<String> progress) {
     this.roster = roster;
     this.patience = patience;
     this.progress = progress;
@@ -88,7 +88,7 @@ public final class NodeLeave {
                         + " because other nodes are not ready to take them; run 'vedette"
                         + " status' for details"));
       }
-      Pause.ms(POLL_MS);
+      PollInterval.ms(POLL_MS);
     }
   }
 

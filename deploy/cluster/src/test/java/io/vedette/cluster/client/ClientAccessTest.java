@@ -3,7 +3,7 @@ package io.vedette.cluster.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.cluster.certificate.HostFolders;
+import io.vedette.cluster.certificate.CertificateDirectories;
 import io.vedette.cluster.client.ClientAccess.Login;
 import io.vedette.protocol.transport.tls.ClientIdentity;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class ClientAccessTest {
   @BeforeAll
   static void certify() throws Exception {
     for (String authority : List.of("ours", "theirs")) {
-      new HostFolders(folder.resolve(authority), Path.of("/etc"), Duration.ofDays(1))
+      new CertificateDirectories(folder.resolve(authority), Path.of("/etc"), Duration.ofDays(1))
           .make(List.of("db"));
     }
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
-import io.vedette.cluster.certificate.HostFolders;
+import io.vedette.cluster.certificate.CertificateDirectories;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.ClientAccess.Login;
@@ -38,7 +38,7 @@ class MemberConfigurationTest {
 
   @Test
   void aClosedProcessShowsItsCertificate() throws Exception {
-    new HostFolders(folder, folder.resolve("db"), Duration.ofDays(1)).make(List.of("db"));
+    new CertificateDirectories(folder, folder.resolve("db"), Duration.ofDays(1)).make(List.of("db"));
     String include = "include " + folder.resolve("db/closed.conf");
     assertThat(reading("port 0", include).access().encryption()).isPresent();
     assertThat(reading(include).access().encryption()).isEmpty();

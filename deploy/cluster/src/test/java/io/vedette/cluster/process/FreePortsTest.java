@@ -18,12 +18,12 @@ class FreePortsTest {
   void whoChoosesAtTheSameMomentGetsOtherPorts() {
     int wished = FreePorts.search().block(2);
     int port;
-    try (PortClaims ours = new PortClaims();
-        PortClaims theirs = new PortClaims()) {
+    try (PortReservations ours = new PortReservations();
+        PortReservations theirs = new PortReservations()) {
       port = FreePorts.search(ours).near(wished);
       assertThat(FreePorts.search(theirs).near(port)).isGreaterThan(port);
     }
-    try (PortClaims later = new PortClaims()) {
+    try (PortReservations later = new PortReservations()) {
       assertThat(FreePorts.search(later).near(port)).isEqualTo(port);
     }
   }

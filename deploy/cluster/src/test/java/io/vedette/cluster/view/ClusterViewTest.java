@@ -6,8 +6,8 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.view.ClusterView.ProxyView;
-import io.vedette.cluster.view.Roster.Condition;
-import io.vedette.cluster.view.Roster.Entry;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ class ClusterViewTest {
   private static List<String> missing(
       Condition node, Map<Address, String> copies, ProxyView... proxies) {
     Entry entry = new Entry(ProcessRole.NODE, "node-4", NODE, Optional.empty(), 7, node);
-    Roster roster = new Roster(0, 0, List.of(entry), ClientAccess.OPEN);
+    ClusterInventory roster = new ClusterInventory(0, 0, List.of(entry), ClientAccess.OPEN);
     return new ClusterView(
             roster,
             List.of(),

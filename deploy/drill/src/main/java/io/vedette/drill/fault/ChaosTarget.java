@@ -1,18 +1,18 @@
 package io.vedette.drill.fault;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Pause;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.Roster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.cluster.view.SlotMoves;
+import io.vedette.cluster.view.ReshardClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * @param local present if {@code vedette up} started the cluster on this machine
  */
-public record ChaosTarget(Supplier<Roster> roster, Optional<LocalCluster> local) {
+public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalCluster> local) {
   private static final int TIMEOUT_MS = 5_000;
   private static final int POLL_MS = 150;
   private static final String MIN_REPLICAS = "min-replicas-to-write";
@@ -79,7 +79,7 @@ public record ChaosTarget(Supplier<Roster> roster, Optional<LocalCluster> local)
         throw new ClusterException(
             "the cluster is not ready after " + timeout.toSeconds() + " s: " + problem);
       }
-      Pause.ms(POLL_MS);
+      PollInterval.ms(POLL_MS);
     }
   }
 
@@ -95,8 +95,8 @@ public record ChaosTarget(Supplier<Roster> roster, Optional<LocalCluster> local)
   }
 
   /** Prepares a fault without injecting it. */
-  Blow prepare(FaultSchedule.Injection injection, int holdMs, ClusterView view) {
-    Roster members = view.roster();
+  FaultInjector prepare(FaultSchedule.Injection injection, int holdMs, ClusterView view) {
+    ClusterInventory members = view.roster();
     ShardView shard = view.shards().get(injection.shard() % view.shards().size());
     Address master = shard.master().address();
     return switch (injection.kind()) {
@@ -108,8 +108,8 @@ public record ChaosTarget(Supplier<Roster> roster, Optional<LocalCluster> local)
       case KILL_ALL_NODES -> signal(processes(ProcessRole.NODE), true);
       case KILL_PROXY -> signal(processes(ProcessRole.PROXY), true);
       case PAUSE_PROXY -> signal(processes(ProcessRole.PROXY), false);
-      case HANDOVER -> new Handover(members, shard.name());
-      case RESHARD -> new Reshard(new SlotMoves(members, _ -> {}), members);
+      case HANDOVER -> new HandoverFault(members, shard.name());
+      case RESHARD -> new ReshardFault(new ReshardClient(members, _ -> {}), members);
       case REFUSE_WRITES ->
           new CommandFault(
               view.nodes().get(master),
@@ -128,7 +128,7 @@ public record ChaosTarget(Supplier<Roster> roster, Optional<LocalCluster> local)
     };
   }
 
-  private Blow signal(List<Running> processes, boolean kills) {
+  private FaultInjector signal(List<Running> processes, boolean kills) {
     return new ProcessFault(local.orElseThrow(), processes, kills);
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** A fault that one command to a shard copy starts and another one ends. */
 record CommandFault(
     String victim, Address copy, ClientAccess access, List<String> start, List<String> end)
-    implements Blow {
+    implements FaultInjector {
   private static final int TIMEOUT_MS = 5_000;
   private static final Duration HEAL_RETRIES = Duration.ofSeconds(20);
 

@@ -12,7 +12,7 @@ import java.io.IOException;
  * itself, except from its end: then whoever looks after it starts it again.
  */
 record FaultRequest(MasterFault fault, Address master, ClientAccess access, long lengthMs)
-    implements Blow {
+    implements FaultInjector {
   private static final int TIMEOUT_MS = 2_000;
   private static final int IN_FORCE_MS = 5_000;
 

@@ -58,7 +58,7 @@ public final class FaultRunner {
    */
   public void run(Step step, LongConsumer sleep) {
     ClusterView view = cluster.awaitReady(recoveryTimeout);
-    List<Blow> attempted = new ArrayList<>();
+    List<FaultInjector> attempted = new ArrayList<>();
     List<Event> started = new ArrayList<>();
     try {
       try {
@@ -78,14 +78,14 @@ public final class FaultRunner {
     }
   }
 
-  private Event inject(Injection injection, int holdMs, ClusterView view, List<Blow> attempted) {
+  private Event inject(Injection injection, int holdMs, ClusterView view, List<FaultInjector> attempted) {
     ChaosFault kind = injection.kind();
     long startMs = elapsedMs.getAsLong();
     String target = "";
     String error = "";
     try {
-      Blow fault = cluster.prepare(injection, holdMs, view);
-      target = fault instanceof Handover handover ? handover.shard() : fault.victim();
+      FaultInjector fault = cluster.prepare(injection, holdMs, view);
+      target = fault instanceof HandoverFault handover ? handover.shard() : fault.victim();
       progress.accept(kind.id() + ": " + target + (holdMs > 0 ? " for " + holdMs + " ms" : ""));
       // A request that times out may still have taken effect, so it is undone as well.
       attempted.add(fault);
@@ -98,9 +98,9 @@ public final class FaultRunner {
   }
 
   /** Tries every action even if an earlier one fails. */
-  private void undo(List<Blow> faults) {
+  private void undo(List<FaultInjector> faults) {
     List<String> errors = new ArrayList<>();
-    for (Blow fault : faults) {
+    for (FaultInjector fault : faults) {
       for (Runnable action : List.<Runnable>of(fault::heal, fault::release)) {
         String error = runWithTimeout(action);
         if (!error.isEmpty()) {

@@ -2,8 +2,8 @@ package io.vedette.drill.fault;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Await;
-import io.vedette.cluster.local.ClusterState;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ProcessId;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Kills or stops several local processes at once, and restarts or resumes them. */
-record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills) implements Blow {
+record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills) implements FaultInjector {
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
@@ -35,7 +35,7 @@ record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills
   public void heal() {
     ProcessId.signal("CONT", ids());
     if (kills) {
-      ClusterState state = cluster.require();
+      ClusterStateFile state = cluster.require();
       for (Running process : processes) {
         if (!process.id().isAlive()) {
           state = cluster.restart(state, process.member());

@@ -3,8 +3,8 @@ package io.vedette.drill.load;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.drill.load.Ledger.ClientError;
-import io.vedette.drill.load.Ledger.Page;
+import io.vedette.drill.load.WriteLog.ClientError;
+import io.vedette.drill.load.WriteLog.Page;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class LoadClient implements Runnable {
   private final List<Integer> shards;
   private final ShardKeys keys;
   private final long intervalNanos;
-  private final Confirming confirming;
+  private final ConfirmationMode confirming;
   private final Page page;
   private volatile boolean stopped;
   private volatile RespClient connection;
@@ -45,7 +45,7 @@ public final class LoadClient implements Runnable {
       List<Integer> shards,
       ShardKeys keys,
       long intervalNanos,
-      Confirming confirming,
+      ConfirmationMode confirming,
       Page page) {
     this.name = name;
     this.route = route;
@@ -95,9 +95,9 @@ public final class LoadClient implements Runnable {
     boolean reading = false;
     try {
       finish(write, client.call("APPEND", write.key, token));
-      if (confirming == Confirming.BY_DATABASE) {
+      if (confirming == ConfirmationMode.BY_DATABASE) {
         write.replicated = write.acknowledged();
-      } else if (confirming == Confirming.BY_WAIT && write.acknowledged()) {
+      } else if (confirming == ConfirmationMode.BY_WAIT && write.acknowledged()) {
         Reply replicas = client.call("WAIT", "1", WAIT_TIMEOUT_MS);
         note(replicas, false);
         write.replicated = replicas instanceof Reply.Number(long count) && count >= 1;

@@ -24,7 +24,7 @@ final class RegisterClient implements Runnable {
    * Something that was asked.
    *
    * @param key number of the key
-   * @param answerNanos {@link KeyHistory#NEVER} without a confirmation
+   * @param answerNanos {@link LinearizabilityChecker#NEVER} without a confirmation
    */
   record Operation(int key, boolean isWrite, String value, long callNanos, long answerNanos) {}
 
@@ -85,7 +85,7 @@ final class RegisterClient implements Runnable {
   private void write(RespClient client, int key) throws IOException {
     String value = name + "." + number++;
     long callNanos = System.nanoTime();
-    long answerNanos = KeyHistory.NEVER;
+    long answerNanos = LinearizabilityChecker.NEVER;
     try {
       if (client.call("SET", keys.get(key), value).is("OK") && isConfirmed(client)) {
         answerNanos = System.nanoTime();

@@ -2,8 +2,8 @@ package io.vedette.drill.power;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Await;
-import io.vedette.cluster.process.Program;
-import io.vedette.cluster.process.Program.Output;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.ExternalProgram.Output;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ public final class LoopDisk implements AutoCloseable {
 
   private static Output run(String... command) {
     try {
-      return Program.run(List.of(command), PATIENCE);
+      return ExternalProgram.run(List.of(command), PATIENCE);
     } catch (ClusterException e) {
       throw new ClusterException(
           e.getMessage() + "\nPower-loss drills require the xfsprogs package.", e);

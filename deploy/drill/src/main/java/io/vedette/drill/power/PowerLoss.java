@@ -1,13 +1,13 @@
 package io.vedette.drill.power;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Patience;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Await;
-import io.vedette.cluster.local.ClusterState;
-import io.vedette.cluster.local.ClusterState.Running;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.drill.fault.Blow;
+import io.vedette.drill.fault.FaultInjector;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ record PowerLoss(
     List<Running> processes,
     List<LoopDisk> disks,
     Consumer<String> progress)
-    implements Blow {
+    implements FaultInjector {
   private static final Duration IN_FORCE = Duration.ofMinutes(1);
 
   @Override
@@ -43,13 +43,13 @@ record PowerLoss(
     signal("KILL");
     require("exited", id -> !id.isAlive());
     disks.forEach(LoopDisk::restorePower);
-    ClusterState state = ClusterState.load(cluster.dir()).orElseThrow();
+    ClusterStateFile state = ClusterStateFile.load(cluster.dir()).orElseThrow();
     boolean nobodyIsLeft = processes.size() == state.processes().size();
     for (Running one : processes) {
       state = cluster.restart(state, one.member());
     }
     if (nobodyIsLeft) {
-      cluster.awaitReady(state, Patience.whileMoving(), progress);
+      cluster.awaitReady(state, Timeout.whileMoving(), progress);
     }
   }
 

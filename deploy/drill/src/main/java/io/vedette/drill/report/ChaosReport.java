@@ -7,7 +7,7 @@ import io.vedette.drill.check.Outcome;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.FaultRunner.Event;
 import io.vedette.drill.workload.Statistics;
-import io.vedette.drill.workload.Workload;
+import io.vedette.drill.workload.ChaosWorkload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +63,7 @@ public record ChaosReport(
   List<List<String>> operationRows() {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("workload", "confirmed", "refused", "unknown"));
-    for (Workload workload : Workload.values()) {
+    for (ChaosWorkload workload : ChaosWorkload.values()) {
       List<String> row = new ArrayList<>(List.of(workload.description()));
       for (Outcome outcome : Outcome.values()) {
         row.add(Long.toString(statistics.count(workload, outcome)));
@@ -119,7 +119,7 @@ public record ChaosReport(
     checks.forEach(result -> results.put(result.check().id(), json(result)));
     json.put("checks", results);
     Map<String, Object> operations = new LinkedHashMap<>();
-    for (Workload workload : Workload.values()) {
+    for (ChaosWorkload workload : ChaosWorkload.values()) {
       Map<String, Long> counts = new LinkedHashMap<>();
       for (Outcome outcome : Outcome.values()) {
         counts.put(id(outcome), statistics.count(workload, outcome));

@@ -5,8 +5,8 @@ import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.load.Ledger;
-import io.vedette.drill.load.Registers;
+import io.vedette.drill.load.WriteLog;
+import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.report.WritePlot.Moment;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ public final class DrillPage {
 
   private final DrillReport report;
   private final DrillOptions options;
-  private final List<Ledger> ledgers;
+  private final List<WriteLog> ledgers;
 
   private DrillPage(DrillReport report) {
     this.report = report;
@@ -74,7 +74,7 @@ public final class DrillPage {
   private String headlines() {
     int target = options.firstWriteTargetMs();
     StringBuilder out = new StringBuilder("<dl id=\"headlines\">");
-    for (Ledger ledger : ledgers) {
+    for (WriteLog ledger : ledgers) {
       double first = report.firstWriteMs(ledger);
       headline(
           out,
@@ -93,8 +93,8 @@ public final class DrillPage {
                     report.longestStallMs(report.viaProxy()),
                     report.longestStallMs(report.viaSentinels())))),
         "between two writes");
-    long lost = report.ledgers().stream().mapToLong(Ledger::lostReplicated).sum();
-    long confirmed = report.ledgers().stream().mapToLong(Ledger::replicated).sum();
+    long lost = report.ledgers().stream().mapToLong(WriteLog::lostReplicated).sum();
+    long confirmed = report.ledgers().stream().mapToLong(WriteLog::replicated).sum();
     headline(
         out,
         "confirmed writes lost",
@@ -162,7 +162,7 @@ public final class DrillPage {
   /** The load goes on for longer where it takes long until anybody serves again. */
   private double lastWriteMs() {
     return ledgers.stream()
-        .flatMap(Ledger::writes)
+        .flatMap(WriteLog::writes)
         .mapToDouble(write -> (write.endNanos - report.faultNanos()) / 1e6)
         .reduce(options.seconds() * 1000.0 - options.faultAfterMs(), Math::max);
   }
@@ -172,17 +172,17 @@ public final class DrillPage {
     rows.put("clients", report.ledgers().stream().<Object>map(one -> one.pages().size()).toList());
     rows.put(
         "writes acknowledged",
-        report.ledgers().stream().<Object>map(Ledger::acknowledged).toList());
+        report.ledgers().stream().<Object>map(WriteLog::acknowledged).toList());
     rows.put(
         "… and confirmed by " + options.confirmedBy(),
-        report.ledgers().stream().<Object>map(Ledger::replicated).toList());
-    rows.put("lost", report.ledgers().stream().<Object>map(Ledger::lost).toList());
+        report.ledgers().stream().<Object>map(WriteLog::replicated).toList());
+    rows.put("lost", report.ledgers().stream().<Object>map(WriteLog::lost).toList());
     rows.put(
         "… confirmed but lost",
-        report.ledgers().stream().<Object>map(Ledger::lostReplicated).toList());
-    rows.put("duplicated", report.ledgers().stream().<Object>map(Ledger::duplicated).toList());
-    rows.put("outcome unknown", report.ledgers().stream().<Object>map(Ledger::unknown).toList());
-    rows.put("reads", report.ledgers().stream().<Object>map(Ledger::reads).toList());
+        report.ledgers().stream().<Object>map(WriteLog::lostReplicated).toList());
+    rows.put("duplicated", report.ledgers().stream().<Object>map(WriteLog::duplicated).toList());
+    rows.put("outcome unknown", report.ledgers().stream().<Object>map(WriteLog::unknown).toList());
+    rows.put("reads", report.ledgers().stream().<Object>map(WriteLog::reads).toList());
     StringBuilder out =
         new StringBuilder("<section><h2>Write verification</h2><table><thead><tr><td></td>");
     report
@@ -196,7 +196,7 @@ public final class DrillPage {
           out.append("</tr>");
         });
     out.append("</tbody></table>");
-    for (Ledger one : ledgers) {
+    for (WriteLog one : ledgers) {
       one.errorsByKind()
           .forEach(
               (kind, count) -> out.append(element("p", one.route() + ": " + count + " × " + kind)));
@@ -205,7 +205,7 @@ public final class DrillPage {
   }
 
   private String order() {
-    Registers.Verdict verdict = report.registers();
+    RegisterWorkload.Verdict verdict = report.registers();
     return "<section><h2>Linearizability</h2>"
         + element(
             "p",

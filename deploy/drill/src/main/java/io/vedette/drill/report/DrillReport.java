@@ -1,8 +1,8 @@
 package io.vedette.drill.report;
 
-import io.vedette.drill.load.Ledger;
-import io.vedette.drill.load.Ledger.Gap;
-import io.vedette.drill.load.Registers;
+import io.vedette.drill.load.WriteLog;
+import io.vedette.drill.load.WriteLog.Gap;
+import io.vedette.drill.load.RegisterWorkload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,27 +36,27 @@ public record DrillReport(
     double electionMs,
     double promotionMs,
     double rejoinMs,
-    Ledger viaProxy,
-    Ledger viaSentinels,
-    Ledger atOldMaster,
-    Registers.Verdict registers) {
+    WriteLog viaProxy,
+    WriteLog viaSentinels,
+    WriteLog atOldMaster,
+    RegisterWorkload.Verdict registers) {
 
   public static double since(long faultNanos, OptionalLong atNanos) {
     return atNanos.isPresent() ? (atNanos.getAsLong() - faultNanos) / 1e6 : Double.NaN;
   }
 
   /** What all clients did. */
-  public List<Ledger> ledgers() {
+  public List<WriteLog> ledgers() {
     return List.of(viaProxy, viaSentinels, atOldMaster);
   }
 
   /** Ways to the shard's master, whoever it is, that clients took. */
-  public List<Ledger> routes() {
+  public List<WriteLog> routes() {
     return Stream.of(viaProxy, viaSentinels).filter(one -> !one.pages().isEmpty()).toList();
   }
 
   /** From the fault to the first acknowledged write of the shard on its new master. */
-  public double firstWriteMs(Ledger ledger) {
+  public double firstWriteMs(WriteLog ledger) {
     OptionalLong promoted =
         Double.isNaN(promotionMs)
             ? OptionalLong.empty()
@@ -65,7 +65,7 @@ public record DrillReport(
   }
 
   /** The longest span without an acknowledged write of the shard. */
-  public double longestStallMs(Ledger ledger) {
+  public double longestStallMs(WriteLog ledger) {
     return ledger.longestGap(options.shard(), faultNanos).map(Gap::ms).orElse(Double.NaN);
   }
 
@@ -79,12 +79,12 @@ public record DrillReport(
     if (isMoved && options.fault().keepsTheMaster()) {
       failures.add("unnecessary failover: " + newMaster + " is now the master");
     }
-    for (Ledger ledger : routes()) {
+    for (WriteLog ledger : routes()) {
       if (Double.isNaN(firstWriteMs(ledger))) {
         failures.add("no write was acknowledged " + ledger.route() + " after the fault");
       }
     }
-    for (Ledger ledger : ledgers()) {
+    for (WriteLog ledger : ledgers()) {
       if (ledger.lostReplicated() > 0) {
         failures.add(
             String.format(
@@ -103,7 +103,7 @@ public record DrillReport(
                 ledger.route()));
       }
     }
-    if (options.fault().sparesClients() && viaProxy.errors().anyMatch(Ledger.ClientError::ofRead)) {
+    if (options.fault().sparesClients() && viaProxy.errors().anyMatch(WriteLog.ClientError::ofRead)) {
       failures.add("reads through the proxy failed");
     }
     if (options.fault().sparesClients() && viaProxy.mostErrorsOfOneClient() > 1) {
@@ -149,7 +149,7 @@ public record DrillReport(
     return json;
   }
 
-  private Map<String, Object> figuresOf(Ledger ledger) {
+  private Map<String, Object> figuresOf(WriteLog ledger) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("clients", ledger.pages().size());
     json.put("firstWriteMs", firstWriteMs(ledger));

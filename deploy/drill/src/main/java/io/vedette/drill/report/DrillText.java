@@ -1,7 +1,7 @@
 package io.vedette.drill.report;
 
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.load.Ledger;
+import io.vedette.drill.load.WriteLog;
 import java.util.List;
 import java.util.Locale;
 
@@ -54,7 +54,7 @@ public final class DrillText {
       line(out, "election", ms(report.electionMs()) + " (+elected-leader)");
     }
     line(out, "promotion", ms(report.promotionMs()) + " (+switch-master)");
-    for (Ledger ledger : report.routes()) {
+    for (WriteLog ledger : report.routes()) {
       double first = report.firstWriteMs(ledger);
       line(
           out,
@@ -83,7 +83,7 @@ public final class DrillText {
   }
 
   private void drawTimeline(StringBuilder out) {
-    for (Ledger ledger : List.of(report.viaProxy(), report.viaSentinels())) {
+    for (WriteLog ledger : List.of(report.viaProxy(), report.viaSentinels())) {
       int[] counts =
           ledger.acknowledgedPerSpan(
               report.options().shard(),
@@ -123,7 +123,7 @@ public final class DrillText {
   }
 
   private void drawWrites(StringBuilder out) {
-    for (Ledger ledger : report.ledgers()) {
+    for (WriteLog ledger : report.ledgers()) {
       line(
           out,
           ledger.route(),

@@ -4,7 +4,7 @@ import static io.vedette.drill.report.Markup.element;
 import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
-import io.vedette.protocol.page.WebPage;
+import io.vedette.protocol.page.Dashboard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ final class ReportPage {
         """,
         text(title),
         verdict,
-        WebPage.style(),
+        Dashboard.style(),
         style(),
         text(title),
         isGreen ? "well" : "bad",

@@ -3,7 +3,7 @@ package io.vedette.drill.report;
 import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
-import io.vedette.drill.load.Ledger;
+import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.Write;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,7 @@ final class WritePlot {
     this.toMs = toMs;
   }
 
-  String draw(Ledger viaProxy, Ledger viaSentinels, List<Moment> moments) {
+  String draw(WriteLog viaProxy, WriteLog viaSentinels, List<Moment> moments) {
     List<Moment> seen =
         moments.stream().filter(m -> m.atMs() >= fromMs && m.atMs() <= toMs).toList();
     StringBuilder out = new StringBuilder();
@@ -78,7 +78,7 @@ final class WritePlot {
     return 100 * (atMs - fromMs) / (toMs - fromMs);
   }
 
-  private String latencies(Ledger viaProxy, Ledger viaSentinels) {
+  private String latencies(WriteLog viaProxy, WriteLog viaSentinels) {
     StringBuilder out = new StringBuilder("<div class=\"times\">");
     out.append(
         fill(
@@ -107,7 +107,7 @@ final class WritePlot {
     return HEIGHT - HEIGHT * Math.log10(Math.max(tookMs, LEAST_MS) / LEAST_MS) / DECADES;
   }
 
-  private String dots(String kind, Ledger ledger, Predicate<Write> which) {
+  private String dots(String kind, WriteLog ledger, Predicate<Write> which) {
     Set<Integer> points =
         ledger
             .writes()
@@ -136,7 +136,7 @@ final class WritePlot {
     return (int) (percent * WIDTH / 100) * HEIGHT + (int) Math.clamp(top, 0, HEIGHT - 1.0);
   }
 
-  private String rates(List<Ledger> ledgers) {
+  private String rates(List<WriteLog> ledgers) {
     long spanNanos = (long) ((toMs - fromMs) * 1e6 / RATE_SPANS);
     long fromNanos = faultNanos + (long) (fromMs * 1e6);
     List<int[]> counts =

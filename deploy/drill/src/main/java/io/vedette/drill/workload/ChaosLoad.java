@@ -1,7 +1,7 @@
 package io.vedette.drill.workload;
 
-import io.vedette.cluster.Pause;
-import io.vedette.cluster.Together;
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.Parallel;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
@@ -10,7 +10,7 @@ import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
-import io.vedette.drill.workload.Session.Result;
+import io.vedette.drill.workload.ChaosConnection.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +33,12 @@ public final class ChaosLoad {
   private static final Duration FINAL_RETRIES = Duration.ofSeconds(10);
   private static final int BACKOFF_MS = 50;
 
-  private final Session.Endpoint endpoint;
+  private final ChaosConnection.Endpoint endpoint;
   private final ChaosKeys keys;
   private final Findings findings;
   private final Statistics statistics;
   private final LongSupplier elapsedMs;
-  private final List<Client> clients = new ArrayList<>();
+  private final List<ChaosClient> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean isStopped;
 
@@ -53,7 +53,7 @@ public final class ChaosLoad {
       Findings findings,
       Statistics statistics,
       LongSupplier elapsedMs) {
-    this.endpoint = new Session.Endpoint(proxy, access, confirmPolicy);
+    this.endpoint = new ChaosConnection.Endpoint(proxy, access, confirmPolicy);
     this.keys = keys;
     this.findings = findings;
     this.statistics = statistics;
@@ -67,7 +67,7 @@ public final class ChaosLoad {
     List<String> lists = keys.keys("jobs", 2);
     // With one job for each list, lists are often empty and BLMOVE blocks.
     List<String> jobs = new ArrayList<>();
-    try (Session session = new Session(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session = new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
       for (String account : accounts) {
         session.require("HSET", account, ReceiptClient.BALANCE, Integer.toString(INITIAL_BALANCE));
       }
@@ -78,9 +78,9 @@ public final class ChaosLoad {
     }
     Random seeds = new Random(seed);
     for (int i = 0; i < CLIENTS_PER_WORKLOAD; i++) {
-      addWriter(Workload.SINGLE_KEY, "write-" + i, counters, seeds);
-      addWriter(Workload.MULTI_TRANSFER, "multi-" + i, accounts, seeds);
-      addWriter(Workload.SCRIPT_TRANSFER, "script-" + i, accounts, seeds);
+      addWriter(ChaosWorkload.SINGLE_KEY, "write-" + i, counters, seeds);
+      addWriter(ChaosWorkload.MULTI_TRANSFER, "multi-" + i, accounts, seeds);
+      addWriter(ChaosWorkload.SCRIPT_TRANSFER, "script-" + i, accounts, seeds);
       clients.add(new JobClient(keys, lists, new Random(seeds.nextLong())));
     }
     long total = (long) INITIAL_BALANCE * accounts.size();
@@ -88,24 +88,24 @@ public final class ChaosLoad {
     clients.add(SnapshotClient.ofJobs(lists, jobs, findings));
     clients.add(new RenameClient(keys, findings));
     long intervalNanos = 1_000_000_000L * clients.size() / ratePerSecond;
-    for (Client client : clients) {
+    for (ChaosClient client : clients) {
       threads.add(Thread.ofPlatform().daemon().start(() -> run(client, intervalNanos)));
     }
   }
 
-  private void addWriter(Workload workload, String name, List<String> targets, Random seeds) {
+  private void addWriter(ChaosWorkload workload, String name, List<String> targets, Random seeds) {
     Random random = new Random(seeds.nextLong());
     clients.add(new ReceiptClient(workload, name, keys, targets, random, findings, elapsedMs));
   }
 
-  private void run(Client client, long intervalNanos) {
-    try (Session session = new Session(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+  private void run(ChaosClient client, long intervalNanos) {
+    try (ChaosConnection session = new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
       while (!isStopped) {
         long nextNanos = System.nanoTime() + intervalNanos;
         Optional<Outcome> outcome = client.step(session);
         outcome.ifPresent(known -> statistics.addOperation(client.workload(), known));
         if (outcome.isPresent() && outcome.get() != Outcome.CONFIRMED) {
-          Pause.ms(BACKOFF_MS);
+          PollInterval.ms(BACKOFF_MS);
         }
         LockSupport.parkNanos(nextNanos - System.nanoTime());
       }
@@ -115,7 +115,7 @@ public final class ChaosLoad {
   }
 
   /** A reply of an impossible shape must not end a client unnoticed. */
-  private void reportCrash(Client client, RuntimeException cause) {
+  private void reportCrash(ChaosClient client, RuntimeException cause) {
     findings.add(
         new Violation(
             Check.COVERAGE,
@@ -126,20 +126,20 @@ public final class ChaosLoad {
   public void stop() {
     isStopped = true;
     while (threads.stream().anyMatch(Thread::isAlive)) {
-      Pause.ms(BACKOFF_MS);
+      PollInterval.ms(BACKOFF_MS);
     }
   }
 
   /** Runs the final checks of all clients. Call it after {@link #stop}. */
   public void verify() {
-    if (Together.each(clients, this::verify).contains(false)) {
+    if (Parallel.each(clients, this::verify).contains(false)) {
       for (Check check : List.of(Check.ATOMICITY, Check.DURABILITY, Check.AT_MOST_ONCE)) {
         findings.skip(check, "no violation was found, but some keys could not be read back");
       }
     }
   }
 
-  private boolean verify(Client client) {
+  private boolean verify(ChaosClient client) {
     try {
       return retry("read back the " + client.workload().description(), client::verify);
     } catch (RuntimeException e) {
@@ -156,7 +156,7 @@ public final class ChaosLoad {
     List<String> known =
         clients.stream().flatMap(client -> client.keys().stream()).distinct().toList();
     List<Boolean> deleted =
-        Together.each(
+        Parallel.each(
             known,
             key -> retry("delete " + key, session -> session.call("DEL", key).isConfirmed()));
     if (!deleted.contains(false)) {
@@ -164,7 +164,7 @@ public final class ChaosLoad {
     }
   }
 
-  private boolean deleteByScan(Session session) {
+  private boolean deleteByScan(ChaosConnection session) {
     String cursor = "0";
     do {
       Result page = session.call("SCAN", cursor, "MATCH", keys.prefix() + "*", "COUNT", "1000");
@@ -181,8 +181,8 @@ public final class ChaosLoad {
     return true;
   }
 
-  private boolean retry(String action, Predicate<Session> attempt) {
-    try (Session session = new Session(endpoint, FINAL_TIMEOUT_MS, statistics::addError)) {
+  private boolean retry(String action, Predicate<ChaosConnection> attempt) {
+    try (ChaosConnection session = new ChaosConnection(endpoint, FINAL_TIMEOUT_MS, statistics::addError)) {
       boolean isDone = Await.until(FINAL_RETRIES, () -> attempt.test(session));
       if (!isDone) {
         findings.add(

@@ -5,7 +5,7 @@ import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Receipts;
 import io.vedette.drill.check.Receipts.Write;
-import io.vedette.drill.workload.Session.Result;
+import io.vedette.drill.workload.ChaosConnection.Result;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 
 /** Sends single-key writes or transfers between accounts, and verifies their {@link Receipts}. */
-final class ReceiptClient implements Client {
+final class ReceiptClient implements ChaosClient {
   static final String BALANCE = "balance";
 
   private static final int MAX_AMOUNT = 50;
@@ -28,7 +28,7 @@ final class ReceiptClient implements Client {
       return redis.call('hincrby', KEYS[2], ARGV[1], 1)
       """;
 
-  private final Workload workload;
+  private final ChaosWorkload workload;
   private final String name;
   private final ChaosKeys placement;
   private final List<String> keys;
@@ -39,7 +39,7 @@ final class ReceiptClient implements Client {
   private long sequence;
 
   ReceiptClient(
-      Workload workload,
+      ChaosWorkload workload,
       String name,
       ChaosKeys placement,
       List<String> keys,
@@ -56,7 +56,7 @@ final class ReceiptClient implements Client {
   }
 
   @Override
-  public Workload workload() {
+  public ChaosWorkload workload() {
     return workload;
   }
 
@@ -66,7 +66,7 @@ final class ReceiptClient implements Client {
   }
 
   @Override
-  public Optional<Outcome> step(Session session) {
+  public Optional<Outcome> step(ChaosConnection session) {
     List<Write> due = receipts.due(elapsedMs.getAsLong(), MAX_BATCH);
     if (due.size() >= MIN_BATCH) {
       audit(session, due);
@@ -76,13 +76,13 @@ final class ReceiptClient implements Client {
     }
     String id = name + "." + sequence++;
     List<String> pair = placement.pair(keys, random);
-    List<String> written = workload == Workload.SINGLE_KEY ? List.of(pair.getFirst()) : pair;
+    List<String> written = workload == ChaosWorkload.SINGLE_KEY ? List.of(pair.getFirst()) : pair;
     Outcome outcome = write(session, id, pair.getFirst(), pair.getLast()).outcome();
     receipts.add(new Write(id, written, outcome, elapsedMs.getAsLong()));
     return Optional.of(outcome);
   }
 
-  private Result write(Session session, String id, String from, String to) {
+  private Result write(ChaosConnection session, String id, String from, String to) {
     String amount = Integer.toString(1 + random.nextInt(MAX_AMOUNT));
     return switch (workload) {
       case SINGLE_KEY -> session.call("HINCRBY", from, id, "1");
@@ -100,7 +100,7 @@ final class ReceiptClient implements Client {
   }
 
   @Override
-  public boolean verify(Session session) {
+  public boolean verify(ChaosConnection session) {
     List<Write> batch = receipts.remaining(MAX_BATCH);
     while (!batch.isEmpty() && audit(session, batch)) {
       batch = receipts.remaining(MAX_BATCH);
@@ -109,7 +109,7 @@ final class ReceiptClient implements Client {
   }
 
   /** Reads, verifies and deletes the receipts. Returns false if they could not be read. */
-  private boolean audit(Session session, List<Write> writes) {
+  private boolean audit(ChaosConnection session, List<Write> writes) {
     Result read = session.pipeline(forEachReceipt("HGET", writes));
     if (!read.isConfirmed()) {
       return false;

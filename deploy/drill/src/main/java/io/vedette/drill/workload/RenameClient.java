@@ -5,7 +5,7 @@ import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Invariants;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
-import io.vedette.drill.workload.Session.Result;
+import io.vedette.drill.workload.ChaosConnection.Result;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * Renames a token from shard to shard and checks both names after each attempt. No name is used
  * twice, so a delayed attempt finds no source key and changes nothing.
  */
-final class RenameClient implements Client {
+final class RenameClient implements ChaosClient {
   private static final String TOKEN = "token";
 
   private enum State {
@@ -36,8 +36,8 @@ final class RenameClient implements Client {
   }
 
   @Override
-  public Workload workload() {
-    return Workload.RENAME;
+  public ChaosWorkload workload() {
+    return ChaosWorkload.RENAME;
   }
 
   @Override
@@ -46,7 +46,7 @@ final class RenameClient implements Client {
   }
 
   @Override
-  public Optional<Outcome> step(Session session) {
+  public Optional<Outcome> step(ChaosConnection session) {
     return switch (state) {
       case CREATE -> unlessConfirmed(create(session));
       case RENAME -> Optional.of(rename(session));
@@ -60,11 +60,11 @@ final class RenameClient implements Client {
   }
 
   @Override
-  public boolean verify(Session session) {
+  public boolean verify(ChaosConnection session) {
     return state == State.CREATE || read(session).isConfirmed();
   }
 
-  private Result create(Session session) {
+  private Result create(ChaosConnection session) {
     Result result = session.call("SET", oldName(), TOKEN);
     if (result.isConfirmed()) {
       state = State.RENAME;
@@ -74,7 +74,7 @@ final class RenameClient implements Client {
     return result;
   }
 
-  private Outcome rename(Session session) {
+  private Outcome rename(ChaosConnection session) {
     Outcome outcome = session.call("RENAME", oldName(), newName()).outcome();
     if (outcome != Outcome.REFUSED) {
       attempts = outcome;
@@ -83,7 +83,7 @@ final class RenameClient implements Client {
     return outcome;
   }
 
-  private Result read(Session session) {
+  private Result read(ChaosConnection session) {
     Result result =
         session.transaction(
             List.of(new String[] {"GET", oldName()}, new String[] {"GET", newName()}));

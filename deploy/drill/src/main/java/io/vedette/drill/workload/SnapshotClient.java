@@ -5,13 +5,13 @@ import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Invariants;
 import io.vedette.drill.check.Outcome;
 import io.vedette.drill.check.Violation;
-import io.vedette.drill.workload.Session.Result;
+import io.vedette.drill.workload.ChaosConnection.Result;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads a group of keys in one read-only transaction and checks an invariant on them. */
-final class SnapshotClient implements Client {
+final class SnapshotClient implements ChaosClient {
   private final List<String> keys;
   private final List<String[]> reads;
   private final Function<List<Reply>, Optional<Violation>> invariant;
@@ -51,8 +51,8 @@ final class SnapshotClient implements Client {
   }
 
   @Override
-  public Workload workload() {
-    return Workload.SNAPSHOT_READ;
+  public ChaosWorkload workload() {
+    return ChaosWorkload.SNAPSHOT_READ;
   }
 
   @Override
@@ -61,16 +61,16 @@ final class SnapshotClient implements Client {
   }
 
   @Override
-  public Optional<Outcome> step(Session session) {
+  public Optional<Outcome> step(ChaosConnection session) {
     return Optional.of(read(session).outcome());
   }
 
   @Override
-  public boolean verify(Session session) {
+  public boolean verify(ChaosConnection session) {
     return read(session).isConfirmed();
   }
 
-  private Result read(Session session) {
+  private Result read(ChaosConnection session) {
     Result result = session.transaction(reads);
     if (result.isConfirmed()) {
       Optional<Violation> violation = invariant.apply(result.reply().items());

@@ -15,7 +15,7 @@ public final class Statistics {
   public record Second(long confirmed, long failed) {}
 
   private final LongSupplier elapsedMs;
-  private final long[][] counts = new long[Workload.values().length][Outcome.values().length];
+  private final long[][] counts = new long[ChaosWorkload.values().length][Outcome.values().length];
   private final List<Second> seconds = new ArrayList<>();
   private final Map<String, Long> errors = new TreeMap<>();
 
@@ -23,7 +23,7 @@ public final class Statistics {
     this.elapsedMs = elapsedMs;
   }
 
-  public synchronized void addOperation(Workload workload, Outcome outcome) {
+  public synchronized void addOperation(ChaosWorkload workload, Outcome outcome) {
     counts[workload.ordinal()][outcome.ordinal()]++;
     int now = (int) (elapsedMs.getAsLong() / 1000);
     while (seconds.size() <= now) {
@@ -39,7 +39,7 @@ public final class Statistics {
     errors.merge(hasRoom ? kind : "other errors", 1L, Long::sum);
   }
 
-  public synchronized long count(Workload workload, Outcome outcome) {
+  public synchronized long count(ChaosWorkload workload, Outcome outcome) {
     return counts[workload.ordinal()][outcome.ordinal()];
   }
 

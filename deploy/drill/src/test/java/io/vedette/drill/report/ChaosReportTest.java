@@ -9,7 +9,7 @@ import io.vedette.drill.check.Violation;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.FaultRunner.Event;
 import io.vedette.drill.workload.Statistics;
-import io.vedette.drill.workload.Workload;
+import io.vedette.drill.workload.ChaosWorkload;
 import io.vedette.protocol.text.Json;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -64,7 +64,7 @@ class ChaosReportTest {
   @Test
   void thePageOfALongDrillStaysSmall() {
     for (nowMs = 0; nowMs < 86_400_000; nowMs += 1000) {
-      statistics.addOperation(Workload.RENAME, Outcome.CONFIRMED);
+      statistics.addOperation(ChaosWorkload.RENAME, Outcome.CONFIRMED);
     }
     assertThat(ChaosPage.of(report(), AT)).hasSizeLessThan(50_000);
   }

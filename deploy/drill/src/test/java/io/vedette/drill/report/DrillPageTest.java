@@ -3,9 +3,9 @@ package io.vedette.drill.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.load.Ledger;
-import io.vedette.drill.load.Ledger.ClientError;
-import io.vedette.drill.load.Registers;
+import io.vedette.drill.load.WriteLog;
+import io.vedette.drill.load.WriteLog.ClientError;
+import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.Write;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -17,12 +17,12 @@ class DrillPageTest {
   private static final ZonedDateTime NOON =
       ZonedDateTime.of(2026, 12, 21, 12, 0, 0, 0, ZoneOffset.UTC);
 
-  private final Ledger proxy = Ledger.ofClients("via the proxy", 1);
-  private final Ledger sentinels = Ledger.ofClients("via sentinels", 1);
+  private final WriteLog proxy = WriteLog.ofClients("via the proxy", 1);
+  private final WriteLog sentinels = WriteLog.ofClients("via sentinels", 1);
 
   /** A write to the shard every tenth of a millisecond; none for 300 ms after the fault. */
   private DrillReport report(int faultMs) {
-    for (Ledger ledger : List.of(proxy, sentinels)) {
+    for (WriteLog ledger : List.of(proxy, sentinels)) {
       for (int i = 0; i < 90_000; i++) {
         int sinceFault = i / 10 - faultMs;
         if (sinceFault < 0 || sinceFault >= 300) {
@@ -47,8 +47,8 @@ class DrillPageTest {
         900,
         proxy,
         sentinels,
-        Ledger.ofClients("at the old master", 1),
-        new Registers.Verdict(4, 900, List.of()));
+        WriteLog.ofClients("at the old master", 1),
+        new RegisterWorkload.Verdict(4, 900, List.of()));
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.vedette.deploy.simulation.server;
 
-import io.vedette.node.part.control.SlotDuties;
+import io.vedette.node.part.control.SlotMigrationControl;
 import io.vedette.protocol.message.CatchUp;
 import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.MoveProgress;
+import io.vedette.protocol.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Topology;
 import java.util.List;
 
@@ -11,11 +11,11 @@ import java.util.List;
  * Computes a copy's weight once per topology. The real computation visits every slot for each
  * health check after a topology change, which would take a fifth of a run's CPU time.
  */
-final class CachedWeight implements SlotDuties {
-  private final SlotDuties slots;
+final class CachedWeight implements SlotMigrationControl {
+  private final SlotMigrationControl slots;
   private CopyWeight weight;
 
-  CachedWeight(SlotDuties slots) {
+  CachedWeight(SlotMigrationControl slots) {
     this.slots = slots;
   }
 
@@ -44,7 +44,7 @@ final class CachedWeight implements SlotDuties {
   }
 
   @Override
-  public List<MoveProgress> progress() {
+  public List<SlotMoveProgress> progress() {
     return slots.progress();
   }
 }

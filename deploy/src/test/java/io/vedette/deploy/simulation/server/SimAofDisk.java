@@ -1,7 +1,7 @@
 package io.vedette.deploy.simulation.server;
 
 import io.vedette.node.part.aof.AofDisk;
-import io.vedette.node.part.aof.AofDone;
+import io.vedette.node.part.aof.AofTaskResult;
 import io.vedette.node.part.aof.AofFilesAccess;
 import io.vedette.node.part.aof.AofTask;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ final class SimAofDisk implements AofDisk {
   }
 
   /** Reports the result with the virtual duration of the fsync in place of the measured one. */
-  private void complete(AofDone done, long syncUs) {
+  private void complete(AofTaskResult done, long syncUs) {
     if (done.failure() != null) {
       copy.fail("AOF task failed on a healthy disk: " + done.failure());
     }
     copy.parts()
         .appendOnly()
         .done(
-            new AofDone(
+            new AofTaskResult(
                 done.chain(),
                 done.task(),
                 null,

@@ -21,7 +21,7 @@ public final class SimCluster {
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimProxy> proxies = new ArrayList<>();
 
-  public SimCluster(SimNetwork network, ClusterLayout layout) {
+  public SimCluster(SimNetwork network, SimClusterLayout layout) {
     this.network = network;
     for (int i = 0; i < layout.sentinels().size(); i++) {
       sentinels.add(new SimSentinel(network, i, layout));
@@ -29,7 +29,7 @@ public final class SimCluster {
     for (int i = 1; i <= layout.nodes(); i++) {
       nodes.add(new SimNode(network, "node-" + i, layout));
     }
-    for (int i = 1; i <= ClusterLayout.PROXIES; i++) {
+    for (int i = 1; i <= SimClusterLayout.PROXIES; i++) {
       proxies.add(new SimProxy(network, "proxy-" + i, layout));
     }
     processes().forEach(network::add);

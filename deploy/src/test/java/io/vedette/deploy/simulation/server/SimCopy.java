@@ -4,26 +4,26 @@ import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.copy.CopyAssembly;
 import io.vedette.node.copy.CopyEnvironment;
 import io.vedette.node.engine.ChildrenAdapter;
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyHost;
-import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.ShardDuties;
-import io.vedette.node.engine.ShardDutiesAccess;
+import io.vedette.node.engine.ShardMessageHandler;
+import io.vedette.node.engine.ShardMessageHandlerAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardPorts;
 import io.vedette.node.engine.socket.PortSettings;
-import io.vedette.node.figures.ProcessFacts;
-import io.vedette.node.metrics.JvmProcessFacts;
-import io.vedette.node.part.control.ControlPart;
-import io.vedette.node.part.control.Membership;
+import io.vedette.node.figures.ProcessInfo;
+import io.vedette.node.metrics.JvmProcessInfo;
+import io.vedette.node.part.control.ControlSubsystem;
+import io.vedette.node.part.control.CopyMembership;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.shutdown.ProcessCommands;
-import io.vedette.protocol.access.SharedAccounts;
+import io.vedette.protocol.access.UserReplication;
 import io.vedette.protocol.access.Users;
 import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.login.AuthRateLimiter;
 import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.service.Supervision;
 import io.vedette.protocol.topology.Endpoint;
@@ -44,34 +44,34 @@ final class SimCopy implements ShardClock, CopyHost {
   /** The event loop polls its sockets before it runs a timer, even one without a delay. */
   private static final long MIN_TIMER_US = 20;
 
-  private static final ProcessFacts FACTS = new JvmProcessFacts("simulated", "", Supervision.NO);
+  private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
 
   private final SimNode node;
   private final Endpoint port;
   private final CopyAssembly parts;
-  private final ShardDuties duties;
+  private final ShardMessageHandler duties;
   private boolean isPortOpen;
 
-  SimCopy(SimNode node, Endpoint port, Path directory, Membership membership) {
+  SimCopy(SimNode node, Endpoint port, Path directory, CopyMembership membership) {
     this.node = node;
     this.port = port;
     Users users = new Users();
-    Copy copy =
-        new Copy(
+    ShardCopyContext copy =
+        new ShardCopyContext(
             new CopySettings(node.config(), this::execute),
             this,
             node.scheduler().random().split(),
             ports(),
             node.newKeyspace(),
-            new Authenticator(users, new GuessLimit()));
+            new Authenticator(users, new AuthRateLimiter()));
     MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
     CopyEnvironment environment =
         new CopyEnvironment(
-            new CopyPlace(directory, port.port(), true),
+            new CopyDescriptor(directory, port.port(), true),
             this,
             new PortSettings(),
             null,
-            new SharedAccounts(users, (_, _) -> {}),
+            new UserReplication(users, (_, _) -> {}),
             node.memory(),
             FACTS,
             unsupported(ProcessCommands.Shutdowns.class),
@@ -104,7 +104,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void resumeStalled() {
-    ShardDutiesAccess.resumeStalled(duties);
+    ShardMessageHandlerAccess.resumeStalled(duties);
   }
 
   /** The event loop as parts use it: they schedule tasks and ignore the returned future. */
@@ -150,7 +150,7 @@ final class SimCopy implements ShardClock, CopyHost {
   // ---- the mailbox
 
   void tell(ShardMessage message) {
-    node.execute(() -> ShardDutiesAccess.handle(duties, message));
+    node.execute(() -> ShardMessageHandlerAccess.handle(duties, message));
   }
 
   void execute(Runnable task) {
@@ -162,7 +162,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void onControlMessage(ToMember message) {
-    tell(new ShardMessage.ToPart<>(ControlPart.class, control -> control.on(message)));
+    tell(new ShardMessage.ToPart<>(ControlSubsystem.class, control -> control.on(message)));
   }
 
   // ---- the RESP port

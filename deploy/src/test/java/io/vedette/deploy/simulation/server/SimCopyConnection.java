@@ -1,7 +1,7 @@
 package io.vedette.deploy.simulation.server;
 
 import io.vedette.deploy.simulation.world.SimSocket;
-import io.vedette.node.engine.Client;
+import io.vedette.node.engine.ClientInputQueue;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ClientSocket;
@@ -12,7 +12,7 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
   private final SimCopy copy;
   private final SimSocket socket;
   private final CommandReader reader = new CommandReader();
-  private final Client client;
+  private final ClientInputQueue client;
   private boolean isDisconnected;
 
   SimCopyConnection(SimCopy copy, Endpoint port, SimSocket socket) {
@@ -20,7 +20,7 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
     this.socket = socket;
     String address = socket.remote().host() + ":" + socket.number();
     Session session = new Session(socket.number(), address, port.toString(), copy.wallMs(), this);
-    this.client = new Client(session, _ -> {});
+    this.client = new ClientInputQueue(session, _ -> {});
     copy.tell(new ShardMessage.Connected(client));
   }
 

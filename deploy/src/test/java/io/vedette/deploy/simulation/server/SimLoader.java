@@ -5,10 +5,10 @@ import io.vedette.node.part.recovery.LoadEvent;
 import io.vedette.node.part.recovery.LoadException;
 import io.vedette.node.part.recovery.LoadObserver;
 import io.vedette.node.part.recovery.LoadRequest;
-import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.recovery.LoadingState;
 
 /** Runs the real loader on the simulated disk. The copy answers LOADING in the meantime. */
-final class SimLoader implements Loading.Port, LoadObserver {
+final class SimLoader implements LoadingState.Port, LoadObserver {
   private final SimCopy copy;
 
   SimLoader(SimCopy copy) {

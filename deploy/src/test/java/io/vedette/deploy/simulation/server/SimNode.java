@@ -4,11 +4,11 @@ import io.vedette.deploy.simulation.disk.SimDisk;
 import io.vedette.deploy.simulation.world.SimNetwork;
 import io.vedette.deploy.simulation.world.SimProcess;
 import io.vedette.node.copy.CopyDirectives;
-import io.vedette.node.part.control.Membership;
+import io.vedette.node.part.control.CopyMembership;
 import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.control.StandIns;
+import io.vedette.node.part.control.HeartbeatResponders;
 import io.vedette.node.part.keyspace.ValueDirectives;
-import io.vedette.node.part.memory.MemoryPart;
+import io.vedette.node.part.memory.MemorySubsystem;
 import io.vedette.node.part.memory.MemoryShare;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.protocol.config.ConfigException;
@@ -21,16 +21,16 @@ import io.vedette.protocol.message.ControlMessage;
 import io.vedette.protocol.message.HealthCheck;
 import io.vedette.protocol.message.HealthReport;
 import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Seal;
+import io.vedette.protocol.message.Fence;
 import io.vedette.protocol.message.ToMember;
 import io.vedette.protocol.message.ToSentinel;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.wire.Admission;
+import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.ControlDirectives;
-import io.vedette.protocol.wire.ExchangeAccess;
+import io.vedette.protocol.wire.SettingsReplicationAccess;
 import io.vedette.store.keyspace.Keyspace;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,16 +49,16 @@ public final class SimNode extends SimProcess {
   /** A health report of a copy, and the virtual time at which it was sent. */
   record Report(HealthReport health, long atMs) {}
 
-  private final ClusterLayout layout;
+  private final SimClusterLayout layout;
   private final SimDisk disk = new SimDisk();
   private final Map<String, SimCopy> copies = new TreeMap<>();
   private final Map<String, Report> reports = new HashMap<>();
   private ConfigSet config;
   private MemoryShare memory;
-  private StandIns outbox;
+  private HeartbeatResponders outbox;
   private Topology topology;
 
-  SimNode(SimNetwork network, String name, ClusterLayout layout) {
+  SimNode(SimNetwork network, String name, SimClusterLayout layout) {
     super(network, name);
     this.layout = layout;
   }
@@ -93,8 +93,8 @@ public final class SimNode extends SimProcess {
     copies.clear();
     reports.clear();
     topology = Topology.none();
-    memory = MemoryPart.ofGuest();
-    outbox = new StandIns(this::sendToSentinel);
+    memory = MemorySubsystem.ofGuest();
+    outbox = new HeartbeatResponders(this::sendToSentinel);
     config = new ConfigSet(DIRECTIVES);
     try {
       config.change(layout.directives(), true);
@@ -117,7 +117,7 @@ public final class SimNode extends SimProcess {
         outbox.onCheck(check, monotonicMs());
         forward(check.shard(), check);
       }
-      case Seal seal -> forward(seal.shard(), seal);
+      case Fence seal -> forward(seal.shard(), seal);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case TopologyUpdate update -> onTopology(update);
       default -> throw new IllegalStateException("Unexpected control message: " + message);
@@ -154,23 +154,23 @@ public final class SimNode extends SimProcess {
   }
 
   private SimCopy startCopy(Shard shard) {
-    Membership membership =
-        new Membership(
+    CopyMembership membership =
+        new CopyMembership(
             shard.name(),
             new NodeIdentity(
-                controlAddress(), ClusterLayout.DATABASE, host(), incarnation(), host(), PORT_BASE),
+                controlAddress(), SimClusterLayout.DATABASE, host(), incarnation(), host(), PORT_BASE),
             layout.sentinels().size(),
             outbox,
             (_, _) -> {},
-            ExchangeAccess.unconnected(),
+            SettingsReplicationAccess.unconnected(),
             openAdmission());
     Endpoint port = shard.copy(host()).orElseThrow().endpoint();
     return new SimCopy(this, port, disk.directory(shard.name()), membership);
   }
 
-  private static Admission openAdmission() {
+  private static PeerAuthentication openAdmission() {
     try {
-      return Admission.of("", ControlDirectives.Openness.YES, ClusterLayout.DATABASE, List.of());
+      return PeerAuthentication.of("", ControlDirectives.Openness.YES, SimClusterLayout.DATABASE, List.of());
     } catch (ConfigException e) {
       throw new IllegalStateException(e);
     }
@@ -187,7 +187,7 @@ public final class SimNode extends SimProcess {
     Announce announce =
         new Announce(
                 controlAddress(),
-                ClusterLayout.DATABASE,
+                SimClusterLayout.DATABASE,
                 Role.NODE,
                 host(),
                 incarnation(),

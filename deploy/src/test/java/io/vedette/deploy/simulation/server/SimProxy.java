@@ -6,12 +6,12 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.proxy.ProxyAccess;
 import io.vedette.node.proxy.ProxyConfig;
 import io.vedette.node.proxy.client.ClientOutput;
-import io.vedette.node.proxy.client.Neighbour;
+import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.LaneProbe;
-import io.vedette.node.proxy.lane.Parking;
-import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.UpstreamHeartbeat;
+import io.vedette.node.proxy.lane.FailoverBufferLimit;
+import io.vedette.node.proxy.lane.UpstreamSocket;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.message.Announce;
 import io.vedette.protocol.message.ControlMessage;
@@ -19,7 +19,7 @@ import io.vedette.protocol.message.Role;
 import io.vedette.protocol.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +34,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private static final long PARK_TIMEOUT_MS = 3_000;
   private static final long PARK_MAX_BYTES = 1 << 20;
 
-  private final ClusterLayout layout;
+  private final SimClusterLayout layout;
   private final Set<ProxySession> sessions = new LinkedHashSet<>();
   private ProxyCore core;
   private ProxyAccess routing;
@@ -42,7 +42,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private boolean isFlushScheduled;
   private boolean isTickScheduled;
 
-  SimProxy(SimNetwork network, String name, ClusterLayout layout) {
+  SimProxy(SimNetwork network, String name, SimClusterLayout layout) {
     super(network, name);
     this.layout = layout;
   }
@@ -74,7 +74,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     ProxyConfig config =
         new ProxyConfig(
             host(),
-            ClusterLayout.DATABASE,
+            SimClusterLayout.DATABASE,
             List.of(host()),
             host(),
             PORT,
@@ -91,19 +91,19 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             PARK_MAX_BYTES,
             true,
             1,
-            Processors.ANY);
+            CpuList.ANY);
     sessions.clear();
     topology = Topology.none();
     isFlushScheduled = false;
     isTickScheduled = false;
-    core = new ProxyCore(new Parking(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
+    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
     core.clock(monotonicNs());
     String runId = ReplicationHistory.newId(scheduler.random());
     routing = new ProxyAccess(config, core, runId, this::execute);
     network.listen(address(), socket -> new SimProxyConnection(this, socket));
     announce();
     every(ANNOUNCE_MS, this::announce);
-    probeAfter(LaneProbe.AFTER_MS);
+    probeAfter(UpstreamHeartbeat.AFTER_MS);
   }
 
   @Override
@@ -125,7 +125,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     Announce announce =
         new Announce(
                 controlAddress(),
-                ClusterLayout.DATABASE,
+                SimClusterLayout.DATABASE,
                 Role.PROXY,
                 host(),
                 incarnation(),
@@ -144,7 +144,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   // ---- the event loop as the core uses it
 
   @Override
-  public ShardSocket connect(SocketOwner lane) {
+  public UpstreamSocket connect(SocketOwner lane) {
     return new SimUpstreamConnection(this, lane);
   }
 
@@ -184,7 +184,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   }
 
   @Override
-  public List<Neighbour> neighbours() {
+  public List<SiblingLoop> neighbours() {
     return List.of();
   }
 

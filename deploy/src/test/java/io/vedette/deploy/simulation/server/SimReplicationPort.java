@@ -4,8 +4,8 @@ import io.vedette.node.engine.ChildrenAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.part.aof.backlog.BacklogEvent;
 import io.vedette.node.part.aof.backlog.BacklogRange;
-import io.vedette.node.part.aof.backlog.StreamFiles;
-import io.vedette.node.part.aof.backlog.StreamFilesAccess;
+import io.vedette.node.part.aof.backlog.AofBacklogReader;
+import io.vedette.node.part.aof.backlog.AofBacklogReaderAccess;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.node.part.replication.MasterTarget;
@@ -133,12 +133,12 @@ final class SimReplicationPort implements ReplicationPort {
   /** Reads the part of the stream that a replica needs from the append-only file. */
   private final class AofFeed implements FileFeed {
     private final long reader;
-    private StreamFiles files;
+    private AofBacklogReader files;
 
     AofFeed(BacklogRange range) {
       this.reader = range.reader();
       try {
-        files = StreamFilesAccess.open(range);
+        files = AofBacklogReaderAccess.open(range);
         report(new BacklogEvent.Covered(reader));
       } catch (IOException e) {
         report(new BacklogEvent.Failed(reader, e.toString()));
@@ -149,7 +149,7 @@ final class SimReplicationPort implements ReplicationPort {
     public void pull() {
       try {
         if (files != null) {
-          report(new BacklogEvent.Piece(reader, StreamFilesAccess.next(files)));
+          report(new BacklogEvent.Piece(reader, AofBacklogReaderAccess.next(files)));
         }
       } catch (IOException e) {
         report(new BacklogEvent.Failed(reader, e.toString()));

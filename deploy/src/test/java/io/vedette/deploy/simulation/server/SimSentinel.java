@@ -29,13 +29,13 @@ public final class SimSentinel extends SimProcess {
   private static final long MAX_REFUSAL_MS = 200;
 
   private final int index;
-  private final ClusterLayout layout;
+  private final SimClusterLayout layout;
   private final Map<Endpoint, LivenessConnection> connections = new HashMap<>();
   private LedgerState ledger = LedgerState.EMPTY;
   private SentinelCore core;
   private long tickAtMs;
 
-  SimSentinel(SimNetwork network, int index, ClusterLayout layout) {
+  SimSentinel(SimNetwork network, int index, SimClusterLayout layout) {
     super(network, layout.sentinels().get(index).host());
     this.index = index;
     this.layout = layout;
@@ -64,7 +64,7 @@ public final class SimSentinel extends SimProcess {
     SentinelConfig config =
         new SentinelConfig(
             host(),
-            ClusterLayout.DATABASE,
+            SimClusterLayout.DATABASE,
             String.format(Locale.ROOT, "%040d", index + 1),
             incarnation(),
             1,
@@ -74,7 +74,7 @@ public final class SimSentinel extends SimProcess {
             layout.sentinels().size() / 2 + 1,
             layout.nodes(),
             layout.shards(),
-            ClusterLayout.REPLICAS,
+            SimClusterLayout.REPLICAS,
             DOWN_AFTER_MS,
             FAILOVER_TIMEOUT_MS,
             0,

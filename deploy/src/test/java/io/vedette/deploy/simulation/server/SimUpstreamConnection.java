@@ -2,19 +2,19 @@ package io.vedette.deploy.simulation.server;
 
 import io.vedette.deploy.simulation.world.ReplyReader;
 import io.vedette.deploy.simulation.world.SimSocket;
-import io.vedette.node.proxy.lane.ShardHandshake;
-import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.UpstreamHandshake;
+import io.vedette.node.proxy.lane.UpstreamSocket;
 import io.vedette.node.proxy.lane.ShardTarget;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** A proxy's connection to a copy, with the real handshake. Replaces {@code ShardConnection}. */
-final class SimUpstreamConnection implements ShardSocket, SimSocket.Handler {
+/** A proxy's connection to a copy, with the real handshake. Replaces {@code UpstreamChannelHandler}. */
+final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   private final SimProxy proxy;
   private final SocketOwner lane;
-  private final ShardHandshake handshake;
+  private final UpstreamHandshake handshake;
   private final ShardTarget firstTarget;
   private final SimSocket socket;
   private final ReplyReader reader = new ReplyReader();
@@ -32,7 +32,7 @@ final class SimUpstreamConnection implements ShardSocket, SimSocket.Handler {
   SimUpstreamConnection(SimProxy proxy, SocketOwner lane) {
     this.proxy = proxy;
     this.lane = lane;
-    this.handshake = new ShardHandshake(proxy.host(), () -> "", true);
+    this.handshake = new UpstreamHandshake(proxy.host(), () -> "", true);
     this.firstTarget = lane.target();
     this.socket = proxy.network().connect(proxy, firstTarget.endpoint(), this);
   }
@@ -85,7 +85,7 @@ final class SimUpstreamConnection implements ShardSocket, SimSocket.Handler {
   private void onHandshakeReply(byte[] reply) {
     boolean isAccepted =
         handshakeReplies > greetings ? reply[0] != '-' : lane.onGreeted(reply, 0, reply.length);
-    if (!isAccepted && !(isRepeatedHandshake && ShardHandshake.mayPass(reply, 0, reply.length))) {
+    if (!isAccepted && !(isRepeatedHandshake && UpstreamHandshake.mayPass(reply, 0, reply.length))) {
       close();
       return;
     }

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 final class AppendChecker {
   private final List<ListTransaction> transactions;
   private final Map<String, List<String>> lists;
-  private final BiConsumer<Violation.Kind, String> violations;
-  private final Map<String, Operation> writers = new HashMap<>();
+  private final BiConsumer<SimViolation.Kind, String> violations;
+  private final Map<String, SimOperation> writers = new HashMap<>();
   private final Map<String, Integer> positions = new HashMap<>();
   private boolean hasViolation;
 
@@ -18,7 +18,7 @@ final class AppendChecker {
   AppendChecker(
       List<ListTransaction> transactions,
       Map<String, List<String>> lists,
-      BiConsumer<Violation.Kind, String> violations) {
+      BiConsumer<SimViolation.Kind, String> violations) {
     this.transactions = transactions;
     this.lists = lists;
     this.violations = violations;
@@ -37,7 +37,7 @@ final class AppendChecker {
             String value = values.get(i);
             if (positions.put(value, i) != null || !key.equals(keyOfValue.get(value))) {
               report(
-                  Violation.Kind.DUPLICATED_WRITE,
+                  SimViolation.Kind.DUPLICATED_WRITE,
                   key + " has an extra " + value + " of " + writers.get(value));
             }
           }
@@ -52,16 +52,16 @@ final class AppendChecker {
   }
 
   private void checkEffects(ListTransaction transaction, boolean isLossless) {
-    Operation operation = transaction.operation();
+    SimOperation operation = transaction.operation();
     List<String> missing =
         transaction.appends().values().stream().filter(v -> !positions.containsKey(v)).toList();
     boolean hasEffect = missing.size() < transaction.appends().size();
     if (hasEffect && !missing.isEmpty()) {
-      report(Violation.Kind.TORN_TRANSACTION, operation + " lacks only " + missing);
-    } else if (hasEffect && operation.outcome() == Outcome.REJECTED) {
-      report(Violation.Kind.REJECTED_WRITE_APPLIED, operation.toString());
-    } else if (isLossless && !missing.isEmpty() && operation.outcome() == Outcome.EXECUTED) {
-      report(Violation.Kind.LOST_WRITE, operation.toString());
+      report(SimViolation.Kind.TORN_TRANSACTION, operation + " lacks only " + missing);
+    } else if (hasEffect && operation.outcome() == SimOutcome.REJECTED) {
+      report(SimViolation.Kind.REJECTED_WRITE_APPLIED, operation.toString());
+    } else if (isLossless && !missing.isEmpty() && operation.outcome() == SimOutcome.EXECUTED) {
+      report(SimViolation.Kind.LOST_WRITE, operation.toString());
     }
   }
 
@@ -74,7 +74,7 @@ final class AppendChecker {
               List<String> list = lists.get(key);
               if (read.size() > list.size() || !list.subList(0, read.size()).equals(read)) {
                 report(
-                    Violation.Kind.NOT_SERIALIZABLE,
+                    SimViolation.Kind.NOT_SERIALIZABLE,
                     transaction.operation() + " read " + read + ", but " + key + " is " + list);
               }
             });
@@ -84,7 +84,7 @@ final class AppendChecker {
             (key, length) -> {
               if (positions.get(transaction.appends().get(key)) != length - 1) {
                 report(
-                    Violation.Kind.NOT_SERIALIZABLE,
+                    SimViolation.Kind.NOT_SERIALIZABLE,
                     transaction.operation() + " got the wrong length " + length + " for " + key);
               }
             });
@@ -98,7 +98,7 @@ final class AppendChecker {
       }
     }
     for (ListTransaction transaction : transactions) {
-      Operation operation = transaction.operation();
+      SimOperation operation = transaction.operation();
       transaction
           .reads()
           .forEach(
@@ -114,10 +114,10 @@ final class AppendChecker {
     graph.requireRealTimeOrder(transactions.stream().map(ListTransaction::operation).toList());
     graph
         .findCycle()
-        .ifPresent(cycle -> report(Violation.Kind.NOT_SERIALIZABLE, "dependency cycle " + cycle));
+        .ifPresent(cycle -> report(SimViolation.Kind.NOT_SERIALIZABLE, "dependency cycle " + cycle));
   }
 
-  private void report(Violation.Kind kind, String detail) {
+  private void report(SimViolation.Kind kind, String detail) {
     hasViolation = true;
     violations.accept(kind, detail);
   }

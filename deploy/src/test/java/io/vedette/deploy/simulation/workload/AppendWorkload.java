@@ -11,7 +11,7 @@ import java.util.Map;
  * Appends unique values to lists and reads the lists, by single commands, MULTI, WATCH and scripts.
  * The final lists reveal the order of all writes.
  */
-public final class AppendWorkload implements Workload {
+public final class AppendWorkload implements SimWorkload {
   private static final int KEYS = 14;
   private static final String READ = "-";
 
@@ -56,7 +56,7 @@ public final class AppendWorkload implements Workload {
   public AppendWorkload(Scheduler scheduler, History history) {
     this.scheduler = scheduler;
     this.history = history;
-    this.keys = Workload.keyNames("list", KEYS, scheduler.random());
+    this.keys = SimWorkload.keyNames("list", KEYS, scheduler.random());
   }
 
   @Override
@@ -65,7 +65,7 @@ public final class AppendWorkload implements Workload {
   }
 
   @Override
-  public void start(RespConnection connection, Runnable done) {
+  public void start(SimRespConnection connection, Runnable done) {
     int size = scheduler.random().nextInt(2, 5);
     switch (scheduler.random().nextInt(10)) {
       case 0, 1 -> send(connection, Form.COMMAND, steps(1, 60), Map.of(), done);
@@ -78,7 +78,7 @@ public final class AppendWorkload implements Workload {
   }
 
   /** Appends a value to one key with a single command. */
-  public Operation append(RespConnection connection, String key) {
+  public SimOperation append(SimRespConnection connection, String key) {
     return send(connection, Form.COMMAND, List.of(new Step(key, nextValue())), Map.of(), () -> {});
   }
 
@@ -96,10 +96,10 @@ public final class AppendWorkload implements Workload {
   }
 
   /** If EXEC succeeds, the watched keys were unchanged, so their reads belong to the commit. */
-  private void watch(RespConnection connection, Runnable done) {
+  private void watch(SimRespConnection connection, Runnable done) {
     List<String> watched = scheduler.pick(keys, scheduler.random().nextInt(1, 3));
     List<List<String>> commands = new ArrayList<>();
-    commands.add(RespConnection.command("WATCH " + String.join(" ", watched)));
+    commands.add(SimRespConnection.command("WATCH " + String.join(" ", watched)));
     watched.forEach(key -> commands.add(new Step(key, READ).command()));
     connection.send(
         commands,
@@ -110,14 +110,14 @@ public final class AppendWorkload implements Workload {
           }
           Map<String, List<String>> reads = new LinkedHashMap<>();
           for (int i = 0; i < watched.size(); i++) {
-            reads.put(watched.get(i), RespConnection.texts(replies.get(i + 1)));
+            reads.put(watched.get(i), SimRespConnection.texts(replies.get(i + 1)));
           }
           send(connection, Form.MULTI, steps(scheduler.random().nextInt(1, 3), 100), reads, done);
         });
   }
 
-  private Operation send(
-      RespConnection connection,
+  private SimOperation send(
+      SimRespConnection connection,
       Form form,
       List<Step> steps,
       Map<String, List<String>> watchedReads,
@@ -126,19 +126,19 @@ public final class AppendWorkload implements Workload {
     steps.stream().filter(step -> !step.isRead()).forEach(s -> appends.put(s.key, s.value));
     Map<String, Integer> lengths = new LinkedHashMap<>();
     Map<String, List<String>> reads = new LinkedHashMap<>();
-    Operation operation =
+    SimOperation operation =
         history.send(
             connection,
             commands(form, steps),
             List.copyOf(appends.keySet()),
             ended -> {
-              if (ended.outcome() == Outcome.EXECUTED) {
+              if (ended.outcome() == SimOutcome.EXECUTED) {
                 reads.putAll(watchedReads);
                 Reply reply = ended.reply();
                 List<Reply> results = form == Form.COMMAND ? List.of(reply) : reply.items();
                 for (int i = 0; i < steps.size(); i++) {
                   if (steps.get(i).isRead()) {
-                    reads.put(steps.get(i).key, RespConnection.texts(results.get(i)));
+                    reads.put(steps.get(i).key, SimRespConnection.texts(results.get(i)));
                   } else {
                     lengths.put(steps.get(i).key, Integer.parseInt(results.get(i).text()));
                   }
@@ -154,7 +154,7 @@ public final class AppendWorkload implements Workload {
     List<List<String>> plain = steps.stream().map(Step::command).toList();
     return switch (form) {
       case COMMAND -> plain;
-      case MULTI -> RespConnection.transaction(plain);
+      case MULTI -> SimRespConnection.transaction(plain);
       case SCRIPT -> List.of(eval(SCRIPT, steps, steps.size()));
       // A proxy remembers the scripts that use undeclared keys, so these get texts of their own.
       case SCRIPT_WITH_UNDECLARED_KEYS ->

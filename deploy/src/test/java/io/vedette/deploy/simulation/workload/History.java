@@ -15,8 +15,8 @@ import java.util.function.Function;
 public final class History {
   private final Scheduler scheduler;
   private final Function<String, String> shardOfKey;
-  private final List<Operation> operations = new ArrayList<>();
-  private final Map<Violation.Kind, Violation> violations = new LinkedHashMap<>();
+  private final List<SimOperation> operations = new ArrayList<>();
+  private final Map<SimViolation.Kind, SimViolation> violations = new LinkedHashMap<>();
   private int crossShardCommits;
 
   public History(Scheduler scheduler, Function<String, String> shardOfKey) {
@@ -29,22 +29,22 @@ public final class History {
    *
    * @param writtenKeys the keys that the operation changes if it is executed
    */
-  Operation send(
-      RespConnection connection,
+  SimOperation send(
+      SimRespConnection connection,
       List<List<String>> commands,
       List<String> writtenKeys,
-      Consumer<Operation> callback) {
-    Operation operation = new Operation(describe(commands), scheduler.nowUs());
+      Consumer<SimOperation> callback) {
+    SimOperation operation = new SimOperation(describe(commands), scheduler.nowUs());
     operations.add(operation);
     connection.send(
         commands,
         replies -> {
           Reply reply = replies.getLast();
-          Optional<Outcome> outcome = Outcome.of(reply);
-          operation.complete(scheduler.nowUs(), outcome.orElse(Outcome.UNKNOWN), reply);
+          Optional<SimOutcome> outcome = SimOutcome.of(reply);
+          operation.complete(scheduler.nowUs(), outcome.orElse(SimOutcome.UNKNOWN), reply);
           if (outcome.isEmpty()) {
-            report(Violation.Kind.UNEXPECTED_REPLY, operation + " got " + reply);
-          } else if (outcome.get() == Outcome.EXECUTED
+            report(SimViolation.Kind.UNEXPECTED_REPLY, operation + " got " + reply);
+          } else if (outcome.get() == SimOutcome.EXECUTED
               && writtenKeys.stream().map(shardOfKey).distinct().count() > 1) {
             crossShardCommits++;
           }
@@ -66,15 +66,15 @@ public final class History {
   }
 
   /** Records a violation. Only the first of each kind is kept, because one fault causes many. */
-  public void report(Violation.Kind kind, String detail) {
-    violations.putIfAbsent(kind, new Violation(kind, detail));
+  public void report(SimViolation.Kind kind, String detail) {
+    violations.putIfAbsent(kind, new SimViolation(kind, detail));
   }
 
-  public List<Violation> violations() {
+  public List<SimViolation> violations() {
     return List.copyOf(violations.values());
   }
 
-  public List<Operation> operations() {
+  public List<SimOperation> operations() {
     return operations;
   }
 

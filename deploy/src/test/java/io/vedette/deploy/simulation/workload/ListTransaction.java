@@ -11,7 +11,7 @@ import java.util.Map;
  * @param reads the content that each read returned; empty unless the operation was executed
  */
 record ListTransaction(
-    Operation operation,
+    SimOperation operation,
     Map<String, String> appends,
     Map<String, Integer> lengths,
     Map<String, List<String>> reads) {}

@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 final class PrecedenceGraph {
   /** An operation, or a point in time if the operation is null. */
   private static final class Vertex {
-    private final Operation operation;
+    private final SimOperation operation;
     private final List<Vertex> successors = new ArrayList<>();
     private final List<Vertex> predecessors = new ArrayList<>();
     private int unorderedPredecessors;
 
-    Vertex(Operation operation) {
+    Vertex(SimOperation operation) {
       this.operation = operation;
     }
   }
 
-  private final Map<Operation, Vertex> operations = new LinkedHashMap<>();
+  private final Map<SimOperation, Vertex> operations = new LinkedHashMap<>();
   private final List<Vertex> instants = new ArrayList<>();
 
   /** Requires that one operation precedes another. An operation may depend on itself. */
-  void require(Operation earlier, Operation later) {
+  void require(SimOperation earlier, SimOperation later) {
     if (earlier != later) {
       connect(vertex(earlier), vertex(later));
     }
@@ -39,10 +39,10 @@ final class PrecedenceGraph {
    * Requires that each acknowledged operation precedes all that start after its reply. A chain of
    * points in time keeps the number of edges linear.
    */
-  void requireRealTimeOrder(List<Operation> all) {
+  void requireRealTimeOrder(List<SimOperation> all) {
     TreeMap<Long, Vertex> replies = new TreeMap<>();
-    for (Operation operation : all) {
-      if (operation.outcome() == Outcome.EXECUTED) {
+    for (SimOperation operation : all) {
+      if (operation.outcome() == SimOutcome.EXECUTED) {
         connect(
             vertex(operation), replies.computeIfAbsent(operation.endUs(), _ -> new Vertex(null)));
       }
@@ -51,7 +51,7 @@ final class PrecedenceGraph {
     for (int i = 1; i < instants.size(); i++) {
       connect(instants.get(i - 1), instants.get(i));
     }
-    for (Operation operation : all) {
+    for (SimOperation operation : all) {
       Map.Entry<Long, Vertex> before = replies.lowerEntry(operation.startUs());
       if (before != null) {
         connect(before.getValue(), vertex(operation));
@@ -60,7 +60,7 @@ final class PrecedenceGraph {
   }
 
   /** Sorts the graph topologically and returns a cycle among the vertices that remain. */
-  Optional<List<Operation>> findCycle() {
+  Optional<List<SimOperation>> findCycle() {
     List<Vertex> all = Stream.concat(operations.values().stream(), instants.stream()).toList();
     Deque<Vertex> ready = new ArrayDeque<>();
     all.stream().filter(vertex -> !isUnordered(vertex)).forEach(ready::add);
@@ -74,7 +74,7 @@ final class PrecedenceGraph {
     return all.stream().filter(PrecedenceGraph::isUnordered).findFirst().map(this::cycleBefore);
   }
 
-  private List<Operation> cycleBefore(Vertex start) {
+  private List<SimOperation> cycleBefore(Vertex start) {
     List<Vertex> path = new ArrayList<>();
     Vertex vertex = start;
     while (!path.contains(vertex)) {
@@ -95,7 +95,7 @@ final class PrecedenceGraph {
     return vertex.unorderedPredecessors > 0;
   }
 
-  private Vertex vertex(Operation operation) {
+  private Vertex vertex(SimOperation operation) {
     return operations.computeIfAbsent(operation, Vertex::new);
   }
 

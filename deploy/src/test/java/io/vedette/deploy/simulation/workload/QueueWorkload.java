@@ -13,19 +13,19 @@ import java.util.random.RandomGenerator;
 /**
  * Job queues: producers push unique jobs, workers move them with (B)LMOVE and take them by BLPOP.
  */
-public final class QueueWorkload implements Workload {
+public final class QueueWorkload implements SimWorkload {
   private static final String TIMEOUT_SECONDS = "0.1";
 
   private final Scheduler scheduler;
   private final History history;
   private final List<String> keys;
-  private final Map<String, Operation> pushes = new LinkedHashMap<>();
-  private final List<Operation> pops = new ArrayList<>();
+  private final Map<String, SimOperation> pushes = new LinkedHashMap<>();
+  private final List<SimOperation> pops = new ArrayList<>();
 
   public QueueWorkload(Scheduler scheduler, History history) {
     this.scheduler = scheduler;
     this.history = history;
-    this.keys = Workload.keyNames("queue", 4, scheduler.random());
+    this.keys = SimWorkload.keyNames("queue", 4, scheduler.random());
   }
 
   static List<String> randomMove(String from, String to, RandomGenerator random) {
@@ -40,10 +40,10 @@ public final class QueueWorkload implements Workload {
   }
 
   @Override
-  public void start(RespConnection connection, Runnable done) {
+  public void start(SimRespConnection connection, Runnable done) {
     List<String> pair = scheduler.pick(keys, 2);
     String first = pair.get(0);
-    Function<List<String>, Operation> send =
+    Function<List<String>, SimOperation> send =
         command -> history.send(connection, List.of(command), List.of(), _ -> done.run());
     switch (scheduler.random().nextInt(8)) {
       case 0, 1, 2 -> {
@@ -61,29 +61,29 @@ public final class QueueWorkload implements Workload {
     List<String> jobs = new ArrayList<>();
     keys.forEach(key -> jobs.addAll(lists.get(key)));
     // If writes can be lost, a job whose pop was lost is rightly delivered again.
-    for (Operation pop : pops) {
-      if (isLossless && pop.outcome() == Outcome.EXECUTED) {
+    for (SimOperation pop : pops) {
+      if (isLossless && pop.outcome() == SimOutcome.EXECUTED) {
         jobs.add(pop.reply().items().getLast().text());
       }
     }
     Set<String> found = new HashSet<>();
     for (String job : jobs) {
       if (!found.add(job)) {
-        history.report(Violation.Kind.DUPLICATED_JOB, pushes.get(job).toString());
-      } else if (pushes.get(job).outcome() == Outcome.REJECTED) {
-        history.report(Violation.Kind.REJECTED_WRITE_APPLIED, pushes.get(job).toString());
+        history.report(SimViolation.Kind.DUPLICATED_JOB, pushes.get(job).toString());
+      } else if (pushes.get(job).outcome() == SimOutcome.REJECTED) {
+        history.report(SimViolation.Kind.REJECTED_WRITE_APPLIED, pushes.get(job).toString());
       }
     }
-    List<Operation> missing =
+    List<SimOperation> missing =
         pushes.entrySet().stream()
             .filter(push -> !found.contains(push.getKey()))
             .map(Map.Entry::getValue)
-            .filter(push -> push.outcome() == Outcome.EXECUTED)
+            .filter(push -> push.outcome() == SimOutcome.EXECUTED)
             .toList();
-    long unknownPops = pops.stream().filter(pop -> pop.outcome() == Outcome.UNKNOWN).count();
+    long unknownPops = pops.stream().filter(pop -> pop.outcome() == SimOutcome.UNKNOWN).count();
     if (isLossless && missing.size() > unknownPops) {
       history.report(
-          Violation.Kind.LOST_JOB, missing + " are gone, with " + unknownPops + " unknown pops");
+          SimViolation.Kind.LOST_JOB, missing + " are gone, with " + unknownPops + " unknown pops");
     }
   }
 }

@@ -23,11 +23,11 @@ public final class SimClients extends SimProcess {
   }
 
   /** Starts the clients. Each operation comes from a random entry of the workloads. */
-  public void run(List<Endpoint> proxies, List<Workload> workloads) {
+  public void run(List<Endpoint> proxies, List<SimWorkload> workloads) {
     for (Endpoint proxy : proxies) {
       for (int i = 0; i < CLIENTS_PER_PROXY; i++) {
         running++;
-        next(proxy, new RespConnection(this, proxy), workloads);
+        next(proxy, new SimRespConnection(this, proxy), workloads);
       }
     }
   }
@@ -38,12 +38,12 @@ public final class SimClients extends SimProcess {
     return scheduler.runUntil(() -> running == 0, timeoutMs);
   }
 
-  private void next(Endpoint proxy, RespConnection previous, List<Workload> workloads) {
+  private void next(Endpoint proxy, SimRespConnection previous, List<SimWorkload> workloads) {
     if (isStopping) {
       running--;
       return;
     }
-    RespConnection connection = previous.isLost() ? new RespConnection(this, proxy) : previous;
+    SimRespConnection connection = previous.isLost() ? new SimRespConnection(this, proxy) : previous;
     scheduler
         .pick(workloads)
         .start(connection, () -> schedule(pauseUs(), () -> next(proxy, connection, workloads)));

@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
  * Moves a fixed set of durable items between keys. Under every policy, each item must end in
  * exactly one key: anything else is half of a transfer.
  */
-public final class TransferWorkload implements Workload {
+public final class TransferWorkload implements SimWorkload {
   private final Scheduler scheduler;
   private final History history;
   private final List<String> keys;
   private final List<String> items;
   private final BiFunction<String, String, List<List<String>>> transfer;
-  private final List<Operation> snapshots = new ArrayList<>();
+  private final List<SimOperation> snapshots = new ArrayList<>();
 
   private TransferWorkload(
       Scheduler scheduler,
@@ -37,7 +37,7 @@ public final class TransferWorkload implements Workload {
     return new TransferWorkload(
         scheduler,
         history,
-        Workload.keyNames("name", 3, scheduler.random()),
+        SimWorkload.keyNames("name", 3, scheduler.random()),
         List.of("token"),
         (from, to) -> List.of(List.of("RENAME", from, to)));
   }
@@ -47,7 +47,7 @@ public final class TransferWorkload implements Workload {
     return new TransferWorkload(
         scheduler,
         history,
-        Workload.keyNames("ring", 5, scheduler.random()),
+        SimWorkload.keyNames("ring", 5, scheduler.random()),
         List.of("a", "b", "c", "d"),
         (from, to) -> List.of(QueueWorkload.randomMove(from, to, scheduler.random())));
   }
@@ -65,11 +65,11 @@ public final class TransferWorkload implements Workload {
   }
 
   @Override
-  public void start(RespConnection connection, Runnable done) {
+  public void start(SimRespConnection connection, Runnable done) {
     if (scheduler.random().nextInt(6) == 0) {
       List<List<String>> reads = keys.stream().map(k -> List.of("LRANGE", k, "0", "-1")).toList();
       snapshots.add(
-          history.send(connection, RespConnection.transaction(reads), List.of(), _ -> done.run()));
+          history.send(connection, SimRespConnection.transaction(reads), List.of(), _ -> done.run()));
     } else {
       List<String> pair = scheduler.pick(keys, 2);
       history.send(connection, transfer.apply(pair.get(0), pair.get(1)), pair, _ -> done.run());
@@ -81,15 +81,15 @@ public final class TransferWorkload implements Workload {
     List<List<String>> content = keys.stream().map(lists::get).toList();
     if (!hasEachItemOnce(content)) {
       history.report(
-          Violation.Kind.TORN_TRANSACTION, keys + " hold " + content + " instead of " + items);
+          SimViolation.Kind.TORN_TRANSACTION, keys + " hold " + content + " instead of " + items);
       return;
     }
-    for (Operation snapshot : snapshots) {
-      if (isLossless && snapshot.outcome() == Outcome.EXECUTED) {
+    for (SimOperation snapshot : snapshots) {
+      if (isLossless && snapshot.outcome() == SimOutcome.EXECUTED) {
         List<List<String>> read =
-            snapshot.reply().items().stream().map(RespConnection::texts).toList();
+            snapshot.reply().items().stream().map(SimRespConnection::texts).toList();
         if (!hasEachItemOnce(read)) {
-          history.report(Violation.Kind.NOT_SERIALIZABLE, snapshot + " read " + read);
+          history.report(SimViolation.Kind.NOT_SERIALIZABLE, snapshot + " read " + read);
         }
       }
     }

@@ -14,8 +14,8 @@ public final class AofFilesAccess {
   }
 
   /** Runs a task and deletes the files that the manifest no longer lists. */
-  public AofDone run(long chain, AofTask task) {
-    AofDone done = files.run(chain, task);
+  public AofTaskResult run(long chain, AofTask task) {
+    AofTaskResult done = files.run(chain, task);
     try {
       for (Path unlisted : files.takeUnlisted()) {
         Files.deleteIfExists(unlisted);

@@ -1,11 +1,11 @@
 package io.vedette.lua.compile;
 
-import io.vedette.lua.runtime.ChunkNotes;
+import io.vedette.lua.runtime.ChunkDebugInfo;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 import io.vedette.lua.syntax.FunctionBody;
 import io.vedette.lua.syntax.Parser;
 import java.lang.classfile.ClassFile;
@@ -27,7 +27,7 @@ public final class ChunkCompiler {
    * @throws LuaError for a syntax error
    */
   public static LuaFunction compile(
-      byte[] source, String chunkName, LuaTable globals, Meter meter) {
+      byte[] source, String chunkName, LuaTable globals, ResourceMeter meter) {
     try {
       List<FunctionBody> functions = Parser.parse(source, chunkName);
       ChunkWriter writer = new ChunkWriter(functions, chunkName, globals, meter);
@@ -42,7 +42,7 @@ public final class ChunkCompiler {
   }
 
   private static LuaError tooLarge(String chunkName, String problem) {
-    String message = ChunkNotes.displayName(chunkName) + ":1: " + problem;
+    String message = ChunkDebugInfo.displayName(chunkName) + ":1: " + problem;
     return LuaError.at(chunkName, 1, LuaString.of(message));
   }
 }

@@ -1,9 +1,9 @@
 package io.vedette.lua.compile;
 
 import io.vedette.lua.compile.Constants.Field;
-import io.vedette.lua.runtime.ChunkNotes;
+import io.vedette.lua.runtime.ChunkDebugInfo;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 import io.vedette.lua.runtime.Site;
 import io.vedette.lua.syntax.FunctionBody;
 import java.lang.classfile.ClassBuilder;
@@ -31,12 +31,12 @@ final class ChunkWriter {
   private final Constants constants = new Constants();
   private final Site[][] sites;
 
-  ChunkWriter(List<FunctionBody> functions, String chunkName, LuaTable globals, Meter meter) {
+  ChunkWriter(List<FunctionBody> functions, String chunkName, LuaTable globals, ResourceMeter meter) {
     this.functions = functions;
     this.sites = new Site[functions.size()][];
     constants.add(METER, Jvm.METER, meter);
     constants.add(GLOBALS, Jvm.TABLE, globals);
-    constants.add(ChunkNotes.FIELD, Jvm.NOTES, new ChunkNotes(chunkName, sites));
+    constants.add(ChunkDebugInfo.FIELD, Jvm.NOTES, new ChunkDebugInfo(chunkName, sites));
   }
 
   Object[] constants() {
@@ -44,7 +44,7 @@ final class ChunkWriter {
   }
 
   static String method(FunctionBody function) {
-    return ChunkNotes.FUNCTION + function.number;
+    return ChunkDebugInfo.FUNCTION + function.number;
   }
 
   /** Whether a body gets its arguments as an array. */

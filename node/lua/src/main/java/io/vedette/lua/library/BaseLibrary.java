@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.Arguments;
 import io.vedette.lua.runtime.Calls;
 import io.vedette.lua.runtime.Comparisons;
 import io.vedette.lua.runtime.JavaFunction;
-import io.vedette.lua.runtime.ListWalk;
+import io.vedette.lua.runtime.IpairsIterator;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaNumber;
@@ -13,7 +13,7 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.LuaType;
 import io.vedette.lua.runtime.Metatables;
-import io.vedette.lua.runtime.TableWalk;
+import io.vedette.lua.runtime.NextFunction;
 import java.util.Arrays;
 
 /** The functions that are global variables, but for those about errors and chunks. */
@@ -25,8 +25,8 @@ final class BaseLibrary {
   /** As many values as C Lua lets a C function put on its stack. */
   private static final int MOST_STACKED = 8000;
 
-  private static final TableWalk NEXT = new TableWalk();
-  private static final ListWalk LIST_WALK = new ListWalk();
+  private static final NextFunction NEXT = new NextFunction();
+  private static final IpairsIterator LIST_WALK = new IpairsIterator();
 
   private BaseLibrary() {}
 

@@ -9,14 +9,14 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaNumber;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 import java.util.Arrays;
 
 /** The table {@code coroutine}. */
 final class CoroutineLibrary {
   private CoroutineLibrary() {}
 
-  static void install(LuaTable globals, Meter meter) {
+  static void install(LuaTable globals, ResourceMeter meter) {
     LuaTable coroutine = new LuaTable();
     globals.set("coroutine", coroutine);
     BaseLibrary.add(coroutine, "create", args -> create(args, meter));
@@ -27,7 +27,7 @@ final class CoroutineLibrary {
     BaseLibrary.add(coroutine, "resume", CoroutineLibrary::resume);
   }
 
-  private static Coroutine create(Object[] args, Meter meter) {
+  private static Coroutine create(Object[] args, ResourceMeter meter) {
     if (args.length == 0 || !(args[0] instanceof LuaFunction) || args[0] instanceof JavaFunction) {
       throw Arguments.bad(0, "Lua function expected");
     }

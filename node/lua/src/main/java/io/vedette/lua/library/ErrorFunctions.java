@@ -8,19 +8,19 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaNumber;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Meter;
-import io.vedette.lua.runtime.Where;
+import io.vedette.lua.runtime.ResourceMeter;
+import io.vedette.lua.runtime.SourceLocation;
 import java.util.Arrays;
 
 /** {@code error}, {@code assert}, {@code pcall}, {@code xpcall}. */
 final class ErrorFunctions {
-  private final Meter meter;
+  private final ResourceMeter meter;
 
-  private ErrorFunctions(Meter meter) {
+  private ErrorFunctions(ResourceMeter meter) {
     this.meter = meter;
   }
 
-  static void install(LuaTable globals, Meter meter) {
+  static void install(LuaTable globals, ResourceMeter meter) {
     ErrorFunctions functions = new ErrorFunctions(meter);
     BaseLibrary.add(globals, "error", ErrorFunctions::raise);
     BaseLibrary.add(globals, "assert", ErrorFunctions::check);
@@ -44,7 +44,7 @@ final class ErrorFunctions {
     Object value = args.length == 0 ? null : args[0];
     int level = Arguments.integer(args, 1, 1);
     if (level > 0 && (value instanceof LuaString || value instanceof Double)) {
-      value = LuaString.of(Where.level(level).where().prefix() + LuaNumber.text(value));
+      value = LuaString.of(SourceLocation.level(level).where().prefix() + LuaNumber.text(value));
     }
     throw new LuaError(value);
   }

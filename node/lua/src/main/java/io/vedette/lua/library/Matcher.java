@@ -2,7 +2,7 @@ package io.vedette.lua.library;
 
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 import java.util.Arrays;
 
 /** Matches one pattern against one text. Places are indexes; -1 is no match. */
@@ -150,7 +150,7 @@ final class Matcher {
   private void countStep() {
     if (++steps == STEPS_AT_ONCE) {
       steps = 0;
-      Meter running = Meter.running();
+      ResourceMeter running = ResourceMeter.running();
       if (running != null) {
         running.spend(STEPS_AT_ONCE);
       }

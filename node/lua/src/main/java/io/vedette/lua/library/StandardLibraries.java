@@ -2,7 +2,7 @@ package io.vedette.lua.library;
 
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 import java.util.function.BiFunction;
 
 /** Puts all libraries into a world. */
@@ -15,7 +15,7 @@ public final class StandardLibraries {
   public static void install(
       LuaTable globals,
       LuaTable stringMetatable,
-      Meter meter,
+      ResourceMeter meter,
       BiFunction<byte[], String, LuaFunction> compiler) {
     BaseLibrary.install(globals);
     ErrorFunctions.install(globals, meter);

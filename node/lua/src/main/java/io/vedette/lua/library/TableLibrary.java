@@ -8,7 +8,7 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.LuaType;
-import io.vedette.lua.runtime.Meter;
+import io.vedette.lua.runtime.ResourceMeter;
 
 /** The table {@code table}. */
 final class TableLibrary {
@@ -102,7 +102,7 @@ final class TableLibrary {
       return LuaFunction.NOTHING;
     }
     Access.checkWritable(table);
-    Meter meter = Meter.running();
+    ResourceMeter meter = ResourceMeter.running();
     long before = meter.beginNested();
     new Sort(table, order).sort(1, length);
     meter.endNested(before);

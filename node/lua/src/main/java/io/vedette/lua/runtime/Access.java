@@ -51,7 +51,7 @@ public final class Access {
         if (at instanceof LuaTable) {
           return null;
         }
-        throw Fault.type("index", 0, at);
+        throw OperatorErrors.type("index", 0, at);
       }
       if (handler instanceof LuaFunction function) {
         return Calls.nested(function, at, key);
@@ -64,7 +64,7 @@ public final class Access {
       }
       at = handler;
     }
-    throw Fault.text("loop in gettable");
+    throw OperatorErrors.text("loop in gettable");
   }
 
   public static void set(Object object, LuaString key, Object value) {
@@ -110,7 +110,7 @@ public final class Access {
       } else {
         handler = Metatables.event(at, NEW_INDEX);
         if (handler == null) {
-          throw Fault.type("index", 0, at);
+          throw OperatorErrors.type("index", 0, at);
         }
       }
       if (handler instanceof LuaFunction function) {
@@ -119,24 +119,24 @@ public final class Access {
       }
       at = handler;
     }
-    throw Fault.text("loop in settable");
+    throw OperatorErrors.text("loop in settable");
   }
 
   /** What scripts may do to a table without regard to its metatable. */
   public static void setRaw(LuaTable table, Object key, Object value) {
     checkWritable(table);
     if (key == null) {
-      throw Fault.text("table index is nil");
+      throw OperatorErrors.text("table index is nil");
     }
     if (key instanceof Double number && number.isNaN()) {
-      throw Fault.text("table index is NaN");
+      throw OperatorErrors.text("table index is NaN");
     }
     table.set(key, value);
   }
 
   public static void checkWritable(LuaTable table) {
     if (table.isReadOnly()) {
-      throw Fault.text("Attempt to modify a readonly table");
+      throw OperatorErrors.text("Attempt to modify a readonly table");
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-import io.vedette.lua.runtime.Where.Level;
+import io.vedette.lua.runtime.SourceLocation.Level;
 
 /** A Java function's arguments, checked as C functions check theirs. Indexes start at 0. */
 public final class Arguments {
@@ -81,7 +81,7 @@ public final class Arguments {
 
   /** {@code bad argument #1 to 'insert' (...)}, by the name that the script called. */
   public static LuaError bad(int index, String problem) {
-    Level caller = Where.level(1);
+    Level caller = SourceLocation.level(1);
     String name = caller.site().name(0);
     int number = index + 1;
     boolean isMethod = name != null && name.startsWith("method ");

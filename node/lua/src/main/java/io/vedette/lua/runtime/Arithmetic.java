@@ -136,7 +136,7 @@ public final class Arithmetic {
     }
     Object handler = Metatables.event(a, UNM);
     if (handler == null) {
-      throw Fault.type("perform arithmetic on", 0, a);
+      throw OperatorErrors.type("perform arithmetic on", 0, a);
     }
     return Metatables.call(handler, a, a);
   }
@@ -148,7 +148,7 @@ public final class Arithmetic {
     if (a instanceof LuaString string) {
       return string.length();
     }
-    throw Fault.type("get length of", 0, a);
+    throw OperatorErrors.type("get length of", 0, a);
   }
 
   private static Object other(Event event, Object a, Object b) {
@@ -159,7 +159,7 @@ public final class Arithmetic {
     }
     Object handler = Metatables.either(a, b, event.name);
     if (handler == null) {
-      throw Fault.type("perform arithmetic on", x == null ? 0 : 1, x == null ? a : b);
+      throw OperatorErrors.type("perform arithmetic on", x == null ? 0 : 1, x == null ? a : b);
     }
     return Metatables.call(handler, a, b);
   }

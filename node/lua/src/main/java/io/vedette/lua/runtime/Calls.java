@@ -26,7 +26,7 @@ public final class Calls {
         System.arraycopy(arguments, 0, all, 1, arguments.length);
         return function.call(all);
       }
-      throw Fault.type("call", 0, value);
+      throw OperatorErrors.type("call", 0, value);
     }
   }
 
@@ -39,7 +39,7 @@ public final class Calls {
    * calls may nest less deeply than others.
    */
   public static Object nested(Object value, Object... arguments) {
-    Meter meter = Meter.running();
+    ResourceMeter meter = ResourceMeter.running();
     long before = meter.beginNested();
     Object results = function(value).call(arguments);
     meter.endNested(before);

@@ -59,7 +59,7 @@ public final class Comparisons {
         return isTrue(Metatables.call(handler, a, b));
       }
     }
-    throw Fault.order(a, b);
+    throw OperatorErrors.order(a, b);
   }
 
   public static boolean less(Object a, double b) {
@@ -111,7 +111,7 @@ public final class Comparisons {
         return !isTrue(Metatables.call(handler, b, a));
       }
     }
-    throw Fault.order(a, b);
+    throw OperatorErrors.order(a, b);
   }
 
   public static boolean lessOrEqual(Object a, double b) {

@@ -73,6 +73,6 @@ public final class Concatenation {
       return Metatables.call(handler, a, b);
     }
     boolean isFirst = textOf(a) == null;
-    throw Fault.type("concatenate", isFirst ? operand : operand + 1, isFirst ? a : b);
+    throw OperatorErrors.type("concatenate", isFirst ? operand : operand + 1, isFirst ? a : b);
   }
 }

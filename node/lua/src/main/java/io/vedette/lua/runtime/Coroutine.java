@@ -22,7 +22,7 @@ public final class Coroutine {
 
   private static final Fiber.Scope SCOPE = new Fiber.Scope("lua-coroutine");
 
-  private final Meter meter;
+  private final ResourceMeter meter;
   private final Fiber fiber;
   private Status status = Status.SUSPENDED;
 
@@ -37,7 +37,7 @@ public final class Coroutine {
   /** How much of the stack it takes when it goes on. */
   private int stackBytes;
 
-  public Coroutine(LuaFunction function, Meter meter) {
+  public Coroutine(LuaFunction function, ResourceMeter meter) {
     this.meter = meter;
     this.fiber = new Fiber(SCOPE, () -> run(function));
   }
@@ -94,10 +94,10 @@ public final class Coroutine {
   }
 
   /** Leaves the coroutine that runs; returns what its next resume passes. */
-  public static Object[] yield(Meter meter, Object[] values) {
+  public static Object[] yield(ResourceMeter meter, Object[] values) {
     Coroutine running = meter.coroutine();
     if (running == null || meter.nestedCalls() > running.nestedCalls) {
-      throw Fault.text("attempt to yield across metamethod/C-call boundary");
+      throw OperatorErrors.text("attempt to yield across metamethod/C-call boundary");
     }
     running.passed = values;
     SCOPE.pause();

@@ -8,7 +8,7 @@ import java.lang.invoke.MethodType;
 /**
  * A computation that can be left in the middle and gone on with: the JDK's continuation, on which
  * its virtual threads run too. They need {@code --add-exports
- * java.base/jdk.internal.vm=ALL-UNNAMED}; without that it is a {@link Strand}, which is slower.
+ * java.base/jdk.internal.vm=ALL-UNNAMED}; without that it is a {@link ThreadFiber}, which is slower.
  *
  * <p>It is bound by handles, since the compiler takes no such option beside {@code --release}.
  */
@@ -74,7 +74,7 @@ public final class Fiber {
 
     public void pause() {
       if (PAUSE == null) {
-        Strand.pause();
+        ThreadFiber.pause();
         return;
       }
       try {
@@ -88,10 +88,10 @@ public final class Fiber {
   private final Object continuation;
 
   /** Null where there are continuations. */
-  private final Strand strand;
+  private final ThreadFiber strand;
 
   public Fiber(Scope scope, Runnable body) {
-    strand = PAUSE == null ? new Strand(body) : null;
+    strand = PAUSE == null ? new ThreadFiber(body) : null;
     if (strand != null) {
       continuation = null;
       return;

@@ -18,11 +18,11 @@ public final class Iteration {
     this.function = Calls.function(function);
     this.state = state;
     this.first = control;
-    this.isList = function instanceof ListWalk;
+    this.isList = function instanceof IpairsIterator;
     if (state instanceof LuaTable walked
         && (isList
             ? control instanceof Double
-            : function instanceof TableWalk && control == null)) {
+            : function instanceof NextFunction && control == null)) {
       table = walked;
     }
   }
@@ -70,7 +70,7 @@ public final class Iteration {
     Double number = LuaNumber.of(value);
     if (number == null) {
       String name = which == 0 ? "initial value" : which == 1 ? "limit" : "step";
-      throw Fault.text("'for' " + name + " must be a number");
+      throw OperatorErrors.text("'for' " + name + " must be a number");
     }
     return number;
   }

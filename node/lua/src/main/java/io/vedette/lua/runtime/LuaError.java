@@ -13,10 +13,10 @@ public final class LuaError extends RuntimeException {
 
   /** An error with just this value: no position is put before a text. */
   public LuaError(Object value) {
-    this(value, Where.nearest());
+    this(value, SourceLocation.nearest());
   }
 
-  private LuaError(Object value, Where where) {
+  private LuaError(Object value, SourceLocation where) {
     super(null, null, false, false);
     this.value = value;
     this.source = where.source();
@@ -25,13 +25,13 @@ public final class LuaError extends RuntimeException {
 
   /** An error whose text has the position of the calling Lua code before it. */
   public static LuaError here(String text) {
-    Where where = Where.nearest();
+    SourceLocation where = SourceLocation.nearest();
     return new LuaError(LuaString.of(where.prefix() + text), where);
   }
 
   /** An error that was raised at a known place, such as a syntax error. */
   public static LuaError at(String source, int line, Object value) {
-    return new LuaError(value, new Where(source, line));
+    return new LuaError(value, new SourceLocation(source, line));
   }
 
   public Object value() {

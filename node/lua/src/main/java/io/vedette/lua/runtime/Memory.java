@@ -27,7 +27,7 @@ public final class Memory {
   /** Called before something is made whose size a script decides. */
   public static void checkLarge(long bytes) {
     if (bytes > LARGE_BYTES) {
-      Meter running = Meter.running();
+      ResourceMeter running = ResourceMeter.running();
       if (running != null) {
         running.memory().add(bytes);
       } else if (bytes > MOST_BYTES) {

@@ -9,7 +9,7 @@ public final class Metatables {
     if (value instanceof LuaTable table) {
       return table.metatable();
     }
-    return value instanceof LuaString ? Meter.running().stringMetatable() : null;
+    return value instanceof LuaString ? ResourceMeter.running().stringMetatable() : null;
   }
 
   public static Object event(Object value, LuaString event) {

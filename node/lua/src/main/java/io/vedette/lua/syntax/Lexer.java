@@ -1,6 +1,6 @@
 package io.vedette.lua.syntax;
 
-import io.vedette.lua.runtime.ChunkNotes;
+import io.vedette.lua.runtime.ChunkDebugInfo;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaNumber;
 import io.vedette.lua.runtime.LuaString;
@@ -98,7 +98,7 @@ final class Lexer {
 
   /** An error that names no token. */
   LuaError error(String message) {
-    String text = ChunkNotes.displayName(chunkName) + ":" + line + ": " + message;
+    String text = ChunkDebugInfo.displayName(chunkName) + ":" + line + ": " + message;
     return LuaError.at(chunkName, line, LuaString.of(text));
   }
 

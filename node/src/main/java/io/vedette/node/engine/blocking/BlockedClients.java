@@ -37,13 +37,13 @@ public final class BlockedClients {
 
   private final Keyspace keyspace;
   private final Map<Session, BlockedClient> bySession = new LinkedHashMap<>();
-  private final Map<KeyPlace, AwaitedKey> awaited = new LinkedHashMap<>();
+  private final Map<BlockingKey, AwaitedKey> awaited = new LinkedHashMap<>();
   private final Queue<AwaitedKey> ready = new ArrayDeque<>();
   private final TreeSet<BlockedClient> deadlines =
       new TreeSet<>(
           Comparator.<BlockedClient>comparingLong(client -> client.deadlineMs)
               .thenComparingLong(client -> client.number));
-  private final Offers offers = new Offers(this);
+  private final ElementOffers offers = new ElementOffers(this);
   private long lastNumber;
 
   public BlockedClients(Keyspace keyspace) {
@@ -86,7 +86,7 @@ public final class BlockedClients {
 
   private AwaitedKey awaited(int database, byte[] key) {
     return awaited.computeIfAbsent(
-        new KeyPlace(database, new HashedBytes(key)),
+        new BlockingKey(database, new HashedBytes(key)),
         place -> {
           Database in = keyspace.database(database);
           AwaitedKey made = new AwaitedKey(in, key, ready::add);
@@ -96,12 +96,12 @@ public final class BlockedClients {
   }
 
   /** What clients who wait at several shards are told of. */
-  public Offers offers() {
+  public ElementOffers offers() {
     return offers;
   }
 
   /** Offers a key once more, as if it had been written. */
-  void lookAt(KeyPlace place) {
+  void lookAt(BlockingKey place) {
     AwaitedKey key = awaited.get(place);
     if (key != null) {
       key.watchedKeyChanged();
@@ -165,7 +165,7 @@ public final class BlockedClients {
       key.remove(client);
       if (key.clients().isEmpty()) {
         key.database.watchedKeys().unwatch(key, key.key);
-        awaited.remove(new KeyPlace(key.database.index(), new HashedBytes(key.key)));
+        awaited.remove(new BlockingKey(key.database.index(), new HashedBytes(key.key)));
       }
     }
   }

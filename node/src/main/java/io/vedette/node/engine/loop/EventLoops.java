@@ -2,10 +2,10 @@ package io.vedette.node.engine.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.trunk.Dialer;
-import io.vedette.protocol.transport.trunk.Doors;
+import io.vedette.protocol.transport.trunk.MuxPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -20,16 +20,16 @@ public final class EventLoops {
   private final Transport transport;
   private final IoEventLoopGroup group;
   private final List<EventLoop> loops = new ArrayList<>();
-  private final List<Doors> doors = new ArrayList<>();
+  private final List<MuxPorts> doors = new ArrayList<>();
   private final List<Dialer> dialers = new ArrayList<>();
 
   /** Starts the given number of loops on the given transport and processors. */
-  public EventLoops(Transport transport, int count, Processors processors) {
+  public EventLoops(Transport transport, int count, CpuList processors) {
     this.transport = transport;
     this.group = transport.newEventLoops(count, "loop", processors);
     for (int i = 0; i < count; i++) {
       loops.add(group.next());
-      doors.add(new Doors());
+      doors.add(new MuxPorts());
       dialers.add(new Dialer(transport, loops.get(i)));
     }
   }
@@ -47,7 +47,7 @@ public final class EventLoops {
   }
 
   /** Where trunks lead that end at loop {@code index}. */
-  public Doors doors(int index) {
+  public MuxPorts doors(int index) {
     return doors.get(index);
   }
 

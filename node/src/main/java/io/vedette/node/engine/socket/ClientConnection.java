@@ -9,7 +9,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
-import io.vedette.node.engine.Client;
+import io.vedette.node.engine.ClientInputQueue;
 import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.protocol.pages.PagedBytes;
@@ -18,11 +18,11 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyVisitor;
 import io.vedette.protocol.resp.RespLimits;
-import io.vedette.protocol.transport.Coalescing;
+import io.vedette.protocol.transport.RequestCoalescing;
 import io.vedette.protocol.transport.PagesBuf;
 import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.SocketNames;
-import io.vedette.protocol.transport.UntakenReplies;
+import io.vedette.protocol.transport.OutputBackpressure;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
@@ -36,7 +36,7 @@ import java.util.Optional;
  * shard's replies leave in one flush. Lives on the shard's event loop.
  *
  * <p>Memory is bounded by not reading: a client whose commands wait (because it is blocked, or does
- * not take its replies and there is no {@link UntakenReplies room} for more) is read only up to
+ * not take its replies and there is no {@link OutputBackpressure room} for more) is read only up to
  * {@link #MAX_PENDING_BYTES}.
  *
  * <p>A client may leave at any time, or close only its half: what it sent before is executed in any
@@ -46,13 +46,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** Unexecuted input at which reading from the client stops. */
   private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
-  private final PortCommons port;
+  private final PortContext port;
   private final ShardInbox shard;
-  private final UntakenReplies.Share untaken = UntakenReplies.ofProcess().share();
+  private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
   private Channel channel;
-  private Coalescing coalescing;
+  private RequestCoalescing coalescing;
   private long heardNs;
-  private Client client;
+  private ClientInputQueue client;
   private ShardMessage.Input input;
   private CommandBatch receiving;
 
@@ -73,7 +73,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** Whether the socket has become a trunk, which is not this client's to close. */
   private boolean isTrunk;
 
-  ClientConnection(PortCommons port, ShardInbox shard) {
+  ClientConnection(PortContext port, ShardInbox shard) {
     this.port = port;
     this.shard = shard;
   }
@@ -81,7 +81,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   @Override
   public void channelActive(ChannelHandlerContext context) {
     channel = context.channel();
-    coalescing = Coalescing.of(channel.eventLoop());
+    coalescing = RequestCoalescing.of(channel.eventLoop());
     Session session =
         new Session(
             SocketNames.newId(),
@@ -89,7 +89,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
             address(channel.localAddress()),
             System.currentTimeMillis(),
             this);
-    client = new Client(session, this::recycle);
+    client = new ClientInputQueue(session, this::recycle);
     input = new ShardMessage.Input(client);
     shard.tell(new ShardMessage.Connected(client));
   }

@@ -1,6 +1,6 @@
 package io.vedette.node.engine.socket;
 
-import io.vedette.node.figures.Traffic;
+import io.vedette.node.figures.NetworkStats;
 import io.vedette.protocol.resp.RespLimits;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +19,7 @@ public final class PortSettings {
   public BooleanSupplier passwordRequired = () -> false;
 
   /** Counts what the connections carry. */
-  public Traffic traffic = new Traffic();
+  public NetworkStats traffic = new NetworkStats();
 
   /** {@code tcp-keepalive} of connections that are accepted from now on; 0: none. */
   public int keepAliveSeconds = 300;

@@ -11,7 +11,7 @@ import io.vedette.protocol.transport.BindAddress;
 import io.vedette.protocol.transport.ReceiveBuffers;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.transport.trunk.Doors;
+import io.vedette.protocol.transport.trunk.MuxPorts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class ShardPort {
   private static final WriteBufferWaterMark REPLY_LIMITS =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
-  private final PortCommons commons;
+  private final PortContext commons;
   private final Transport transport;
   private final EventLoop loop;
   private final ShardInbox shard;
@@ -50,10 +50,10 @@ public final class ShardPort {
       PortSettings settings,
       Transport transport,
       EventLoop loop,
-      Doors doors,
+      MuxPorts doors,
       ShardInbox shard,
       int backlog) {
-    this.commons = new PortCommons(settings, doors);
+    this.commons = new PortContext(settings, doors);
     this.transport = transport;
     this.loop = loop;
     this.shard = shard;

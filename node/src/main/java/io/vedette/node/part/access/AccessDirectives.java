@@ -6,7 +6,7 @@ import io.vedette.protocol.config.ConfigException;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.login.AuthRateLimiter;
 import io.vedette.protocol.login.LoginDirectives;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public final class AccessDirectives {
   public static Users users(ConfigSet config) throws IOException {
     Users users = new Users();
     users.allChannelsByDefault(config.get(PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS);
-    new Authenticator(users, new GuessLimit()).password(config.get(LoginDirectives.REQUIREPASS));
+    new Authenticator(users, new AuthRateLimiter()).password(config.get(LoginDirectives.REQUIREPASS));
     for (List<String> line : config.get(USERS)) {
       List<String> rules = new ArrayList<>(line);
       String name = rules.removeFirst();

@@ -1,6 +1,6 @@
 package io.vedette.node.part.access;
 
-import io.vedette.protocol.login.AclAnswers;
+import io.vedette.protocol.login.AclReplies;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -12,9 +12,9 @@ public final class AclCommands {
   private AclCommands() {}
 
   /** Adds the handlers. */
-  public static void register(Commands commands, AclAnswers answers, Optional<UserStore> store) {
+  public static void register(Commands commands, AclReplies answers, Optional<UserStore> store) {
     List<String> ofFile = store.isPresent() ? List.of("load", "save") : List.of();
-    for (String name : AclAnswers.NAMES) {
+    for (String name : AclReplies.NAMES) {
       if (ofFile.contains(name)) {
         continue;
       }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * The disk's end of an append-only file, on a thread of its own: does the tasks in their order and
- * answers each. Files that no manifest lists any more are left to {@link UnlistedFilesActor}.
+ * answers each. Files that no manifest lists any more are left to {@link AofCleanupActor}.
  */
 public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> {
   /** What the disk is told. */
@@ -26,12 +26,12 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   public record Work(long chain, AofTask task, boolean awaited) implements Message {}
 
   private final AofFiles files;
-  private final Consumer<AofDone> shard;
+  private final Consumer<AofTaskResult> shard;
   private final DiskWait wait;
   private ActorRef<Path> unlisted;
 
   private AofActor(
-      ActorContext<Message> context, AofFiles files, Consumer<AofDone> shard, DiskWait wait) {
+      ActorContext<Message> context, AofFiles files, Consumer<AofTaskResult> shard, DiskWait wait) {
     super(context);
     this.files = files;
     this.shard = shard;
@@ -45,7 +45,7 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    * @param wait where the shard's thread waits for some of them
    */
   static Behavior<Message> create(
-      Path folder, String fileName, Consumer<AofDone> shard, DiskWait wait) {
+      Path folder, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {
     return Behaviors.setup(
         context -> new AofActor(context, new AofFiles(folder, fileName), shard, wait));
   }
@@ -70,7 +70,7 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
     if (unlisted == null) {
       unlisted =
           getContext()
-              .spawn(UnlistedFilesActor.create(), "unlisted-files", DispatcherSelector.blocking());
+              .spawn(AofCleanupActor.create(), "unlisted-files", DispatcherSelector.blocking());
     }
     unlisted.tell(path);
   }

@@ -18,7 +18,7 @@ public final class AofAdapter implements AofDisk {
   private final String fileName;
   private final ChildrenAdapter children;
   private final ScheduledExecutorService loop;
-  private final Consumer<AofDone> answers;
+  private final Consumer<AofTaskResult> answers;
   private final Runnable wake;
   private final DiskWait wait = new DiskWait();
   private ChildrenAdapter.Child<AofActor.Message> disk;
@@ -31,7 +31,7 @@ public final class AofAdapter implements AofDisk {
    * @param wake hears there that time has passed
    */
   AofAdapter(
-      Path folder, String fileName, ShardPorts ports, Consumer<AofDone> answers, Runnable wake) {
+      Path folder, String fileName, ShardPorts ports, Consumer<AofTaskResult> answers, Runnable wake) {
     this.folder = folder;
     this.fileName = fileName;
     this.children = ports.children();

@@ -6,14 +6,14 @@ import io.vedette.store.command.Execution;
 
 /** BGREWRITEAOF. */
 public final class AofCommands {
-  private final AppendOnly aof;
+  private final AppendOnlyFile aof;
 
-  private AofCommands(AppendOnly aof) {
+  private AofCommands(AppendOnlyFile aof) {
     this.aof = aof;
   }
 
   /** Adds the handler. */
-  public static void register(Commands commands, AppendOnly aof) {
+  public static void register(Commands commands, AppendOnlyFile aof) {
     commands.register("bgrewriteaof", new AofCommands(aof)::rewrite);
   }
 

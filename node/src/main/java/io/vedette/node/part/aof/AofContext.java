@@ -2,7 +2,7 @@ package io.vedette.node.part.aof;
 
 import io.vedette.protocol.aof.AofAnnotation;
 
-/** What {@link AppendOnly} asks of the copy that it belongs to. Shard's thread. */
+/** What {@link AppendOnlyFile} asks of the copy that it belongs to. Shard's thread. */
 public interface AofContext {
   /** The replication history at the log's present end. */
   AofAnnotation.History history();

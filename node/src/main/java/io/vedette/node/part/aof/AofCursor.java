@@ -17,7 +17,7 @@ final class AofCursor {
 
   private final ReplicationLog log;
   private final ArrayDeque<Long> boundaries = new ArrayDeque<>();
-  private final ArrayDeque<AofCut> cuts = new ArrayDeque<>(2);
+  private final ArrayDeque<AofRotationPoint> cuts = new ArrayDeque<>(2);
   private LogReader kept;
   private LogReader next;
   private long lastBoundary;
@@ -68,7 +68,7 @@ final class AofCursor {
   }
 
   /** Adds a cut at the log's end. */
-  void cut(AofCut cut) {
+  void cut(AofRotationPoint cut) {
     cuts.add(cut);
   }
 
@@ -78,15 +78,15 @@ final class AofCursor {
   }
 
   /** Takes the cut that stands at the next byte, or answers null. */
-  AofCut takeCut() {
-    AofCut cut = cuts.peek();
+  AofRotationPoint takeCut() {
+    AofRotationPoint cut = cuts.peek();
     return cut != null && cut.offset() == next.position() ? cuts.poll() : null;
   }
 
   /** Where the next block ends. */
   long blockEnd() {
     long from = next.position();
-    AofCut cut = cuts.peek();
+    AofRotationPoint cut = cuts.peek();
     long end = cut == null ? log.offset() : cut.offset();
     if (end - from <= AofBlock.MAX_BYTES) {
       return end;

@@ -1,9 +1,9 @@
 package io.vedette.node.part.aof;
 
-/** The disk, as {@link AppendOnly} uses it from the shard's thread; answers come back on it. */
+/** The disk, as {@link AppendOnlyFile} uses it from the shard's thread; answers come back on it. */
 public interface AofDisk {
   /**
-   * Has the disk do a task; {@link AppendOnly#done} follows.
+   * Has the disk do a task; {@link AppendOnlyFile#done} follows.
    *
    * @param chain to be repeated in the answer
    */
@@ -12,12 +12,12 @@ public interface AofDisk {
   /**
    * The same, and the shard's thread rests until the disk has done it, no longer than this.
    *
-   * @return whether it is done; {@link AppendOnly#done} follows in any case
+   * @return whether it is done; {@link AppendOnlyFile#done} follows in any case
    */
   boolean submitAndAwait(long chain, AofTask task, long maxNs);
 
   /**
-   * Has {@link AppendOnly#woken} called once after about this time; 0: when the commands that are
+   * Has {@link AppendOnlyFile#woken} called once after about this time; 0: when the commands that are
    * there already have been executed.
    */
   void wakeAfter(long delayNs);

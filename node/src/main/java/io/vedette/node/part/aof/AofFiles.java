@@ -25,7 +25,7 @@ final class AofFiles {
   private final String fileName;
   private final List<Path> unlisted = new ArrayList<>();
   private AofManifest inForce = AofManifest.empty();
-  private IncrementFile open;
+  private IncrAofFile open;
   private boolean seen;
 
   AofFiles(Path folder, String fileName) {
@@ -34,7 +34,7 @@ final class AofFiles {
   }
 
   /** Does a task; never throws, whatever disk and memory do. */
-  AofDone run(long chain, AofTask task) {
+  AofTaskResult run(long chain, AofTask task) {
     String failure = null;
     boolean syncFailed = false;
     try {
@@ -60,7 +60,7 @@ final class AofFiles {
     AofManifest found = task instanceof AofTask.Prepare ? inForce : null;
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null ? 0 : open.takeSyncNs();
-    return new AofDone(chain, task, failure, syncFailed, syncNs, fileBytes, found);
+    return new AofTaskResult(chain, task, failure, syncFailed, syncNs, fileBytes, found);
   }
 
   private static String reason(IOException e) {
@@ -93,7 +93,7 @@ final class AofFiles {
       open.complete();
     }
     Path path = folder.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    IncrementFile next = IncrementFile.create(path, task.head());
+    IncrAofFile next = IncrAofFile.create(path, task.head());
     try {
       DurableFile.syncFolder(folder);
       if (task.listed()) {
@@ -114,7 +114,7 @@ final class AofFiles {
     inForce = task.manifest();
     sweep();
     Path path = folder.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    open = IncrementFile.reopen(path, task.validBytes(), task.offset());
+    open = IncrAofFile.reopen(path, task.validBytes(), task.offset());
     open.sync();
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.node.part.aof;
 
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 
 /** What INFO says of the append-only file, in Redis's words and a few of our own. */
 public final class AofInfo {
@@ -30,7 +30,7 @@ public final class AofInfo {
    *
    * @param nowNs monotonic nanoseconds
    */
-  public static void tell(Figures out, AppendOnly aof, long nowNs) {
+  public static void tell(StatsSink out, AppendOnlyFile aof, long nowNs) {
     AofRewrite rewrite = aof.rewrite();
     boolean enabled = aof.isEnabled();
     boolean rewriting = rewrite.isShown();

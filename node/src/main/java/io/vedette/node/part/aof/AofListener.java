@@ -1,8 +1,8 @@
 package io.vedette.node.part.aof;
 
-/** Who is told of what becomes of an {@link AppendOnly}. Called on the shard's thread. */
+/** Who is told of what becomes of an {@link AppendOnlyFile}. Called on the shard's thread. */
 public interface AofListener {
-  /** Everything up to the offset is durable: {@link AppendOnly#durableOffset} has grown. */
+  /** Everything up to the offset is durable: {@link AppendOnlyFile#durableOffset} has grown. */
   void durable(long offset);
 
   /** What was not durable yet may be lost: nobody may hear of it. */

@@ -6,7 +6,7 @@ import io.vedette.protocol.pages.PagedBytes;
 import java.util.List;
 
 /**
- * What the disk is told to do, one task at a time; each is answered by one {@link AofDone}.
+ * What the disk is told to do, one task at a time; each is answered by one {@link AofTaskResult}.
  * Immutable apart from the arrays, which nobody changes until the answer is there.
  */
 public sealed interface AofTask {

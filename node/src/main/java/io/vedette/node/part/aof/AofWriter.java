@@ -14,8 +14,8 @@ final class AofWriter {
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
-  private final AofFaults faults;
-  private final AofPacing pacing = new AofPacing();
+  private final AofErrorState faults;
+  private final FsyncScheduler pacing = new FsyncScheduler();
   private final AofCursor cursor;
 
   /** A write that failed and will be repeated. */
@@ -32,7 +32,7 @@ final class AofWriter {
   private long fsyncs;
   private long fsyncNs;
 
-  AofWriter(AofSettings settings, ReplicationLog log, AofContext context, AofFaults faults) {
+  AofWriter(AofSettings settings, ReplicationLog log, AofContext context, AofErrorState faults) {
     this.settings = settings;
     this.log = log;
     this.context = context;
@@ -76,7 +76,7 @@ final class AofWriter {
     return true;
   }
 
-  void cut(AofCut cut) {
+  void cut(AofRotationPoint cut) {
     cursor.cut(cut);
   }
 
@@ -86,9 +86,9 @@ final class AofWriter {
   }
 
   /** The cut that has been reached and is for others to act on, or null. */
-  AofCut takeCut() {
-    for (AofCut cut = cursor.takeCut(); cut != null; cut = cursor.takeCut()) {
-      if (cut instanceof AofCut.NewHistory changed) {
+  AofRotationPoint takeCut() {
+    for (AofRotationPoint cut = cursor.takeCut(); cut != null; cut = cursor.takeCut()) {
+      if (cut instanceof AofRotationPoint.NewHistory changed) {
         newHistory = changed.history();
       } else {
         // The head of a file says its history, and a file that ends needs no other.
@@ -113,9 +113,9 @@ final class AofWriter {
     if (failed != null) {
       return faults.mayRetry(nowNs) ? failed : null;
     }
-    AofPacing.Step step = pacing.next(settings.policy, timed, nowNs);
+    FsyncScheduler.Step step = pacing.next(settings.policy, timed, nowNs);
     boolean urged = newHistory != null || cursor.hasCuts() && pacing.untakenBytes() > 0;
-    if (step == AofPacing.Step.WRITE || urged) {
+    if (step == FsyncScheduler.Step.WRITE || urged) {
       long end = cursor.blockEnd();
       boolean sync = pacing.syncsWith(end, settings.policy, timed, nowNs);
       AofTask.Write write = new AofTask.Write(newHistory, timestamp(), cursor.take(end), end, sync);
@@ -123,7 +123,7 @@ final class AofWriter {
       pacing.taking(end, sync, nowNs);
       return write;
     }
-    if (step == AofPacing.Step.SYNC) {
+    if (step == FsyncScheduler.Step.SYNC) {
       pacing.syncBegins();
       return new AofTask.Sync(pacing.writtenOffset());
     }
@@ -197,7 +197,7 @@ final class AofWriter {
     return fsyncNs / 1000;
   }
 
-  AofPacing pacing() {
+  FsyncScheduler pacing() {
     return pacing;
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.node.part.aof;
 
-import io.vedette.protocol.transport.Affinity;
+import io.vedette.protocol.transport.CpuAffinity;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  * later.
  */
 final class DiskWait {
-  private volatile Affinity disk;
+  private volatile CpuAffinity disk;
   private volatile Thread waiting;
   private volatile long answered;
   private long asked;
@@ -50,7 +50,7 @@ final class DiskWait {
     answered = answered + 1;
     LockSupport.unpark(waiting);
     if (disk == null) {
-      disk = Affinity.ofCurrentThread();
+      disk = CpuAffinity.ofCurrentThread();
     }
   }
 }

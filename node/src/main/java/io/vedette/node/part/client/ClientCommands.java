@@ -1,15 +1,15 @@
 package io.vedette.node.part.client;
 
 import io.vedette.protocol.access.Users;
-import io.vedette.protocol.login.ClientAnswers;
+import io.vedette.protocol.login.ClientReplies;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
-import io.vedette.store.command.Interruption;
+import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ReplyMode;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.util.Collection;
 
@@ -19,8 +19,8 @@ public final class ClientCommands {
 
   /** Adds the handlers. */
   public static void register(Commands commands, Users users) {
-    ClientAnswers answers = new ClientAnswers(users);
-    for (String name : ClientAnswers.NAMES) {
+    ClientReplies answers = new ClientReplies(users);
+    for (String name : ClientReplies.NAMES) {
       commands.register(
           "client|" + name,
           x -> answers.answer(x.request(), x.session(), new Connections(x.server()), x.nowMs()));
@@ -32,7 +32,7 @@ public final class ClientCommands {
         .register("client|help", HelpText.handler(HELP));
   }
 
-  private record Connections(Server server) implements ClientAnswers.Port {
+  private record Connections(ServerContext server) implements ClientReplies.Port {
     @Override
     public Collection<Session> clients() {
       return server.sessions();
@@ -78,13 +78,13 @@ public final class ClientCommands {
     if (x.argumentCount() > 4) {
       throw CommandError.subcommandSyntax(x);
     }
-    boolean error = x.argumentCount() == 4 && x.is(3, Interruption.ERROR);
-    if (x.argumentCount() == 4 && !error && !x.is(3, Interruption.TIMEOUT)) {
+    boolean error = x.argumentCount() == 4 && x.is(3, ClientUnblocker.ERROR);
+    if (x.argumentCount() == 4 && !error && !x.is(3, ClientUnblocker.TIMEOUT)) {
       throw new CommandError("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     }
     long id = x.integer(2);
     for (Session session : x.server().sessions()) {
-      Interruption waiting = session.interruption();
+      ClientUnblocker waiting = session.interruption();
       if (session.id() == id && waiting != null) {
         waiting.end(error);
         x.reply().integer(1);

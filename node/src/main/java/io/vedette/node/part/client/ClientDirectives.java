@@ -4,7 +4,7 @@ import io.vedette.node.engine.OutputLimits;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.login.LoginDirectives;
 import io.vedette.protocol.resp.RespLimits;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import java.util.List;
 
 /** The directives about clients, with Redis's names and, mostly, defaults. */
@@ -52,6 +52,6 @@ public final class ClientDirectives {
         OUTPUT_LIMITS,
         QUERY_BUFFER_LIMIT,
         PROTO_MAX_BULK_LEN,
-        Processors.SERVER_CPULIST);
+        CpuList.SERVER_CPULIST);
   }
 }

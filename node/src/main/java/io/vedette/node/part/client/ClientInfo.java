@@ -1,8 +1,8 @@
 package io.vedette.node.part.client;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.blocking.BlockedClients;
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import java.util.Collection;
@@ -23,7 +23,7 @@ final class ClientInfo {
 
   private ClientInfo() {}
 
-  static void tell(Figures out, Copy copy, BlockedClients blocked) {
+  static void tell(StatsSink out, ShardCopyContext copy, BlockedClients blocked) {
     Collection<Session> sessions = copy.server().sessions();
     long waiting =
         sessions.stream().filter(session -> session.isBlocked() || session.isPostponed()).count();

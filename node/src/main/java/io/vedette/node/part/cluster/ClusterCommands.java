@@ -1,9 +1,9 @@
 package io.vedette.node.part.cluster;
 
-import io.vedette.node.engine.Copy;
-import io.vedette.node.part.control.CopyControl;
-import io.vedette.node.part.control.Membership;
-import io.vedette.node.part.slots.MovingSlots;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.part.control.CopyRoleController;
+import io.vedette.node.part.control.CopyMembership;
+import io.vedette.node.part.slots.SlotMigrationState;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
@@ -22,28 +22,28 @@ import java.util.Map;
 
 /** CLUSTER and its subcommands, CLUSTERSCAN, READONLY, READWRITE, ASKING. */
 final class ClusterCommands {
-  private final Copy copy;
-  private final CopyControl control;
-  private final Membership membership;
-  private final MovingSlots slots;
-  private final Surroundings surroundings;
-  private final KeysOfSlots keys;
+  private final ShardCopyContext copy;
+  private final CopyRoleController control;
+  private final CopyMembership membership;
+  private final SlotMigrationState slots;
+  private final ClusterContext surroundings;
+  private final SlotKeyQueries keys;
 
   /** Of the newest topology that somebody has asked about; null before. */
   private ClusterMap map;
 
   ClusterCommands(
-      Copy copy,
-      Membership membership,
-      MovingSlots slots,
-      CopyControl control,
-      Surroundings surroundings) {
+      ShardCopyContext copy,
+      CopyMembership membership,
+      SlotMigrationState slots,
+      CopyRoleController control,
+      ClusterContext surroundings) {
     this.copy = copy;
     this.control = control;
     this.membership = membership;
     this.slots = slots;
     this.surroundings = surroundings;
-    this.keys = new KeysOfSlots(copy);
+    this.keys = new SlotKeyQueries(copy);
   }
 
   /** What each command does. */
@@ -98,7 +98,7 @@ final class ClusterCommands {
   }
 
   private String state() {
-    return ClusterState.text(known(), surroundings, control, copy.clock());
+    return ClusterInfo.text(known(), surroundings, control, copy.clock());
   }
 
   private String ownId() {

@@ -1,6 +1,6 @@
 package io.vedette.node.part.cluster;
 
-import io.vedette.node.part.slots.MovingSlots;
+import io.vedette.node.part.slots.SlotMigrationState;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
@@ -18,10 +18,10 @@ final class SlotStats {
   private static final String LIMIT =
       "ERR Limit has to lie in between 1 and 16384 (maximum number of slots).";
 
-  private final MovingSlots slots;
-  private final KeysOfSlots keys;
+  private final SlotMigrationState slots;
+  private final SlotKeyQueries keys;
 
-  SlotStats(MovingSlots slots, KeysOfSlots keys) {
+  SlotStats(SlotMigrationState slots, SlotKeyQueries keys) {
     this.slots = slots;
     this.keys = keys;
   }

@@ -26,7 +26,7 @@ public final class ConfirmDirectives {
       Directive.number("confirm-timeout-ms", 1_000, 1, 3_600_000);
 
   /** What to do where it cannot be had for longer than that. */
-  static final Directive<Fallback> FALLBACK = Directive.choice("confirm-fallback", Fallback.NEVER);
+  static final Directive<FallbackPolicy> FALLBACK = Directive.choice("confirm-fallback", FallbackPolicy.NEVER);
 
   private ConfirmDirectives() {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * What a copy's role asks of its replication, and what it reports of it. The other end of {@link
- * CopyControl}; shard's thread only.
+ * CopyRoleController}; shard's thread only.
  */
 public interface CopyReplication {
   /** Stops following whoever it was, keeps the data, and starts a new history in this epoch. */

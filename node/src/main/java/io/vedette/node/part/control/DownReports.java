@@ -1,7 +1,7 @@
 package io.vedette.node.part.control;
 
 import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.Opinion;
+import io.vedette.protocol.message.DownVote;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ public final class DownReports {
   /** What a sentinel said holds for so long: it may have gone. */
   static final long VALID_MS = 5_000;
 
-  private record Report(List<Opinion> down, long atMs) {}
+  private record Report(List<DownVote> down, long atMs) {}
 
   private final Map<Endpoint, Report> bySentinel = new HashMap<>();
 

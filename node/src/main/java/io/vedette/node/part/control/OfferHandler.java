@@ -1,8 +1,8 @@
 package io.vedette.node.part.control;
 
-import io.vedette.node.engine.ProxiedWaits;
+import io.vedette.node.engine.ProxiedBlockedClients;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.blocking.Offers;
+import io.vedette.node.engine.blocking.ElementOffers;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
@@ -20,10 +20,10 @@ final class OfferHandler {
   private static final int TYPE = 3;
   private static final int FIRST_KEY = 4;
 
-  private final ProxiedWaits waits;
+  private final ProxiedBlockedClients waits;
   private final ShardClock clock;
 
-  OfferHandler(ProxiedWaits waits, ShardClock clock) {
+  OfferHandler(ProxiedBlockedClients waits, ShardClock clock) {
     this.waits = waits;
     this.clock = clock;
   }
@@ -59,7 +59,7 @@ final class OfferHandler {
    *     Redis, nobody who waits already is disturbed by that
    */
   private int firstWithElements(Execution x, ValueType type, boolean isFirst, Session connection) {
-    Offers offers = waits.offers();
+    ElementOffers offers = waits.offers();
     if (offers.isSilent(connection)) {
       return 0;
     }

@@ -1,9 +1,9 @@
 package io.vedette.node.part.control;
 
-import io.vedette.node.engine.ProxiedWaits;
+import io.vedette.node.engine.ProxiedBlockedClients;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.part.replication.CopyWait;
-import io.vedette.node.part.replication.DurableWaits;
+import io.vedette.node.part.replication.WaitRequest;
+import io.vedette.node.part.replication.WaitAofTracker;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.message.CopyRole;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -11,7 +11,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Interruption;
+import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import java.util.Optional;
@@ -20,11 +20,11 @@ import java.util.Optional;
  * The commands by which a proxy binds its connection to a master and waits for replicas and disks.
  */
 public final class ProxyHandlers {
-  private final CopyControl control;
+  private final CopyRoleController control;
   private final Replication replication;
   private final ShardClock clock;
 
-  private ProxyHandlers(CopyControl control, Replication replication, ShardClock clock) {
+  private ProxyHandlers(CopyRoleController control, Replication replication, ShardClock clock) {
     this.control = control;
     this.replication = replication;
     this.clock = clock;
@@ -33,9 +33,9 @@ public final class ProxyHandlers {
   /** Adds the commands to a copy that sentinels control. */
   public static void register(
       Commands commands,
-      CopyControl control,
+      CopyRoleController control,
       Replication replication,
-      ProxiedWaits waits,
+      ProxiedBlockedClients waits,
       ShardClock clock) {
     ProxyHandlers handlers = new ProxyHandlers(control, replication, clock);
     commands.register("vedette|proxy", handlers::shakeHands);
@@ -92,14 +92,14 @@ public final class ProxyHandlers {
     x.reply().ok();
   }
 
-  private void endWait(Execution x, ProxiedWaits waits) {
+  private void endWait(Execution x, ProxiedBlockedClients waits) {
     long id = x.integer(2);
     waits.offers().end(x.session(), id);
     if (x.argumentCount() > 3) {
       x.reply().ok();
-      Interruption waiting = waits.interruption(x.session(), id);
+      ClientUnblocker waiting = waits.interruption(x.session(), id);
       if (waiting != null) {
-        waiting.end(x.is(3, Interruption.ERROR));
+        waiting.end(x.is(3, ClientUnblocker.ERROR));
       }
       return;
     }
@@ -142,9 +142,9 @@ public final class ProxyHandlers {
     if (local < 0 || local > 1 || replicas > Integer.MAX_VALUE || timeoutMs < 0) {
       throw CommandError.NOT_AN_INTEGER;
     }
-    DurableWaits waits = replication.durableWaits();
+    WaitAofTracker waits = replication.durableWaits();
     if (local > 0 && !waits.hasFile()) {
-      throw new CommandError(DurableWaits.NO_FILE);
+      throw new CommandError(WaitAofTracker.NO_FILE);
     }
     ProxyWait wait = new ProxyWait(x.session(), id, true);
     waits.await(
@@ -154,7 +154,7 @@ public final class ProxyHandlers {
   }
 
   /** Answers by a push frame, which must follow the command's own reply. */
-  private static final class ProxyWait implements CopyWait {
+  private static final class ProxyWait implements WaitRequest {
     private final Session session;
     private final long id;
     private final boolean both;
@@ -203,7 +203,7 @@ public final class ProxyHandlers {
 
     @Override
     public void failed(String error) {
-      if (error.equals(DurableWaits.NO_FILE)) {
+      if (error.equals(WaitAofTracker.NO_FILE)) {
         head();
         push.error(error);
         send();

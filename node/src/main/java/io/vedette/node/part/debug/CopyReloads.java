@@ -1,16 +1,16 @@
 package io.vedette.node.part.debug;
 
-import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.CopyPlace;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.WriteStream;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.node.part.recovery.CopyRecovery;
 import io.vedette.node.part.recovery.DataFiles;
 import io.vedette.node.part.recovery.LoadRequest;
-import io.vedette.node.part.snapshot.Saves;
+import io.vedette.node.part.snapshot.RdbSaver;
 import io.vedette.protocol.config.ConfigSet;
-import io.vedette.store.keyspace.Adoption;
+import io.vedette.store.keyspace.LoadMergePolicy;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
 final class CopyReloads implements DebugCommands.Reloads {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  private final Copy copy;
-  private final CopyPlace place;
-  private final Saves saves;
+  private final ShardCopyContext copy;
+  private final CopyDescriptor place;
+  private final RdbSaver saves;
   private final Durability disk;
   private final Reload reload;
   private final WriteStream stream;
   private final ConfigSet config;
 
   CopyReloads(
-      Copy copy, Reload reload, CopyPlace place, WriteStream stream, Saves saves, Durability disk) {
+      ShardCopyContext copy, Reload reload, CopyDescriptor place, WriteStream stream, RdbSaver saves, Durability disk) {
     this.copy = copy;
     this.place = place;
     this.saves = saves;
@@ -51,7 +51,7 @@ final class CopyReloads implements DebugCommands.Reloads {
     return null;
   }
 
-  private Reload.Copy into(Adoption how) {
+  private Reload.Copy into(LoadMergePolicy how) {
     return new Reload.Copy(
         stream::offset,
         copy.clock()::wallMs,
@@ -60,16 +60,16 @@ final class CopyReloads implements DebugCommands.Reloads {
   }
 
   @Override
-  public void snapshot(boolean save, Adoption how, Consumer<Optional<String>> done) {
+  public void snapshot(boolean save, LoadMergePolicy how, Consumer<Optional<String>> done) {
     reload.fromSnapshot(save, into(how), () -> request(DataFiles.snapshot(rdb())), done);
   }
 
   @Override
   public void appendOnly(Consumer<Optional<String>> done) {
     // Its folder stays what it was at the start.
-    Optional<AofPlace> files = CopyRecovery.aof(place.folder(), config).map(AofPlace::inUse);
+    Optional<AofLocation> files = CopyRecovery.aof(place.folder(), config).map(AofLocation::inUse);
     reload.fromAppendOnly(
-        into(Adoption.INSTEAD), () -> request(new DataFiles(rdb(), files, false)), done);
+        into(LoadMergePolicy.INSTEAD), () -> request(new DataFiles(rdb(), files, false)), done);
   }
 
   private Path rdb() {

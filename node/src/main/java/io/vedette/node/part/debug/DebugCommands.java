@@ -5,9 +5,9 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.Adoption;
+import io.vedette.store.keyspace.LoadMergePolicy;
 import io.vedette.store.keyspace.ValueViews;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -38,7 +38,7 @@ public final class DebugCommands {
      * @param how what becomes of the data that are there
      * @param done gets the reason if it failed
      */
-    void snapshot(boolean save, Adoption how, Consumer<Optional<String>> done);
+    void snapshot(boolean save, LoadMergePolicy how, Consumer<Optional<String>> done);
 
     /**
      * From the append-only file.
@@ -166,20 +166,20 @@ public final class DebugCommands {
             "ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
       }
     }
-    Adoption how = flushes ? Adoption.INSTEAD : merges ? Adoption.OVER : Adoption.BESIDE;
-    Server server = waiting(x, false);
+    LoadMergePolicy how = flushes ? LoadMergePolicy.INSTEAD : merges ? LoadMergePolicy.OVER : LoadMergePolicy.BESIDE;
+    ServerContext server = waiting(x, false);
     Session session = x.session();
     reloads.snapshot(
         saves, how, failure -> server.unblock(session, failure.isEmpty() ? OK : NOT_LOADED));
   }
 
   private void loadAof(Execution x) {
-    Server server = waiting(x, true);
+    ServerContext server = waiting(x, true);
     Session session = x.session();
     reloads.appendOnly(failure -> server.unblock(session, failure.isEmpty() ? OK : AOF_NOT_LOADED));
   }
 
-  private Server waiting(Execution x, boolean appendOnly) {
+  private ServerContext waiting(Execution x, boolean appendOnly) {
     String refusal =
         x.mayBlock()
             ? reloads.refusal(appendOnly)

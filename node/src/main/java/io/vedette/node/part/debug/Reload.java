@@ -1,10 +1,10 @@
 package io.vedette.node.part.debug;
 
 import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.part.recovery.LoadRequest;
-import io.vedette.node.part.recovery.Loading;
-import io.vedette.node.part.snapshot.Saves;
+import io.vedette.node.part.recovery.LoadingState;
+import io.vedette.node.part.snapshot.RdbSaver;
 import io.vedette.store.keyspace.Keyspace;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * <p>Expired keys are loaded as well: only their later deletion is one that replicas hear of.
  */
-public final class Reload implements Loading.Listener {
+public final class Reload implements LoadingState.Listener {
   /**
    * What a reload must know of the copy.
    *
@@ -27,8 +27,8 @@ public final class Reload implements Loading.Listener {
   public record Copy(
       LongSupplier offset, LongSupplier wallMs, Predicate<Keyspace> adopt, Consumer<String> log) {}
 
-  private final Loading loading;
-  private final Saves saves;
+  private final LoadingState loading;
+  private final RdbSaver saves;
   private final Durability disk;
   private Copy copy;
   private Supplier<LoadRequest> request;
@@ -37,7 +37,7 @@ public final class Reload implements Loading.Listener {
   /** The append-only file must be durable up to here first; -1 if nothing is waited for. */
   private long awaitedOffset = -1;
 
-  public Reload(Loading loading, Saves saves, Durability disk) {
+  public Reload(LoadingState loading, RdbSaver saves, Durability disk) {
     this.loading = loading;
     this.saves = saves;
     this.disk = disk;
@@ -102,7 +102,7 @@ public final class Reload implements Loading.Listener {
   }
 
   @Override
-  public void loaded(Recovered recovered) {
+  public void loaded(RecoveredState recovered) {
     if (!copy.adopt.test(recovered.keyspace())) {
       failed("a key or function library already exists");
       return;

@@ -53,7 +53,7 @@ public final class DrillCommand {
   public static void register(
       Commands commands, boolean isEnabled, Users users, BooleanSupplier usesDisk) {
     commands.register(
-        "vedette|drill", new DrillCommand(isEnabled, users, usesDisk, new OwnFaults())::run);
+        "vedette|drill", new DrillCommand(isEnabled, users, usesDisk, new ProcessFaults())::run);
   }
 
   void run(Execution x) {

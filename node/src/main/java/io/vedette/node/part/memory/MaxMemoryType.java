@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param room of the heap
  */
-record MaxMemoryType(HeapRoom room) implements DirectiveType<Long> {
+record MaxMemoryType(HeapCapacity room) implements DirectiveType<Long> {
   private static final Directive<Long> BYTES = Directive.memory("maxmemory", 0, 0, Long.MAX_VALUE);
 
   @Override

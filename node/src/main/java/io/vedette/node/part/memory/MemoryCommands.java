@@ -1,6 +1,6 @@
 package io.vedette.node.part.memory;
 
-import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.figures.ProcessInfo;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -32,16 +32,16 @@ public final class MemoryCommands {
   private static final int FIRST_OPTION = 3;
   private static final int FIELDS = 27;
 
-  private final ProcessFacts process;
-  private final Supplier<MemoryFigures> figures;
+  private final ProcessInfo process;
+  private final Supplier<MemoryStats> figures;
 
-  private MemoryCommands(ProcessFacts process, Supplier<MemoryFigures> figures) {
+  private MemoryCommands(ProcessInfo process, Supplier<MemoryStats> figures) {
     this.process = process;
     this.figures = figures;
   }
 
   /** Adds the handlers. */
-  static void register(Commands commands, ProcessFacts process, Supplier<MemoryFigures> figures) {
+  static void register(Commands commands, ProcessInfo process, Supplier<MemoryStats> figures) {
     MemoryCommands own = new MemoryCommands(process, figures);
     commands
         .register("memory|usage", MemoryCommands::usage)
@@ -73,7 +73,7 @@ public final class MemoryCommands {
   }
 
   private void stats(Execution x) {
-    MemoryFigures now = figures.get();
+    MemoryStats now = figures.get();
     ReplyBuffer out = x.reply();
     List<Database> databases = x.keyspace().nonEmpty();
     out.map(FIELDS + databases.size());
@@ -101,19 +101,19 @@ public final class MemoryCommands {
     long net = Math.max(0, total - now.startup());
     field(out, "keys.bytes-per-key", now.keys() == 0 ? 0 : now.dataset() / now.keys());
     field(out, "dataset.bytes", now.dataset());
-    field(out, "dataset.percentage", 100 * MemoryFigures.ratio(now.dataset(), net));
-    field(out, "peak.percentage", 100 * MemoryFigures.ratio(total, now.peak()));
+    field(out, "dataset.percentage", 100 * MemoryStats.ratio(now.dataset(), net));
+    field(out, "peak.percentage", 100 * MemoryStats.ratio(total, now.peak()));
     field(out, "allocator.allocated", total);
     field(out, "allocator.active", now.committed());
     field(out, "allocator.resident", now.committed());
-    field(out, "allocator-fragmentation.ratio", MemoryFigures.ratio(now.committed(), total));
+    field(out, "allocator-fragmentation.ratio", MemoryStats.ratio(now.committed(), total));
     field(out, "allocator-fragmentation.bytes", now.committed() - total);
     // What the heap has taken from the system counts as resident.
     field(out, "allocator-rss.ratio", 1.0);
     field(out, "allocator-rss.bytes", 0);
-    field(out, "rss-overhead.ratio", MemoryFigures.ratio(now.resident(), now.committed()));
+    field(out, "rss-overhead.ratio", MemoryStats.ratio(now.resident(), now.committed()));
     field(out, "rss-overhead.bytes", now.resident() - now.committed());
-    field(out, "fragmentation", MemoryFigures.ratio(now.resident(), total));
+    field(out, "fragmentation", MemoryStats.ratio(now.resident(), total));
     field(out, "fragmentation.bytes", now.resident() - total);
   }
 

@@ -21,7 +21,7 @@ final class MemoryDoctor {
 
   private MemoryDoctor() {}
 
-  static String report(MemoryFigures now) {
+  static String report(MemoryStats now) {
     List<String> found = findings(now);
     if (!found.isEmpty()) {
       return String.join("\n", found) + "\n";
@@ -37,7 +37,7 @@ final class MemoryDoctor {
             + " of heap in use.\n";
   }
 
-  private static List<String> findings(MemoryFigures now) {
+  private static List<String> findings(MemoryStats now) {
     List<String> found = new ArrayList<>();
     if (now.used() > FULL * now.limit()) {
       found.add(
@@ -80,6 +80,6 @@ final class MemoryDoctor {
   }
 
   private static String percent(long part, long whole) {
-    return String.format(Locale.ROOT, "%.0f %%", 100 * MemoryFigures.ratio(part, whole));
+    return String.format(Locale.ROOT, "%.0f %%", 100 * MemoryStats.ratio(part, whole));
   }
 }

@@ -1,12 +1,12 @@
 package io.vedette.node.part.memory;
 
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.node.figures.InfoText;
-import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.figures.ProcessInfo;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceStats;
 
-/** INFO's section Memory: {@link MemoryFigures} under Redis's names. */
+/** INFO's section Memory: {@link MemoryStats} under Redis's names. */
 public final class MemoryInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =
@@ -39,7 +39,7 @@ public final class MemoryInfo {
   private MemoryInfo() {}
 
   static void tell(
-      Figures out, MemoryFigures now, MemoryLimit memory, Keyspace keyspace, ProcessFacts process) {
+      StatsSink out, MemoryStats now, MemoryLimit memory, Keyspace keyspace, ProcessInfo process) {
     long used = memory.usedBytes();
     out.size("used_memory", used)
         .size("used_memory_rss", now.resident())
@@ -69,16 +69,16 @@ public final class MemoryInfo {
             keyspace.scripts().sourceBytes() + keyspace.libraries().sourceBytes())
         .size("maxmemory", memory.limitBytes())
         .text("maxmemory_policy", memory.policy())
-        .measure("allocator_frag_ratio", MemoryFigures.ratio(now.committed(), now.used()), 2)
+        .measure("allocator_frag_ratio", MemoryStats.ratio(now.committed(), now.used()), 2)
         .count("allocator_frag_bytes", now.committed() - now.used())
         // What the heap has taken from the system counts as resident.
         .measure("allocator_rss_ratio", 1, 2)
         .count("allocator_rss_bytes", 0)
-        .measure("rss_overhead_ratio", MemoryFigures.ratio(now.resident(), now.committed()), 2)
+        .measure("rss_overhead_ratio", MemoryStats.ratio(now.resident(), now.committed()), 2)
         .count("rss_overhead_bytes", now.resident() - now.committed())
         // To what is allocated, as MEMORY STATS has it: data alone would say nothing of the
         // process.
-        .measure("mem_fragmentation_ratio", MemoryFigures.ratio(now.resident(), now.used()), 2)
+        .measure("mem_fragmentation_ratio", MemoryStats.ratio(now.resident(), now.used()), 2)
         .count("mem_fragmentation_bytes", now.resident() - now.used())
         .count("mem_not_counted_for_evict", 0)
         .count("mem_replication_backlog", now.backlog())
@@ -94,7 +94,7 @@ public final class MemoryInfo {
   }
 
   /** Keys that ran out or had to go, and those that were found, for the section Stats. */
-  static void tellKeys(Figures out, KeyspaceStats keys, long expiryMs, MemoryLimit memory) {
+  static void tellKeys(StatsSink out, KeyspaceStats keys, long expiryMs, MemoryLimit memory) {
     out.count("expired_keys", keys.expiredKeys())
         .measure("expired_stale_perc", keys.stalePercent(), 2)
         .count("expired_time_cap_reached_count", keys.expiryTimeouts())
@@ -108,6 +108,6 @@ public final class MemoryInfo {
   }
 
   private static String percent(long part, long whole) {
-    return InfoText.decimal(100 * MemoryFigures.ratio(part, whole), 2) + "%";
+    return InfoText.decimal(100 * MemoryStats.ratio(part, whole), 2) + "%";
   }
 }

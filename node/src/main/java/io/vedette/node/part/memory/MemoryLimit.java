@@ -1,9 +1,9 @@
 package io.vedette.node.part.memory;
 
 import io.vedette.node.engine.Clients;
-import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.HalfDoneError;
-import io.vedette.node.engine.Room;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.PartialWriteError;
+import io.vedette.node.engine.Evictor;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  * many as fit in the time that the tenacity gives, and the rest between the commands that follow.
  * Shard's thread only.
  */
-public final class MemoryLimit implements Room {
+public final class MemoryLimit implements Evictor {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
@@ -68,7 +68,7 @@ public final class MemoryLimit implements Room {
   private long overSinceMs;
   private long totalOverMs;
 
-  MemoryLimit(MemorySettings settings, MemoryShare share, Copy copy, WriteStream stream) {
+  MemoryLimit(MemorySettings settings, MemoryShare share, ShardCopyContext copy, WriteStream stream) {
     this.settings = settings;
     this.share = share;
     this.keyspace = copy.keyspace();
@@ -198,7 +198,7 @@ public final class MemoryLimit implements Room {
       deletion.bulk(bytes, offset, length);
       stream.append(database, deletion.bytes(), 0, deletion.size());
     } catch (RuntimeException | VirtualMachineError e) {
-      throw HalfDoneError.of("the deletion of an evicted key", e);
+      throw PartialWriteError.of("the deletion of an evicted key", e);
     }
     events.tell(EventClass.EVICTED, "evicted", database, bytes, offset, length);
   }

@@ -12,10 +12,10 @@ public final class LatencyMonitor {
   private static final int GRAPH_ROWS = 4;
   private static final String GRAPH_MARKS = "_o#";
 
-  private final ObserveSettings settings;
+  private final DiagnosticsSettings settings;
   private final Map<String, LatencySeries> byEvent = new TreeMap<>();
 
-  LatencyMonitor(ObserveSettings settings) {
+  LatencyMonitor(DiagnosticsSettings settings) {
     this.settings = settings;
   }
 

@@ -1,8 +1,8 @@
 package io.vedette.node.part.observe;
 
-import io.vedette.node.figures.CommandUse;
+import io.vedette.node.figures.CommandStats;
 import io.vedette.node.figures.CopyStats;
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 
@@ -26,7 +26,7 @@ final class StatsInfo {
 
   private StatsInfo() {}
 
-  static void connections(Figures out, CopyStats stats) {
+  static void connections(StatsSink out, CopyStats stats) {
     out.count("total_connections_received", stats.connections())
         .count("total_commands_processed", stats.commands())
         .count("instantaneous_ops_per_sec", stats.commandsPerSecond());
@@ -35,13 +35,13 @@ final class StatsInfo {
     out.count("rejected_connections", stats.rejectedConnections());
   }
 
-  static void commands(Figures out, CopyStats stats, CommandTable table) {
+  static void commands(StatsSink out, CopyStats stats, CommandTable table) {
     for (int id = 0; id < table.size(); id++) {
       CommandSpec spec = table.byId(id);
       long calls = stats.calls(spec);
       if (calls > 0 || stats.rejected(spec) > 0) {
         out.command(
-            new CommandUse(
+            new CommandStats(
                 spec, calls, stats.nanos(spec), stats.rejected(spec), stats.failed(spec)));
       }
     }

@@ -1,6 +1,6 @@
 package io.vedette.node.part.pubsub;
 
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -8,7 +8,7 @@ import io.vedette.store.channel.PubSubFrames;
 import io.vedette.store.channel.SubscriberIndex;
 import io.vedette.store.channel.Subscriptions;
 import io.vedette.store.command.ClientKind;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   private static final int KEPT_FRAME_BYTES = 64 * 1024;
 
-  private final Server server;
+  private final ServerContext server;
   private final SubscriberIndex<Session> index = new SubscriberIndex<>();
   private final ReplyBuffer frame = new ReplyBuffer();
 
@@ -45,7 +45,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** Delivers through the server. */
-  public PubSub(Server server) {
+  public PubSub(ServerContext server) {
     this.server = server;
   }
 
@@ -224,7 +224,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** What INFO's section Stats says of channels. */
-  public void tell(Figures out) {
+  public void tell(StatsSink out) {
     out.count("pubsub_channels", index.names(ChannelKind.CHANNEL))
         .count("pubsub_patterns", index.names(ChannelKind.PATTERN))
         .count("pubsubshard_channels", index.names(ChannelKind.SHARD_CHANNEL));

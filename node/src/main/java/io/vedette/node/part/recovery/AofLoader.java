@@ -1,11 +1,11 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.IncrementExecutor;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.RecoveredAof;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofAnnotation;
-import io.vedette.protocol.aof.AofEnd;
+import io.vedette.protocol.aof.AofScanResult;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
@@ -32,13 +32,13 @@ import java.util.Optional;
  * is refused, since what follows it would be executed on data that it was not written for.
  */
 final class AofLoader {
-  private final AofPlace place;
+  private final AofLocation place;
   private final AofManifest manifest;
   private final Keyspace keyspace;
-  private final IncrementVisitor visitor;
+  private final IncrAofVisitor visitor;
   private final LoadObserver observer;
 
-  private Recovered.History history = Recovered.History.NONE;
+  private RecoveredState.History history = RecoveredState.History.NONE;
   private long epoch;
   private long rdbEntries;
   private long doneBytes;
@@ -48,20 +48,20 @@ final class AofLoader {
   private boolean checksummed;
 
   AofLoader(
-      AofPlace place,
+      AofLocation place,
       AofManifest manifest,
       Keyspace keyspace,
-      IncrementExecutor executor,
+      AofReplayer executor,
       LoadObserver observer) {
     this.place = place;
     this.manifest = manifest;
     this.keyspace = keyspace;
-    this.visitor = new IncrementVisitor(executor, keyspace.databases());
+    this.visitor = new IncrAofVisitor(executor, keyspace.databases());
     this.observer = observer;
   }
 
   /** Sizes of all files that will be read. */
-  static long bytes(AofPlace place, AofManifest manifest) throws LoadException {
+  static long bytes(AofLocation place, AofManifest manifest) throws LoadException {
     long sum = 0;
     for (AofFile file : manifest.toLoad()) {
       Path path = place.folder().resolve(file.name());
@@ -74,7 +74,7 @@ final class AofLoader {
     return sum;
   }
 
-  Recovered load() throws LoadException {
+  RecoveredState load() throws LoadException {
     List<AofFile> files = manifest.toLoad();
     for (AofFile file : files) {
       Path path = place.folder().resolve(file.name());
@@ -93,7 +93,7 @@ final class AofLoader {
         throw new LoadException(path, e.toString());
       }
     }
-    return new Recovered(
+    return new RecoveredState(
         keyspace,
         history,
         epoch,
@@ -132,7 +132,7 @@ final class AofLoader {
     long executedBefore = visitor.executed();
     visitor.beginFile(history.offsetBytes(), history.isKnown());
     AofScanner scanner = new AofScanner(visitor, history.offsetBytes(), from, Long.MAX_VALUE);
-    AofEnd end;
+    AofScanResult end;
     try {
       end =
           AofReader.read(
@@ -146,17 +146,17 @@ final class AofLoader {
     checksummed = scanner.isChecksummed();
     long executed = visitor.executed() - executedBefore;
     return switch (end) {
-      case AofEnd.Complete whole -> {
+      case AofScanResult.Complete whole -> {
         reached(whole.streamOffset(), executed);
         incrementBytes -= from == 0 ? channel.size() - whole.fileBytes() : 0;
         yield whole.fileBytes();
       }
-      case AofEnd.Torn torn -> {
+      case AofScanResult.Torn torn -> {
         long kept = cut(path, torn, last);
         reached(torn.streamOffset(), executed);
         yield kept;
       }
-      case AofEnd.Damaged damage ->
+      case AofScanResult.Damaged damage ->
           throw new LoadException(
               path,
               damage.position(),
@@ -167,7 +167,7 @@ final class AofLoader {
     };
   }
 
-  private long cut(Path path, AofEnd.Torn torn, boolean last) throws IOException, LoadException {
+  private long cut(Path path, AofScanResult.Torn torn, boolean last) throws IOException, LoadException {
     if (!last) {
       throw new LoadException(
           path,
@@ -200,14 +200,14 @@ final class AofLoader {
     if (line != null) {
       epoch = Math.max(epoch, line.epoch());
       history =
-          new Recovered.History(
+          new RecoveredState.History(
               line.replicationId(),
               line.previousId(),
               line.previousEndOffset(),
               streamOffset,
               visitor.database());
     } else if (executed > 0) {
-      history = Recovered.History.NONE;
+      history = RecoveredState.History.NONE;
     }
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
@@ -22,7 +22,7 @@ final class AofManifestFile {
    *
    * @throws LoadException if it is damaged, or cannot be read or taken over
    */
-  static Optional<AofManifest> find(AofPlace place, LoadObserver observer) throws LoadException {
+  static Optional<AofManifest> find(AofLocation place, LoadObserver observer) throws LoadException {
     try {
       AofManifest manifest =
           DataFiles.isThere(place.manifest()) ? read(place.manifest()) : AofManifest.empty();
@@ -45,7 +45,7 @@ final class AofManifestFile {
   }
 
   /** Nothing else is there, or an earlier attempt stopped after the manifest was written. */
-  private static boolean isTakenOver(AofPlace place, AofManifest manifest) {
+  private static boolean isTakenOver(AofLocation place, AofManifest manifest) {
     if (!manifest.increments().isEmpty()) {
       return false;
     }
@@ -56,7 +56,7 @@ final class AofManifestFile {
   }
 
   /** In this order, a crash at any point leaves something that the next start goes on with. */
-  private static AofManifest takeOver(AofPlace place) throws IOException {
+  private static AofManifest takeOver(AofLocation place) throws IOException {
     Files.createDirectories(place.folder());
     AofManifest manifest = AofManifest.ofSingleFile(place.fileName());
     Path temporary = place.folder().resolve(TEMPORARY + place.manifest().getFileName());

@@ -1,10 +1,10 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.IncrementExecutor;
+import io.vedette.node.engine.AofReplayer;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.part.aof.AofDirectives;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.node.part.keyspace.CopyKeyspace;
 import io.vedette.node.part.pubsub.PubSub;
 import io.vedette.node.part.pubsub.PubSubCommands;
@@ -14,7 +14,7 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.store.command.Commands;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.keyspace.Keyspace;
@@ -56,14 +56,14 @@ public final class CopyRecovery {
   }
 
   /** Where the copy's append-only file is; empty if it has none. */
-  public static Optional<AofPlace> aof(Path dir, ConfigSet config) {
+  public static Optional<AofLocation> aof(Path dir, ConfigSet config) {
     return config.get(AofDirectives.APPENDONLY)
         ? Optional.of(aofPlace(dir, config))
         : Optional.empty();
   }
 
-  private static AofPlace aofPlace(Path dir, ConfigSet config) {
-    return new AofPlace(
+  private static AofLocation aofPlace(Path dir, ConfigSet config) {
+    return new AofLocation(
         dir.resolve(config.get(AofDirectives.APPENDDIRNAME)),
         config.get(AofDirectives.APPENDFILENAME),
         config.get(AofDirectives.AOF_LOAD_TRUNCATED));
@@ -76,22 +76,22 @@ public final class CopyRecovery {
         () -> CopyKeyspace.empty(config),
         CopyRecovery::executor,
         ShardClock.SYSTEM::wallMs,
-        () -> config.get(RecoveryPart.KEY_LOAD_DELAY));
+        () -> config.get(RecoverySubsystem.KEY_LOAD_DELAY));
   }
 
   /** Handlers of its own: those of the copy belong to the shard's thread. */
-  private static IncrementExecutor executor(Keyspace keyspace) {
+  private static AofReplayer executor(Keyspace keyspace) {
     Commands commands = new Commands(CommandTable.standard());
     Types.register(commands);
     commands.later(CommandCategory.KEYSPACE, KeyCommands::register);
     LibraryCommands.register(commands);
-    Server nobody = new NoClients();
+    ServerContext nobody = new NoClients();
     // The file is the replication stream, in which messages are as well.
     PubSubCommands.register(commands, new PubSub(nobody));
     return new StreamExecutor(keyspace, commands, nobody, ShardClock.SYSTEM);
   }
 
-  private record NoClients() implements Server {
+  private record NoClients() implements ServerContext {
     @Override
     public void block(Session session) {
       throw new IllegalStateException("cannot block a client while replaying a file");

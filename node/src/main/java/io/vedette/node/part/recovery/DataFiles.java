@@ -1,6 +1,6 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param continuesAof whether the append-only file is written on
  */
 public record DataFiles(
-    Path rdb, Optional<AofPlace> aof, boolean snapshotWithoutAof, boolean continuesAof) {
+    Path rdb, Optional<AofLocation> aof, boolean snapshotWithoutAof, boolean continuesAof) {
   /** Redis's rule, by which only {@code appendonly} decides what is loaded. */
-  public DataFiles(Path rdb, Optional<AofPlace> aof, boolean snapshotWithoutAof) {
+  public DataFiles(Path rdb, Optional<AofLocation> aof, boolean snapshotWithoutAof) {
     this(rdb, aof, snapshotWithoutAof, true);
   }
 
@@ -29,13 +29,13 @@ public record DataFiles(
    * The files of a copy in a cluster, of which the newest count: {@code appendonly} may have been
    * another one when they were written, and an old file must not bring back old data.
    */
-  public static DataFiles ofMember(Path rdb, AofPlace aof, boolean appendOnly) {
+  public static DataFiles ofMember(Path rdb, AofLocation aof, boolean appendOnly) {
     boolean looksAtAof = appendOnly || isNewer(aof, rdb);
     return new DataFiles(rdb, looksAtAof ? Optional.of(aof) : Optional.empty(), true, appendOnly);
   }
 
   /** By the time of the last write; the places in the stream decide once both have been read. */
-  private static boolean isNewer(AofPlace aof, Path rdb) {
+  private static boolean isNewer(AofLocation aof, Path rdb) {
     if (!Files.exists(aof.manifest()) || !Files.exists(rdb)) {
       return Files.exists(aof.manifest());
     }

@@ -1,8 +1,8 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.IncrementExecutor;
-import io.vedette.node.engine.Recovered;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
@@ -24,16 +24,16 @@ public final class DataLoader {
    *
    * @throws LoadException if what is there must not be served
    */
-  public Recovered load() throws LoadException {
+  public RecoveredState load() throws LoadException {
     Keyspace keyspace = emptyKeyspace();
     DataFiles files = request.files();
     if (files.aof().isPresent()) {
-      AofPlace place = files.aof().get();
+      AofLocation place = files.aof().get();
       Optional<AofManifest> manifest = AofManifestFile.find(place, observer);
       if (manifest.isPresent()) {
         observer.begins(AofLoader.bytes(place, manifest.get()));
-        IncrementExecutor executor = request.executors().apply(keyspace);
-        Recovered recovered =
+        AofReplayer executor = request.executors().apply(keyspace);
+        RecoveredState recovered =
             new AofLoader(place, manifest.get(), keyspace, executor, observer).load();
         warnOfFailures(executor);
         if (!isBehindSnapshot(recovered)) {
@@ -56,15 +56,15 @@ public final class DataLoader {
     return keyspace;
   }
 
-  private boolean isBehindSnapshot(Recovered recovered) {
+  private boolean isBehindSnapshot(RecoveredState recovered) {
     DataFiles files = request.files();
     return files.snapshotWithoutAof()
-        && SnapshotPlace.of(files.rdb(), emptyKeyspace())
+        && SnapshotPosition.of(files.rdb(), emptyKeyspace())
             .filter(place -> place.isAheadOf(recovered))
             .isPresent();
   }
 
-  private void warnOfFailures(IncrementExecutor executor) {
+  private void warnOfFailures(AofReplayer executor) {
     if (executor.failures() > 0) {
       observer.warning(
           executor.failures()
@@ -73,9 +73,9 @@ public final class DataLoader {
     }
   }
 
-  private Recovered snapshot(Keyspace keyspace) throws LoadException {
+  private RecoveredState snapshot(Keyspace keyspace) throws LoadException {
     RdbContents rdb = RdbFile.load(request.files().rdb(), keyspace, observer);
-    return new Recovered(
+    return new RecoveredState(
         keyspace,
         rdb.history(),
         rdb.epoch(),
@@ -84,7 +84,7 @@ public final class DataLoader {
         Optional.empty());
   }
 
-  private static Recovered nothing(Keyspace keyspace) {
-    return new Recovered(keyspace, Recovered.History.NONE, 0, 0, "no file", Optional.empty());
+  private static RecoveredState nothing(Keyspace keyspace) {
+    return new RecoveredState(keyspace, RecoveredState.History.NONE, 0, 0, "no file", Optional.empty());
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 
 /** What a load tells the shard; nothing follows {@link Done} or {@link Failed}. */
 public sealed interface LoadEvent {
@@ -18,7 +18,7 @@ public sealed interface LoadEvent {
   record Warned(String text) implements LoadEvent {}
 
   /** All is loaded. */
-  record Done(Recovered recovered) implements LoadEvent {}
+  record Done(RecoveredState recovered) implements LoadEvent {}
 
   /** The data must not be served; the text says file, place and reason. */
   record Failed(String reason) implements LoadEvent {}

@@ -1,6 +1,6 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.IncrementExecutor;
+import io.vedette.node.engine.AofReplayer;
 import io.vedette.store.keyspace.Keyspace;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -17,6 +17,6 @@ import java.util.function.Supplier;
 public record LoadRequest(
     DataFiles files,
     Supplier<Keyspace> keyspaces,
-    Function<Keyspace, IncrementExecutor> executors,
+    Function<Keyspace, AofReplayer> executors,
     LongSupplier wallMs,
     LongSupplier keyDelayMicros) {}

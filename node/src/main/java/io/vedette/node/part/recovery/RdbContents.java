@@ -1,6 +1,6 @@
 package io.vedette.node.part.recovery;
 
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.log.ReplicationHistory;
 
 /**
@@ -29,10 +29,10 @@ public record RdbContents(
   }
 
   /** What it says of the history of its data. */
-  Recovered.History history() {
+  RecoveredState.History history() {
     return hasHistory()
-        ? new Recovered.History(
+        ? new RecoveredState.History(
             replicationId, ReplicationHistory.NO_ID, -1, offsetBytes, streamDatabase)
-        : Recovered.History.NONE;
+        : RecoveredState.History.NONE;
   }
 }

@@ -3,8 +3,8 @@
  * its port is open already and clients are told that it is loading.
  *
  * <p>{@link io.vedette.node.part.recovery.LoadRequest} says what to load, {@link
- * io.vedette.node.part.recovery.LoaderActor} does it, {@link io.vedette.node.part.recovery.Loading}
- * is the shard's view of it, and {@link io.vedette.node.engine.Recovered} the result. Data that
+ * io.vedette.node.part.recovery.LoaderActor} does it, {@link io.vedette.node.part.recovery.LoadingState}
+ * is the shard's view of it, and {@link io.vedette.node.engine.RecoveredState} the result. Data that
  * cannot be trusted are never served: the reason names the file and the place in it.
  */
 package io.vedette.node.part.recovery;

@@ -27,7 +27,7 @@ final class FullResyncs {
   private final ReplicationPort port;
   private final SnapshotSource snapshots;
   private final RandomGenerator random;
-  private final Map<Long, Member> members;
+  private final Map<Long, ConnectedReplica> members;
   private SnapshotTransfer transfer;
   private long dueMs;
   private long begun;
@@ -43,7 +43,7 @@ final class FullResyncs {
       ReplicationPort port,
       SnapshotSource snapshots,
       RandomGenerator random,
-      Map<Long, Member> members) {
+      Map<Long, ConnectedReplica> members) {
     this.settings = settings;
     this.log = log;
     this.history = history;
@@ -63,7 +63,7 @@ final class FullResyncs {
   }
 
   /** A replica needs a snapshot. */
-  void add(Member member, String reason, long nowMs) {
+  void add(ConnectedReplica member, String reason, long nowMs) {
     member.progress.waitsForSnapshot();
     port.note("Full resynchronization of " + member.describe() + ": " + reason);
     if (transfer == null && dueMs == 0) {
@@ -96,12 +96,12 @@ final class FullResyncs {
   private void begin(int streamDatabase, boolean streamIsOurs, long nowMs) {
     SnapshotIdentity identity =
         new SnapshotIdentity(history.id(), log.offset(), streamIsOurs ? 0 : streamDatabase);
-    for (Member member : waiting()) {
+    for (ConnectedReplica member : waiting()) {
       if (member.progress.filter() != null) {
         sendWithoutKeys(member, identity, streamIsOurs, nowMs);
       }
     }
-    List<Member> waiting = waiting();
+    List<ConnectedReplica> waiting = waiting();
     if (waiting.isEmpty()) {
       dueMs = 0;
       return;
@@ -109,7 +109,7 @@ final class FullResyncs {
     // Who wants some slots only gets a snapshot of its own.
     SlotSet slots = waiting.getFirst().progress.slots();
     RdbDialect dialect = waiting.getFirst().progress.dialect();
-    List<Member> together =
+    List<ConnectedReplica> together =
         slots.isEmpty()
             ? waiting.stream()
                 .filter(
@@ -117,7 +117,7 @@ final class FullResyncs {
                         member.progress.slots().isEmpty() && member.progress.dialect() == dialect)
                 .toList()
             : waiting.subList(0, 1);
-    List<SnapshotTransfer.Recipient> recipients = together.stream().map(Member::recipient).toList();
+    List<SnapshotTransfer.Recipient> recipients = together.stream().map(ConnectedReplica::recipient).toList();
     Optional<SnapshotTransfer> next =
         SnapshotTransfer.begin(
             recipients, ReplicationHistory.newId(random), snapshots, identity, slots, dialect);
@@ -138,7 +138,7 @@ final class FullResyncs {
     port.requestTick(0);
   }
 
-  private void begins(Member member, SnapshotIdentity identity, long nowMs) {
+  private void begins(ConnectedReplica member, SnapshotIdentity identity, long nowMs) {
     begun++;
     if (!member.progress.cameWithSync()) {
       member.send(PsyncReply.fullResyncLine(identity.replicationId(), identity.offsetBytes()));
@@ -148,7 +148,7 @@ final class FullResyncs {
 
   /** A snapshot without keys is small: it is sent at once, beside all others. */
   private void sendWithoutKeys(
-      Member member, SnapshotIdentity identity, boolean streamIsOurs, long nowMs) {
+      ConnectedReplica member, SnapshotIdentity identity, boolean streamIsOurs, long nowMs) {
     byte[] payload = snapshots.withoutKeys(identity, member.progress.filter().functions());
     byte[] header = new PayloadHeader.Length(payload.length).toBytes();
     if (streamIsOurs) {
@@ -165,11 +165,11 @@ final class FullResyncs {
     }
   }
 
-  private List<Member> waiting() {
+  private List<ConnectedReplica> waiting() {
     return members.values().stream().filter(FullResyncs::isWaiting).toList();
   }
 
-  private static boolean isWaiting(Member member) {
+  private static boolean isWaiting(ConnectedReplica member) {
     return member.progress.state() == ReplicaProgress.State.WAITING;
   }
 
@@ -182,7 +182,7 @@ final class FullResyncs {
       return;
     }
     for (SnapshotTransfer.Recipient recipient : transfer.recipients()) {
-      Member member = members.get(recipient.progress().sessionId());
+      ConnectedReplica member = members.get(recipient.progress().sessionId());
       member.progress.snapshotSent(nowMs);
       if (member.progress.wantsSnapshotOnly()) {
         member.output.closeAfterSending();

@@ -5,14 +5,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vedette.protocol.transport.trunk.Caller;
+import io.vedette.protocol.transport.trunk.OutboundHandler;
 import java.util.ArrayDeque;
 
 /**
  * Turns what happens at the socket of a {@link MasterLink} into messages to it. Lives on the same
  * event loop.
  */
-final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements Caller {
+final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements OutboundHandler {
   private static final int ARRAY_BYTES = 16 * 1024;
   private static final int MAX_POOLED_ARRAYS = 64;
 

@@ -3,7 +3,7 @@ package io.vedette.node.part.replication;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.node.part.aof.backlog.BacklogEvent;
 import io.vedette.protocol.psync.PsyncReply;
 import io.vedette.protocol.psync.Replconf;
@@ -30,8 +30,8 @@ public final class ReplicaSet {
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ReplicationPort port;
-  private final Map<Long, Member> members = new LinkedHashMap<>();
-  private final FileCatchUps catchUps;
+  private final Map<Long, ConnectedReplica> members = new LinkedHashMap<>();
+  private final AofCatchUps catchUps;
   private final FullResyncs fullResyncs;
   private long lastKeepAliveMs;
   private long logOffsetSeen;
@@ -49,12 +49,12 @@ public final class ReplicaSet {
     this.log = log;
     this.history = history;
     this.port = port;
-    this.catchUps = new FileCatchUps(log, port);
+    this.catchUps = new AofCatchUps(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
   }
 
   /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
-  public void backlogFiles(Supplier<Optional<AofPlace>> place) {
+  public void backlogFiles(Supplier<Optional<AofLocation>> place) {
     catchUps.files(place);
   }
 
@@ -66,25 +66,25 @@ public final class ReplicaSet {
   /** The replica behind a session, from its first word on. */
   ReplicaProgress member(long sessionId, String remoteHost, ReplicaOutput output, long nowMs) {
     return members.computeIfAbsent(
-            sessionId, id -> new Member(new ReplicaProgress(id, remoteHost, nowMs), output))
+            sessionId, id -> new ConnectedReplica(new ReplicaProgress(id, remoteHost, nowMs), output))
         .progress;
   }
 
   /** The replica behind a session, or null. */
   public ReplicaProgress progress(long sessionId) {
-    Member member = members.get(sessionId);
+    ConnectedReplica member = members.get(sessionId);
     return member == null ? null : member.progress;
   }
 
   /** Whether this session has asked for data, which it may do only once. */
   boolean hasAsked(long sessionId) {
-    Member member = members.get(sessionId);
+    ConnectedReplica member = members.get(sessionId);
     return member != null && member.hasAsked();
   }
 
   /** A replica wants data; it is answered on its output. */
   void psync(long sessionId, String askedId, long askedOffset, long nowMs) {
-    Member member = members.get(sessionId);
+    ConnectedReplica member = members.get(sessionId);
     replaceEarlier(member);
     log.keepBacklog();
     PsyncDecision decision = PsyncDecision.decide(askedId, askedOffset, history, log);
@@ -108,9 +108,9 @@ public final class ReplicaSet {
   }
 
   /** A copy that connects anew has given its earlier connection up, whatever TCP thinks of it. */
-  private void replaceEarlier(Member member) {
+  private void replaceEarlier(ConnectedReplica member) {
     String runId = member.progress.runId();
-    for (Member other : List.copyOf(members.values())) {
+    for (ConnectedReplica other : List.copyOf(members.values())) {
       if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
         port.note("Replica " + other.describe() + " reconnected; closing its previous connection");
         other.output.close();
@@ -118,7 +118,7 @@ public final class ReplicaSet {
     }
   }
 
-  private void fromFiles(Member member, PsyncDecision.FromFiles decision, long nowMs) {
+  private void fromFiles(ConnectedReplica member, PsyncDecision.FromFiles decision, long nowMs) {
     if (!catchUps.begin(member, decision.fromOffset(), nowMs)) {
       refusedPartialResyncs++;
       fullResyncs.add(member, decision.otherwise(), nowMs);
@@ -127,11 +127,11 @@ public final class ReplicaSet {
 
   /** What a reader of the append-only file found for the replica that it reads for. */
   public void onBacklog(BacklogEvent event, long nowMs) {
-    Member member = members.get(event.reader());
+    ConnectedReplica member = members.get(event.reader());
     if (member == null || member.catchUp == null) {
       return;
     }
-    FileCatchUp catchUp = member.catchUp;
+    AofCatchUp catchUp = member.catchUp;
     switch (event) {
       case BacklogEvent.Covered _ -> {
         partialResyncs++;
@@ -166,13 +166,13 @@ public final class ReplicaSet {
     }
   }
 
-  private String continuedId(Member member) {
+  private String continuedId(ConnectedReplica member) {
     return member.progress.understandsPsync2() ? history.id() : null;
   }
 
   /** The connection of a replica takes more. */
   void writable(long sessionId) {
-    Member member = members.get(sessionId);
+    ConnectedReplica member = members.get(sessionId);
     if (member != null && member.feed != null) {
       member.feed.wake();
     } else if (member != null && member.catchUp != null) {
@@ -184,7 +184,7 @@ public final class ReplicaSet {
 
   /** An acknowledgement came. */
   void acknowledged(long sessionId, Replconf.Acknowledge ack, long nowMs) {
-    Member member = members.get(sessionId);
+    ConnectedReplica member = members.get(sessionId);
     if (member != null && member.progress.state() == ReplicaProgress.State.ONLINE) {
       member.progress.acknowledged(ack, log.offset(), nowMs);
       member.heard(port);
@@ -193,7 +193,7 @@ public final class ReplicaSet {
 
   /** A connection is closed. */
   void disconnected(long sessionId) {
-    Member member = members.remove(sessionId);
+    ConnectedReplica member = members.remove(sessionId);
     if (member == null) {
       return;
     }
@@ -210,7 +210,7 @@ public final class ReplicaSet {
    */
   void closeAll() {
     fullResyncs.forgetAll();
-    for (Member member : List.copyOf(members.values())) {
+    for (ConnectedReplica member : List.copyOf(members.values())) {
       if (!member.hasAsked() && member.progress.knownEpoch() == 0) {
         continue;
       }
@@ -225,7 +225,7 @@ public final class ReplicaSet {
   void wakeFeeds() {
     if (log.offset() != logOffsetSeen) {
       logOffsetSeen = log.offset();
-      for (Member member : members.values()) {
+      for (ConnectedReplica member : members.values()) {
         if (member.feed != null) {
           member.feed.wake();
         }
@@ -236,7 +236,7 @@ public final class ReplicaSet {
   void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
     fullResyncs.tick(streamDatabase, streamIsOurs, nowMs);
     boolean keepAlive = nowMs - lastKeepAliveMs >= 1000;
-    for (Member member : List.copyOf(members.values())) {
+    for (ConnectedReplica member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
         port.note(
@@ -268,7 +268,7 @@ public final class ReplicaSet {
 
   /** Whether all that follow can tell of each piece that they applied. */
   boolean allTellEach() {
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       if (member.progress.isReplicaOnline() && !member.progress.tellsEach()) {
         return false;
       }
@@ -278,7 +278,7 @@ public final class ReplicaSet {
 
   /** Whether more than so many bytes of the stream are still to be sent to any of them. */
   public boolean isAnyBehind(long bytes) {
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       LogReader reader = member.progress.reader();
       if (reader != null && reader.lagBytes() > bytes) {
         return true;
@@ -290,7 +290,7 @@ public final class ReplicaSet {
   /** How many replicas acknowledged an offset. */
   public int acknowledged(long offset) {
     int count = 0;
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       ReplicaProgress progress = member.progress;
       if (progress.isReplicaOnline() && progress.appliedOffset() >= offset) {
         count++;
@@ -306,7 +306,7 @@ public final class ReplicaSet {
    */
   public long heldBy(int replicas, boolean onDisk) {
     long highest = -1;
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       long offset = onDisk ? member.progress.fsyncedOffset() : member.progress.appliedOffset();
       int having = onDisk ? fsynced(offset) : acknowledged(offset);
       if (offset > highest && having >= replicas) {
@@ -319,7 +319,7 @@ public final class ReplicaSet {
   /** How many replicas have fsynced everything up to an offset. */
   public int fsynced(long offset) {
     int count = 0;
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       ReplicaProgress progress = member.progress;
       if (progress.isReplicaOnline() && progress.fsyncedOffset() >= offset) {
         count++;
@@ -331,7 +331,7 @@ public final class ReplicaSet {
   /** How many replicas follow and were heard of lately. */
   public int good(long nowMs) {
     int count = 0;
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       if (member.progress.isGood(settings.minReplicasMaxLagMs, nowMs)) {
         count++;
       }
@@ -341,7 +341,7 @@ public final class ReplicaSet {
 
   /** Whether any replica has asked for data. */
   boolean isFollowed() {
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       if (member.progress.state() != ReplicaProgress.State.ANNOUNCED) {
         return true;
       }
@@ -352,7 +352,7 @@ public final class ReplicaSet {
   /** The replicas that asked for data, in order of arrival. */
   public Collection<ReplicaProgress> attached() {
     List<ReplicaProgress> attached = new ArrayList<>(members.size());
-    for (Member member : members.values()) {
+    for (ConnectedReplica member : members.values()) {
       ReplicaProgress progress = member.progress;
       if (progress.state() != ReplicaProgress.State.ANNOUNCED && progress.slots().isEmpty()) {
         attached.add(progress);

@@ -1,7 +1,7 @@
 package io.vedette.node.part.replication;
 
-import io.vedette.node.engine.MasterCommands;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -12,8 +12,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.KnownScript;
-import io.vedette.store.script.ScriptNews;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotSource;
 import java.util.Optional;
@@ -48,11 +48,11 @@ public final class Replication implements WriteStream {
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ReplicaSet replicas;
-  private final Following following;
-  private final ReplicaWaits waits = ReplicaWaits.untilAcknowledged(this);
+  private final ReplicaRole following;
+  private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
   private final ReplicaRequests requests = new ReplicaRequests(this);
   private final ManualFailover failover = new ManualFailover(this);
-  private final DurableWaits durableWaits = new DurableWaits(this);
+  private final WaitAofTracker durableWaits = new WaitAofTracker(this);
   private final ShardPersistence persistence = new ShardPersistence(this);
   private Consumer<Optional<Endpoint>> masterListener = master -> {};
 
@@ -84,7 +84,7 @@ public final class Replication implements WriteStream {
       ReplicationSettings settings,
       Keyspace keyspace,
       SnapshotSource snapshots,
-      MasterCommands executor,
+      ReplicatedCommands executor,
       ReplicationPort port,
       RandomGenerator random) {
     this.runId = runId;
@@ -96,7 +96,7 @@ public final class Replication implements WriteStream {
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ReplicaSet(settings, log, history, port, snapshots, random);
     replicas.onSlotSnapshot(this::announceToImporter);
-    this.following = new Following(this, keyspace, new StreamApplier(log, executor));
+    this.following = new ReplicaRole(this, keyspace, new StreamApplier(log, executor));
   }
 
   @Override
@@ -164,7 +164,7 @@ public final class Replication implements WriteStream {
   }
 
   /** What is fsynced, and who waits for it. */
-  public DurableWaits durableWaits() {
+  public WaitAofTracker durableWaits() {
     return durableWaits;
   }
 
@@ -173,7 +173,7 @@ public final class Replication implements WriteStream {
     return persistence;
   }
 
-  Following following() {
+  ReplicaRole following() {
     return following;
   }
 
@@ -287,7 +287,7 @@ public final class Replication implements WriteStream {
   }
 
   /** The key space holds a former process's data; until a role is taken none may change. */
-  public void restore(Recovered.History from, long dataEpoch) {
+  public void restore(RecoveredState.History from, long dataEpoch) {
     replicas.closeAll();
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
     restored = true;
@@ -313,8 +313,8 @@ public final class Replication implements WriteStream {
     if (isMaster()) {
       persistence.announce();
       keyspace.scripts().all().stream()
-          .filter(KnownScript::isKept)
-          .forEach(script -> log.appendAside(ScriptNews.of(script)));
+          .filter(CachedScript::isKept)
+          .forEach(script -> log.appendAside(ScriptReplication.of(script)));
     }
   }
 
@@ -445,7 +445,7 @@ public final class Replication implements WriteStream {
   }
 
   /** Has a client wait for replicas; it is told at once if nothing is left to wait for. */
-  public void await(CopyWait waiting, long offset, int count, long timeoutMs, long nowMs) {
+  public void await(WaitRequest waiting, long offset, int count, long timeoutMs, long nowMs) {
     int acknowledged = replicas.acknowledged(offset);
     if (acknowledged >= count) {
       waiting.resolved(0, acknowledged);
@@ -461,7 +461,7 @@ public final class Replication implements WriteStream {
   }
 
   /** These wait for replicas and disks no more, and are told nothing. */
-  public void stopWaiting(Predicate<CopyWait> whom) {
+  public void stopWaiting(Predicate<WaitRequest> whom) {
     waits.forget(whom);
     durableWaits.waits().forget(whom);
   }

@@ -8,8 +8,8 @@ import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Interruption;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ClientUnblocker;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -183,9 +183,9 @@ public final class ReplicationCommands {
           "ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
               + " replicas are just local and are not propagated.");
     }
-    DurableWaits waits = replication.durableWaits();
+    WaitAofTracker waits = replication.durableWaits();
     if (local > 0 && !waits.hasFile()) {
-      throw new CommandError(DurableWaits.NO_FILE);
+      throw new CommandError(WaitAofTracker.NO_FILE);
     }
     Session session = x.session();
     long offset = session.lastWriteOffset();
@@ -208,8 +208,8 @@ public final class ReplicationCommands {
   }
 
   /** Takes the client out of those who wait, then answers it. */
-  private Interruption interruption(Session session, Runnable timeOut, Consumer<String> fail) {
-    return new Interruption() {
+  private ClientUnblocker interruption(Session session, Runnable timeOut, Consumer<String> fail) {
+    return new ClientUnblocker() {
       @Override
       public void timeOut() {
         replication.stopWaiting(who -> who.sessionId() == session.id());
@@ -320,7 +320,7 @@ public final class ReplicationCommands {
   }
 
   /** A client in WAIT, which is answered one number, or in WAITAOF, which is answered two. */
-  private record WaitingClient(Session session, Server server, boolean both) implements CopyWait {
+  private record WaitingClient(Session session, ServerContext server, boolean both) implements WaitRequest {
     @Override
     public void resolved(int local, int replicas) {
       answer(both ? "*2\r\n:" + local + "\r\n:" + replicas : ":" + replicas);

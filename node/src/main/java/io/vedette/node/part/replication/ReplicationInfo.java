@@ -1,7 +1,7 @@
 package io.vedette.node.part.replication;
 
-import io.vedette.node.figures.Figures;
-import io.vedette.node.figures.ReplicaPlace;
+import io.vedette.node.figures.StatsSink;
+import io.vedette.node.figures.ReplicaPosition;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class ReplicationInfo {
   private ReplicationInfo() {}
 
   /** The fields of INFO's replication section. */
-  public static void tell(Figures out, Replication replication, long nowMs) {
+  public static void tell(StatsSink out, Replication replication, long nowMs) {
     Optional<MasterView> master = replication.toldMaster();
     out.text("role", master.isEmpty() ? "master" : "slave");
     master.ifPresent(view -> masterFields(out, replication, view, nowMs));
@@ -39,7 +39,7 @@ public final class ReplicationInfo {
     for (ReplicaProgress replica : replicas) {
       out.replica(
           index++,
-          new ReplicaPlace(
+          new ReplicaPosition(
               replica.host(),
               replica.listeningPort(),
               replica.state().infoName(),
@@ -60,7 +60,7 @@ public final class ReplicationInfo {
   }
 
   private static void masterFields(
-      Figures out, Replication replication, MasterView master, long nowMs) {
+      StatsSink out, Replication replication, MasterView master, long nowMs) {
     ReplicationSettings settings = replication.settings();
     boolean syncing = master.link() == MasterView.Link.SYNC;
     out.text("master_host", master.endpoint().host());
@@ -86,7 +86,7 @@ public final class ReplicationInfo {
   }
 
   /** The resync counters of INFO's stats section. */
-  public static void tellResyncs(Figures out, Replication replication) {
+  public static void tellResyncs(StatsSink out, Replication replication) {
     out.count("sync_full", replication.replicas().fullResyncs());
     out.count("sync_partial_ok", replication.replicas().partialResyncs());
     out.count("sync_partial_err", replication.replicas().refusedPartialResyncs());

@@ -2,7 +2,7 @@ package io.vedette.node.part.replication;
 
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildrenAdapter;
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardPorts;
 import io.vedette.node.part.aof.backlog.BacklogActor;
@@ -37,7 +37,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    * @param synced hears that all is here that the master had when the link to it was made
    */
   ReplicationPortAdapter(
-      Copy copy,
+      ShardCopyContext copy,
       MasterLink.Sockets sockets,
       Consumer<LinkEvent> link,
       Consumer<BacklogEvent> backlog,
@@ -56,7 +56,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    * @param listener hears of them, on the copy's thread
    */
   public static MasterLink.Environment links(
-      Copy copy, MasterLink.Sockets sockets, Consumer<LinkEvent> listener) {
+      ShardCopyContext copy, MasterLink.Sockets sockets, Consumer<LinkEvent> listener) {
     return new MasterLink.Environment(
         sockets,
         event ->

@@ -1,6 +1,6 @@
 package io.vedette.node.part.replication;
 
-import io.vedette.node.engine.MasterCommands;
+import io.vedette.node.engine.ReplicatedCommands;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
@@ -28,7 +28,7 @@ public final class StreamApplier {
   static final long NO_SAVE = -1;
 
   private final ReplicationLog log;
-  private final MasterCommands executor;
+  private final ReplicatedCommands executor;
   private final RequestParser parser = new RequestParser();
   private CommandBatch held = new CommandBatch();
   private int database;
@@ -67,7 +67,7 @@ public final class StreamApplier {
   private long milestone = NO_MILESTONE;
   private Runnable atMilestone = () -> {};
 
-  public StreamApplier(ReplicationLog log, MasterCommands executor) {
+  public StreamApplier(ReplicationLog log, ReplicatedCommands executor) {
     this.log = log;
     this.executor = executor;
   }

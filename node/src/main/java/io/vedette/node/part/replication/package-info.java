@@ -4,7 +4,7 @@
  * <p>At the master's end: {@link io.vedette.node.part.replication.PsyncDecision} (continue or begin
  * anew), {@link io.vedette.node.part.replication.ReplicaProgress} (how far a replica is), {@link
  * io.vedette.node.part.replication.SnapshotTransfer} (one snapshot for all that wait for one),
- * {@link io.vedette.node.part.replication.Waiters} (WAIT), and the {@code ReplicaLink} actor that
+ * {@link io.vedette.node.part.replication.AckWaiters} (WAIT), and the {@code ReplicaLink} actor that
  * feeds one replica. At the replica's end: {@link
  * io.vedette.node.part.replication.MasterHandshake}, {@link
  * io.vedette.node.part.replication.StreamApplier}, and the {@code MasterLink} actor that owns the

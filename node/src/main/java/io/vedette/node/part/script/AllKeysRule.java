@@ -2,9 +2,9 @@ package io.vedette.node.part.script;
 
 import io.vedette.node.engine.CopyState;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.KeyPlace;
+import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import java.util.Locale;
 
@@ -32,13 +32,13 @@ final class AllKeysRule {
   private static boolean matchesOwnKeysOnly(CopyState copy, CommandSpec spec, CommandBatch words) {
     int argument = spec.name().equals("keys") ? 1 : 0;
     for (int i = 2; spec.name().equals("scan") && i + 1 < words.argumentCount(0); i += 2) {
-      argument = KeyPlace.isWord(words, 0, i, "MATCH") ? i + 1 : argument;
+      argument = KeyPosition.isWord(words, 0, i, "MATCH") ? i + 1 : argument;
     }
     if (argument == 0) {
       return false;
     }
     int offset = words.offset(0, argument);
-    String pattern = Words.text(words.bytes(), offset, words.length(0, argument));
+    String pattern = RespArrayBuilder.text(words.bytes(), offset, words.length(0, argument));
     int literal = 0;
     while (literal < pattern.length() && GLOB_CHARACTERS.indexOf(pattern.charAt(literal)) < 0) {
       literal++;

@@ -16,10 +16,10 @@ final class BusyScript {
   private static final String NO_SAVE = "NOSAVE";
 
   private final ScriptRun run;
-  private final ScriptWatch watch;
-  private final Functions functions;
+  private final ScriptWatchdog watch;
+  private final FunctionRegistry functions;
 
-  BusyScript(ScriptRun run, ScriptWatch watch, Functions functions) {
+  BusyScript(ScriptRun run, ScriptWatchdog watch, FunctionRegistry functions) {
     this.run = run;
     this.watch = watch;
     this.functions = functions;

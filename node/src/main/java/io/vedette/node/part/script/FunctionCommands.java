@@ -18,10 +18,10 @@ import java.util.List;
 /** FCALL, and what FUNCTION does with libraries. Shard's thread only. */
 final class FunctionCommands {
   private final ScriptRunner runner;
-  private final Functions functions;
+  private final FunctionRegistry functions;
   private final ScriptPort port;
 
-  FunctionCommands(ScriptRunner runner, Functions functions, ScriptPort port) {
+  FunctionCommands(ScriptRunner runner, FunctionRegistry functions, ScriptPort port) {
     this.runner = runner;
     this.functions = functions;
     this.port = port;
@@ -42,7 +42,7 @@ final class FunctionCommands {
 
   private void call(Execution x, boolean readOnly) {
     port.show(x);
-    Library.Function function = functions.find(x.bytes(), x.offset(1), x.length(1));
+    FunctionLibrary.Function function = functions.find(x.bytes(), x.offset(1), x.length(1));
     if (function == null) {
       throw new CommandError("ERR Function not found");
     }
@@ -110,12 +110,12 @@ final class FunctionCommands {
       }
     }
     byte[] wanted = pattern == 0 ? null : x.copy(pattern);
-    List<Library> shown =
+    List<FunctionLibrary> shown =
         functions.libraries().stream()
             .filter(library -> wanted == null || matches(wanted, library.name()))
             .toList();
     x.reply().array(shown.size());
-    for (Library library : shown) {
+    for (FunctionLibrary library : shown) {
       show(x.reply(), library, withCode);
     }
   }
@@ -125,16 +125,16 @@ final class FunctionCommands {
     return Glob.matches(pattern, 0, pattern.length, bytes, 0, bytes.length, true);
   }
 
-  private static void show(ReplyBuffer reply, Library library, boolean withCode) {
+  private static void show(ReplyBuffer reply, FunctionLibrary library, boolean withCode) {
     reply.map(withCode ? 4 : 3);
     reply.bulk("library_name");
     reply.bulk(library.name());
     reply.bulk("engine");
     reply.bulk("LUA");
     reply.bulk("functions");
-    Collection<Library.Function> all = library.functions().values();
+    Collection<FunctionLibrary.Function> all = library.functions().values();
     reply.array(all.size());
-    for (Library.Function function : all) {
+    for (FunctionLibrary.Function function : all) {
       reply.map(3);
       reply.bulk("name");
       reply.bulk(function.name());
@@ -156,7 +156,7 @@ final class FunctionCommands {
 
   private void dump(Execution x) {
     x.reply()
-        .bulk(FunctionPayload.of(functions.libraries().stream().map(Library::source).toList()));
+        .bulk(FunctionPayload.of(functions.libraries().stream().map(FunctionLibrary::source).toList()));
   }
 
   private void restore(Execution x) {

@@ -13,10 +13,10 @@ import java.util.Set;
 final class FunctionRegistration {
   private static final String OF = "redis.register_function";
 
-  private final Library library;
+  private final FunctionLibrary library;
   private boolean ended;
 
-  FunctionRegistration(Library library) {
+  FunctionRegistration(FunctionLibrary library) {
     this.library = library;
   }
 
@@ -29,7 +29,7 @@ final class FunctionRegistration {
     if (ended) {
       throw error(OF + " can only be called on FUNCTION LOAD command");
     }
-    Library.Function function =
+    FunctionLibrary.Function function =
         switch (arguments.length) {
           case 1 -> named(arguments[0]);
           case 2 -> positional(arguments[0], arguments[1]);
@@ -48,7 +48,7 @@ final class FunctionRegistration {
     return RedisLibrary.raised("ERR " + text);
   }
 
-  private static Library.Function positional(Object name, Object body) {
+  private static FunctionLibrary.Function positional(Object name, Object body) {
     String text = text(name);
     if (text == null) {
       throw error("first argument to " + OF + " must be a string");
@@ -56,10 +56,10 @@ final class FunctionRegistration {
     if (!(body instanceof LuaFunction function)) {
       throw error("second argument to " + OF + " must be a function");
     }
-    return new Library.Function(text, null, ScriptFlag.none(), function);
+    return new FunctionLibrary.Function(text, null, ScriptFlag.none(), function);
   }
 
-  private static Library.Function named(Object argument) {
+  private static FunctionLibrary.Function named(Object argument) {
     if (!(argument instanceof LuaTable table)) {
       throw error(
           "calling "
@@ -104,7 +104,7 @@ final class FunctionRegistration {
     if (body == null) {
       throw error(OF + " must get a callback argument");
     }
-    return new Library.Function(name, description, flags, body);
+    return new FunctionLibrary.Function(name, description, flags, body);
   }
 
   private static String required(Object value, String argument) {

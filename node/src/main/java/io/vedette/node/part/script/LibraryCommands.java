@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.Libraries;
+import io.vedette.store.keyspace.FunctionLibraries;
 import io.vedette.store.script.LibraryHeader;
 import java.util.List;
 
@@ -35,7 +35,7 @@ public final class LibraryCommands {
         .register("function|restore", LibraryCommands::restore);
   }
 
-  private static Libraries libraries(Execution x) {
+  private static FunctionLibraries libraries(Execution x) {
     return x.keyspace().libraries();
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.node.part.script;
 
-import io.vedette.lua.LuaWorld;
+import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.JavaFunction;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
@@ -31,7 +31,7 @@ final class RedisLibrary {
   }
 
   /** Gives a new world the table, and Redis's own {@code pcall}, and closes it. */
-  static void complete(LuaWorld world, LuaTable redis) {
+  static void complete(LuaEnvironment world, LuaTable redis) {
     LuaTable globals = world.globals();
     globals.set("redis", redis);
     globals.set("pcall", new ProtectedCall((LuaFunction) globals.get("pcall")));

@@ -3,11 +3,11 @@ package io.vedette.node.part.script;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.node.engine.CommandGate;
+import io.vedette.node.engine.CommandPreconditions;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.NoSocket;
+import io.vedette.node.engine.NullSocket;
 import io.vedette.node.part.transaction.Speculation;
-import io.vedette.protocol.access.AccessLog;
+import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.access.Denial;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -36,7 +36,7 @@ final class ScriptCalls {
   private final ScriptRun run;
   private final Execution execution;
   private final ReplyBuffer reply;
-  private final Session session = new Session(0, "lua", "", 0, NoSocket.INSTANCE);
+  private final Session session = new Session(0, "lua", "", 0, NullSocket.INSTANCE);
   private final CommandBatch words = new CommandBatch();
   private final ReplyValues values = new ReplyValues();
 
@@ -179,7 +179,7 @@ final class ScriptCalls {
     }
     Denial denial = access.denial(session.client(), spec, words, 0);
     if (denial != null) {
-      access.keep(session.client(), denial, AccessLog.Context.SCRIPT);
+      access.keep(session.client(), denial, DenialLog.Context.SCRIPT);
       String user = session.client().account().user().name();
       return "ERR ACL failure in script: " + denial.toClient(user).substring("NOPERM ".length());
     }
@@ -198,7 +198,7 @@ final class ScriptCalls {
 
   private String refusalByCopy(CommandSpec spec) {
     if (copy.lacksMemory() && spec.has(CommandFlag.DENYOOM) && !run.mayExceedMemory()) {
-      return CommandGate.OOM;
+      return CommandPreconditions.OOM;
     }
     if (spec.isWrite()) {
       String refusal = copy.writeRefusal(session.client());

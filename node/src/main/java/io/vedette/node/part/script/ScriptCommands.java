@@ -1,6 +1,6 @@
 package io.vedette.node.part.script;
 
-import io.vedette.lua.LuaWorld;
+import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaHost;
@@ -10,8 +10,8 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
-import io.vedette.store.keyspace.KnownScript;
-import io.vedette.store.keyspace.KnownScripts;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.ScriptCache;
 import io.vedette.store.script.ScriptFlag;
 import io.vedette.store.script.ScriptHeader;
 import java.util.Set;
@@ -41,11 +41,11 @@ final class ScriptCommands {
   private final ScriptRunner runner;
   private final RedisLibrary redis;
   private final LuaHost host;
-  private final KnownScripts cache;
+  private final ScriptCache cache;
   private final ScriptPort port;
 
   /** Null until the first script comes, since most copies never see one. */
-  private LuaWorld world;
+  private LuaEnvironment world;
 
   /** One table serves all scripts, since none has a place to keep it beyond its end. */
   private final LuaTable keys = new LuaTable();
@@ -53,7 +53,7 @@ final class ScriptCommands {
   private final LuaTable arguments = new LuaTable();
 
   ScriptCommands(
-      ScriptRunner runner, RedisLibrary redis, LuaHost host, KnownScripts cache, ScriptPort port) {
+      ScriptRunner runner, RedisLibrary redis, LuaHost host, ScriptCache cache, ScriptPort port) {
     this.runner = runner;
     this.redis = redis;
     this.host = host;
@@ -78,7 +78,7 @@ final class ScriptCommands {
   private void eval(Execution x, boolean readOnly) {
     port.show(x);
     int behindKeys = ScriptRunner.behindKeys(x);
-    KnownScript script = cache.findSource(x.bytes(), x.offset(1), x.length(1));
+    CachedScript script = cache.findSource(x.bytes(), x.offset(1), x.length(1));
     call(x, script != null ? script : add(x, 1, false), behindKeys, readOnly);
   }
 
@@ -88,14 +88,14 @@ final class ScriptCommands {
       throw NO_SCRIPT;
     }
     int behindKeys = ScriptRunner.behindKeys(x);
-    KnownScript script = cache.find(x.bytes(), x.offset(1), x.length(1));
+    CachedScript script = cache.find(x.bytes(), x.offset(1), x.length(1));
     if (script == null) {
       throw NO_SCRIPT;
     }
     call(x, script, behindKeys, readOnly);
   }
 
-  private void call(Execution x, KnownScript script, int behindKeys, boolean readOnly) {
+  private void call(Execution x, CachedScript script, int behindKeys, boolean readOnly) {
     Compiled compiled = compile(script);
     keys.become(ScriptRunner.keys(x, behindKeys));
     arguments.become(ScriptRunner.arguments(x, behindKeys));
@@ -108,13 +108,13 @@ final class ScriptCommands {
   }
 
   /** What a script that came from elsewhere lacks until it is called. */
-  private Compiled compile(KnownScript script) {
+  private Compiled compile(CachedScript script) {
     if (script.compiled() instanceof Compiled compiled) {
       return compiled;
     }
     ScriptHeader header = ScriptHeader.of(script.source());
     if (world == null) {
-      world = new LuaWorld(host);
+      world = new LuaEnvironment(host);
       RedisLibrary.complete(world, redis.ofScripts());
       world.globals().set((Object) KEYS, keys);
       world.globals().set((Object) ARGV, arguments);
@@ -130,8 +130,8 @@ final class ScriptCommands {
   }
 
   /** Adds a script that compiles; replicas hear of it as well. */
-  private KnownScript add(Execution x, int argument, boolean kept) {
-    KnownScript script = new KnownScript(x.copy(argument), kept);
+  private CachedScript add(Execution x, int argument, boolean kept) {
+    CachedScript script = new CachedScript(x.copy(argument), kept);
     compile(script);
     cache.add(script);
     port.learnt(script);
@@ -139,7 +139,7 @@ final class ScriptCommands {
   }
 
   private void load(Execution x) {
-    KnownScript script = cache.findSource(x.bytes(), x.offset(2), x.length(2));
+    CachedScript script = cache.findSource(x.bytes(), x.offset(2), x.length(2));
     if (script == null) {
       script = add(x, 2, true);
     } else if (!script.isKept()) {

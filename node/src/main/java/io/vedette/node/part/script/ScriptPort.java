@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.KnownScript;
+import io.vedette.store.keyspace.CachedScript;
 
 /** The copy, as scripts see it: a way to execute commands. Shard's thread only. */
 public interface ScriptPort {
@@ -38,7 +38,7 @@ public interface ScriptPort {
   CommandError end(Execution caller);
 
   /** A script became known, or is to stay from now on. */
-  void learnt(KnownScript script);
+  void learnt(CachedScript script);
 
   /** All scripts were forgotten. */
   void forgotten();

@@ -1,15 +1,15 @@
 package io.vedette.node.part.script;
 
-import io.vedette.lua.LuaWorld;
+import io.vedette.lua.LuaEnvironment;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
-import io.vedette.node.engine.CommandGate;
+import io.vedette.node.engine.CommandPreconditions;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.part.transaction.Speculation;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -35,7 +35,7 @@ final class ScriptRunner {
   private final Speculation speculation;
   private final ScriptRun run;
   private final ScriptCalls calls;
-  private final ScriptWatch watch;
+  private final ScriptWatchdog watch;
   private final ScriptReply reply;
 
   ScriptRunner(
@@ -44,7 +44,7 @@ final class ScriptRunner {
       Speculation speculation,
       ScriptRun run,
       ScriptCalls calls,
-      ScriptWatch watch) {
+      ScriptWatchdog watch) {
     this.copy = copy;
     this.speculation = speculation;
     this.port = port;
@@ -109,7 +109,7 @@ final class ScriptRunner {
       String refusal = copy.diskRefusal();
       refusal = refusal == null ? copy.writeRefusal(client) : refusal;
       if (copy.lacksMemory() && !flags.contains(ScriptFlag.ALLOW_OOM)) {
-        refusal = CommandGate.OOM;
+        refusal = CommandPreconditions.OOM;
       }
       if (refusal != null) {
         return refusal;
@@ -131,7 +131,7 @@ final class ScriptRunner {
    *
    * @param readOnly whether it may not write, whatever it says of itself
    */
-  void call(Execution x, Callee callee, boolean readOnly, LuaWorld world, Object[] arguments) {
+  void call(Execution x, Callee callee, boolean readOnly, LuaEnvironment world, Object[] arguments) {
     String refusal =
         x.session().kind() == ClientKind.MASTER ? null : refusal(x.session(), callee, readOnly);
     if (refusal != null) {
@@ -171,11 +171,11 @@ final class ScriptRunner {
     if (out.size() <= start || out.bytes()[start] != '-') {
       return;
     }
-    String error = Words.text(out.bytes(), start + 1, out.size() - start - 3);
+    String error = RespArrayBuilder.text(out.bytes(), start + 1, out.size() - start - 3);
     if (PROXY_ERRORS.stream().anyMatch(error::startsWith)
         || run.hasWritten && ROLE_ERRORS.stream().anyMatch(error::startsWith)) {
       out.truncate(start);
-      out.line('-', Words.bytes("ERR " + error));
+      out.line('-', RespArrayBuilder.bytes("ERR " + error));
     }
   }
 

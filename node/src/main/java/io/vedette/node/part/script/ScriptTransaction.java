@@ -1,9 +1,9 @@
 package io.vedette.node.part.script;
 
-import io.vedette.node.engine.CommandCalls;
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.CommandInvoker;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.HalfDoneError;
+import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.CopyStats;
 import io.vedette.node.part.transaction.KeyAccessGuard;
@@ -13,12 +13,12 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.KnownScript;
-import io.vedette.store.script.ScriptNews;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.script.ScriptReplication;
 
 /** The commands of scripts: executed as a client's, their effects as one transaction. */
 public final class ScriptTransaction implements ScriptPort {
-  private final CommandCalls calls;
+  private final CommandInvoker calls;
   private final WriteStream stream;
   private final CopyStats stats;
   private final CopyState copy;
@@ -30,9 +30,9 @@ public final class ScriptTransaction implements ScriptPort {
   private Speculation.Mark before;
 
   public ScriptTransaction(
-      Copy of,
+      ShardCopyContext of,
       WriteStream stream,
-      CommandCalls calls,
+      CommandInvoker calls,
       Speculation speculation,
       KeyAccessGuard guard) {
     this.speculation = speculation;
@@ -95,7 +95,7 @@ public final class ScriptTransaction implements ScriptPort {
     try {
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
-      throw HalfDoneError.of(caller.spec().name(), e);
+      throw PartialWriteError.of(caller.spec().name(), e);
     }
     if (stream.offset() != before) {
       caller.session().lastWriteOffset(stream.offset());
@@ -104,13 +104,13 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
-  public void learnt(KnownScript script) {
-    tell(ScriptNews.of(script));
+  public void learnt(CachedScript script) {
+    tell(ScriptReplication.of(script));
   }
 
   @Override
   public void forgotten() {
-    tell(ScriptNews.FORGOTTEN);
+    tell(ScriptReplication.FORGOTTEN);
   }
 
   /** A master that must not write to its stream leaves its replicas without the news. */

@@ -3,9 +3,9 @@ package io.vedette.node.part.server;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.KeyPlace;
+import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.command.KeySpec;
-import io.vedette.protocol.command.VariableUse;
+import io.vedette.protocol.command.VariableKeyFlags;
 import io.vedette.protocol.command.docs.CommandDoc;
 import io.vedette.protocol.command.docs.CommandDocs;
 import io.vedette.protocol.command.docs.DocsReply;
@@ -193,15 +193,15 @@ public final class CommandCommands {
 
   /** Whether a number of keys is announced that do not follow. */
   private static boolean lacksCounted(Execution x, KeySpec keys) {
-    return keys.place() instanceof KeyPlace.Counted counted
+    return keys.place() instanceof KeyPosition.Counted counted
         && x.argumentCount() > counted.countAt() + COMMAND
         && !x.is(counted.countAt() + COMMAND, "0")
         && counted.in(x.batch(), x.commandIndex(), COMMAND).length == 0;
   }
 
   private static List<String> flags(Execution x, CommandSpec spec, KeySpec keys) {
-    return VariableUse.isOf(keys)
-        ? VariableUse.of(spec, x.batch(), x.commandIndex(), COMMAND).flags()
+    return VariableKeyFlags.isOf(keys)
+        ? VariableKeyFlags.of(spec, x.batch(), x.commandIndex(), COMMAND).flags()
         : keys.flags();
   }
 

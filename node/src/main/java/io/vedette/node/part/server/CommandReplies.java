@@ -3,7 +3,7 @@ package io.vedette.node.part.server;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.command.KeyPlace;
+import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.command.KeySpec;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
@@ -66,21 +66,21 @@ final class CommandReplies {
     reply.bulk("flags");
     statuses(reply, "", keys.flags());
     switch (keys.place()) {
-      case KeyPlace.Range range -> {
+      case KeyPosition.Range range -> {
         beginAt(reply, range.first());
         findKeys(reply, "range", "lastkey", range.lastRelative(), "keystep", range.step(), 0);
       }
-      case KeyPlace.Counted counted -> {
+      case KeyPosition.Counted counted -> {
         beginAt(reply, counted.countAt());
         findKeys(reply, "keynum", "keynumidx", 0, "firstkey", 1, counted.step());
       }
-      case KeyPlace.AfterWord after -> {
+      case KeyPosition.AfterWord after -> {
         beginAfter(reply, after);
         int last = after.share() == 0 ? 0 : -1;
         findKeys(reply, "range", "lastkey", last, "keystep", 1, after.share());
       }
-      case KeyPlace.FromData _ -> unknown(reply);
-      case KeyPlace.SortStore _ -> unknown(reply);
+      case KeyPosition.FromData _ -> unknown(reply);
+      case KeyPosition.SortStore _ -> unknown(reply);
     }
   }
 
@@ -106,7 +106,7 @@ final class CommandReplies {
     reply.integer(index);
   }
 
-  private static void beginAfter(ReplyBuffer reply, KeyPlace.AfterWord after) {
+  private static void beginAfter(ReplyBuffer reply, KeyPosition.AfterWord after) {
     reply.bulk("begin_search");
     reply.map(2);
     reply.bulk("type");

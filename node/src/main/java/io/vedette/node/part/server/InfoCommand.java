@@ -1,8 +1,8 @@
 package io.vedette.node.part.server;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.node.figures.InfoSection;
 import io.vedette.node.figures.InfoText;
 import io.vedette.store.command.Commands;
@@ -12,14 +12,14 @@ import java.util.Set;
 
 /** INFO: sections in Redis's order, in each of which every part of the copy tells of itself. */
 public final class InfoCommand {
-  private final Copy copy;
+  private final ShardCopyContext copy;
 
-  private InfoCommand(Copy copy) {
+  private InfoCommand(ShardCopyContext copy) {
     this.copy = copy;
   }
 
   /** Adds the handler. */
-  static void register(Commands commands, Copy copy) {
+  static void register(Commands commands, ShardCopyContext copy) {
     commands.register("info", new InfoCommand(copy)::info);
   }
 
@@ -27,7 +27,7 @@ public final class InfoCommand {
    * Tells everything to whoever wants it in another form, and what the copy may do at present; on
    * the shard's thread.
    */
-  public static void tellAll(Copy copy, Figures out) {
+  public static void tellAll(ShardCopyContext copy, StatsSink out) {
     for (InfoSection section : InfoSection.values()) {
       tell(copy, section, out);
     }
@@ -37,7 +37,7 @@ public final class InfoCommand {
         .flag("has_lease", state.mayAcknowledge());
   }
 
-  private static void tell(Copy copy, InfoSection section, Figures out) {
+  private static void tell(ShardCopyContext copy, InfoSection section, StatsSink out) {
     out.section(section.title());
     copy.parts().forEach(part -> part.tell(section, out));
   }

@@ -1,6 +1,6 @@
 package io.vedette.node.part.server;
 
-import io.vedette.node.figures.Figures;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.transport.tls.TlsDirectives;
@@ -15,7 +15,7 @@ final class ListenerInfo {
    *
    * @param port that the copy is known by
    */
-  static void tell(Figures out, ConfigSet config, int port) {
+  static void tell(StatsSink out, ConfigSet config, int port) {
     int encrypted = config.get(TlsDirectives.PORT);
     int plain = port == encrypted ? config.get(ServerDirectives.PORT) : port;
     List<String> addresses = config.get(ServerDirectives.BIND);

@@ -1,10 +1,10 @@
 package io.vedette.node.part.server;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SlotGuard;
 import io.vedette.node.figures.CopyStats;
-import io.vedette.node.figures.Figures;
-import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.figures.StatsSink;
+import io.vedette.node.figures.ProcessInfo;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.RedisVersion;
 import java.util.List;
@@ -41,9 +41,9 @@ final class ServerInfo {
   private ServerInfo() {}
 
   static void server(
-      Figures out,
-      Copy copy,
-      ProcessFacts.Identity process,
+      StatsSink out,
+      ShardCopyContext copy,
+      ProcessInfo.Identity process,
       Replication replication,
       SlotGuard slots) {
     int port = replication.settings().listeningPort;
@@ -80,7 +80,7 @@ final class ServerInfo {
     ListenerInfo.tell(out, copy.settings().config(), port);
   }
 
-  static void cpu(Figures out, ProcessFacts process) {
+  static void cpu(StatsSink out, ProcessInfo process) {
     out.measure("used_cpu_sys", process.systemCpuSeconds(), SECONDS_DECIMALS)
         .measure("used_cpu_user", process.userCpuSeconds(), SECONDS_DECIMALS)
         .measure("used_cpu_sys_children", 0, SECONDS_DECIMALS)
@@ -90,7 +90,7 @@ final class ServerInfo {
   }
 
   /** The end of the section Stats. */
-  static void rest(Figures out, CopyStats stats) {
+  static void rest(StatsSink out, CopyStats stats) {
     out.count("latest_fork_usec", 0)
         .count("total_forks", 0)
         .count("migrate_cached_sockets", 0)

@@ -2,10 +2,10 @@ package io.vedette.node.part.shutdown;
 
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.part.recovery.Loading;
+import io.vedette.node.part.recovery.LoadingState;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.Saves;
+import io.vedette.node.part.snapshot.RdbSaver;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,8 +37,8 @@ public final class CopyShutdown {
   private final Replication replication;
   private final Durability disk;
   private final FileSnapshots snapshots;
-  private final Saves saves;
-  private final Loading loading;
+  private final RdbSaver saves;
+  private final LoadingState loading;
   private final LongSupplier timeoutMs;
   private final ShardClock clock;
   private final Consumer<String> log;
@@ -59,8 +59,8 @@ public final class CopyShutdown {
       Replication replication,
       Durability disk,
       FileSnapshots snapshots,
-      Saves saves,
-      Loading loading,
+      RdbSaver saves,
+      LoadingState loading,
       LongSupplier timeoutMs,
       ShardClock clock,
       Consumer<String> log) {

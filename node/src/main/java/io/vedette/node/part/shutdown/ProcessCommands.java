@@ -3,7 +3,7 @@ package io.vedette.node.part.shutdown;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
@@ -88,7 +88,7 @@ public final class ProcessCommands {
       x.reply().ok();
       return;
     }
-    Server server = x.server();
+    ServerContext server = x.server();
     Session session = x.session();
     server.block(session);
     shutdown.request(

@@ -1,6 +1,6 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.ShardPersistence;
 
@@ -16,8 +16,8 @@ final class Checkpoint {
   /** After this time, the wait is reported even if no disk has returned an error. */
   private static final long SLOW_MS = 30_000;
 
-  private final Copy copy;
-  private final MovingSlots moving;
+  private final ShardCopyContext copy;
+  private final SlotMigrationState moving;
   private final ShardPersistence persistence;
   private final long offset;
   private final long startedMs;
@@ -25,7 +25,7 @@ final class Checkpoint {
   private boolean isSnapshotRequired;
 
   /** Creates a checkpoint at the master's last write. */
-  Checkpoint(Copy copy, MovingSlots moving, Replication replication) {
+  Checkpoint(ShardCopyContext copy, SlotMigrationState moving, Replication replication) {
     this.copy = copy;
     this.moving = moving;
     this.persistence = replication.persistence();

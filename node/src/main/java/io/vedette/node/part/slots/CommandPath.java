@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.SlotSet;
 
 /**
  * What slot migration needs from the code that executes commands. That code checks slot ownership
- * and is therefore built after {@link SlotsPart}; this interface breaks the cycle. None of its
+ * and is therefore built after {@link SlotsSubsystem}; this interface breaks the cycle. None of its
  * methods may be called before the copy starts.
  */
 public interface CommandPath {

@@ -1,16 +1,16 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.Copy;
-import io.vedette.node.figures.Figures;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.figures.StatsSink;
 import io.vedette.node.part.replication.Replication;
-import io.vedette.protocol.message.MoveProgress;
-import io.vedette.protocol.message.MoveProgress.Stage;
+import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.protocol.message.SlotMoveProgress.Stage;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.protocol.topology.Version;
-import io.vedette.store.keyspace.MovingKeys;
-import io.vedette.store.keyspace.MovingKeys.Fate;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.store.keyspace.MigratingKeys;
+import io.vedette.store.keyspace.MigratingKeys.Fate;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -22,14 +22,14 @@ final class HiddenKeys {
   private static final long SLICE_NS = 500_000;
   private static final long PAUSE_MS = 1;
 
-  private final Copy copy;
+  private final ShardCopyContext copy;
   private final BooleanSupplier scriptPaused;
   private final Replication replication;
-  private final MovingSlots moving;
-  private final SlotCleaning cleaning;
+  private final SlotMigrationState moving;
+  private final ForeignKeyCleaner cleaning;
 
   /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
-  private SlotCleaning rest;
+  private ForeignKeyCleaner rest;
 
   /**
    * Whether the data may contain keys of other shards. A snapshot can be older than the deletion
@@ -46,19 +46,19 @@ final class HiddenKeys {
   private boolean counting;
 
   /** The moves after which keys are being deleted, and the epoch in which that began. */
-  private List<Version> cleaned = List.of();
+  private List<TopologyVersion> cleaned = List.of();
 
   private long cleanedEpoch;
 
   /** Where the last deletion stands in the stream; -1 before it is known. */
   private long cleanOffset;
 
-  HiddenKeys(Copy copy, MovingSlots moving, Replication replication, BooleanSupplier scriptPaused) {
+  HiddenKeys(ShardCopyContext copy, SlotMigrationState moving, Replication replication, BooleanSupplier scriptPaused) {
     this.copy = copy;
     this.scriptPaused = scriptPaused;
     this.replication = replication;
     this.moving = moving;
-    this.cleaning = new SlotCleaning(copy, replication, scriptPaused);
+    this.cleaning = new ForeignKeyCleaner(copy, replication, scriptPaused);
   }
 
   /** Another topology holds, or another role. */
@@ -66,7 +66,7 @@ final class HiddenKeys {
     checkForStaleData();
     copy.keyspace().moving(present());
     List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
-    List<Version> names = toClean.stream().map(SlotMove::since).toList();
+    List<TopologyVersion> names = toClean.stream().map(SlotMove::since).toList();
     long epoch = moving.shard().map(Shard::epoch).orElse(0L);
     if (names.isEmpty()) {
       cleaning.end();
@@ -93,7 +93,7 @@ final class HiddenKeys {
       rest = null;
     }
     if (isMaster && (begins || rest != null)) {
-      rest = rest == null ? new SlotCleaning(copy, replication, scriptPaused) : rest;
+      rest = rest == null ? new ForeignKeyCleaner(copy, replication, scriptPaused) : rest;
       rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
     }
   }
@@ -118,13 +118,13 @@ final class HiddenKeys {
         .orElse(moving.hidden());
   }
 
-  private MovingKeys present() {
+  private MigratingKeys present() {
     SlotSet hidden = hiddenSlots();
     if (!hidden.isEmpty()) {
       boolean arrives = moving.arriving().isPresent();
-      return new MovingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
+      return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
     }
-    return moving.leaving().isEmpty() ? null : new MovingKeys(moving.leaving(), Fate.LEAVING);
+    return moving.leaving().isEmpty() ? null : new MigratingKeys(moving.leaving(), Fate.LEAVING);
   }
 
   /** Counts on, if other data were loaded since. */
@@ -160,12 +160,12 @@ final class HiddenKeys {
   }
 
   /** How far the master is with deleting. */
-  List<MoveProgress> progress() {
+  List<SlotMoveProgress> progress() {
     boolean isClean = isClean();
     return cleaned.stream()
         .map(
             move ->
-                new MoveProgress(
+                new SlotMoveProgress(
                     move,
                     isClean ? Stage.CLEAN : Stage.DELETING,
                     copy.keyspace().movingKeys(),
@@ -196,7 +196,7 @@ final class HiddenKeys {
   }
 
   /** What INFO says while slots move. */
-  void tell(Figures out) {
+  void tell(StatsSink out) {
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
       out.count("moving_slots_hidden", moving.hidden().size())
           .count("moving_slots_leaving", moving.leaving().size())

@@ -1,10 +1,10 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.node.part.replication.SourcePersistence;
-import io.vedette.protocol.message.MoveProgress;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 
 /**
@@ -36,8 +36,8 @@ final class ImportDurability {
   /** A leader's request that waits for a majority to have the stream up to the offset. */
   private record Confirmation(long epoch, long offset, long sinceMs, Runnable reply) {}
 
-  private final Copy copy;
-  private final MovingSlots moving;
+  private final ShardCopyContext copy;
+  private final SlotMigrationState moving;
   private final Replication replication;
 
   /** Null until all keys are copied. */
@@ -51,12 +51,12 @@ final class ImportDurability {
   private boolean hasTimedOut;
 
   /** The move whose slots this master has received; null if there is none. */
-  private Version received;
+  private TopologyVersion received;
 
   /** Null unless the second checkpoint is running. */
   private Checkpoint afterHandover;
 
-  ImportDurability(Copy copy, MovingSlots moving, Replication replication) {
+  ImportDurability(ShardCopyContext copy, SlotMigrationState moving, Replication replication) {
     this.copy = copy;
     this.moving = moving;
     this.replication = replication;
@@ -148,7 +148,7 @@ final class ImportDurability {
 
   /** Starts the second checkpoint at the master of a shard that has received slots. */
   void onTopology() {
-    Version move = replication.isMaster() ? moving.received().orElse(null) : null;
+    TopologyVersion move = replication.isMaster() ? moving.received().orElse(null) : null;
     if (move == null) {
       afterHandover = null;
     } else if (!move.equals(received)) {
@@ -158,11 +158,11 @@ final class ImportDurability {
   }
 
   /** Present while the second checkpoint runs, which keeps sentinels from ending the move. */
-  Optional<MoveProgress> progressAfterHandover() {
+  Optional<SlotMoveProgress> progressAfterHandover() {
     return Optional.ofNullable(afterHandover)
         .map(
             checkpoint ->
-                new MoveProgress(
-                    received, MoveProgress.Stage.FOLLOWING, 0, 0, -1, checkpoint.trouble()));
+                new SlotMoveProgress(
+                    received, SlotMoveProgress.Stage.FOLLOWING, 0, 0, -1, checkpoint.trouble()));
   }
 }

@@ -2,7 +2,7 @@ package io.vedette.node.part.slots;
 
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ChildrenAdapter;
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.part.replication.LinkEvent;
 import io.vedette.node.part.replication.MasterConnector;
 import io.vedette.node.part.replication.MasterLink;
@@ -25,11 +25,11 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   /** How far copied keys may run ahead of replicas: a fraction of what these may lack at most. */
   private static final long MOST_AHEAD_BYTES = 16L << 20;
 
-  private final Copy copy;
+  private final ShardCopyContext copy;
   private final Replication replication;
   private final MasterLink.Sockets sockets;
   private final Optional<MasterConnector> connector;
-  private final MovingSlots moving;
+  private final SlotMigrationState moving;
   private final Supplier<SlotImport> present;
   private final Runnable gotOn;
   private ChildrenAdapter.Child<MasterLink.Message> link;
@@ -39,11 +39,11 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
    * @param gotOn told when something has come
    */
   ImportLinkAdapter(
-      Copy copy,
+      ShardCopyContext copy,
       Replication replication,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
-      MovingSlots moving,
+      SlotMigrationState moving,
       Supplier<SlotImport> present,
       Runnable gotOn) {
     this.copy = copy;

@@ -1,9 +1,9 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.Copy;
-import io.vedette.node.engine.PiecedWrite;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.ChunkedWrite;
 import io.vedette.node.engine.StreamExecutor;
-import io.vedette.node.engine.WholeKey;
+import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.figures.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
@@ -11,8 +11,8 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.KnownScript;
-import io.vedette.store.script.ScriptNews;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.type.string.StringBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class ImportedKeys {
   /** Imported writes count as changes, so that save points apply to them. */
   private final CopyStats stats;
 
-  ImportedKeys(Copy copy, WriteStream stream) {
+  ImportedKeys(ShardCopyContext copy, WriteStream stream) {
     this.keyspace = copy.keyspace();
     this.stats = copy.stats();
     this.stream = stream;
@@ -64,7 +64,7 @@ final class ImportedKeys {
         stream.appendCommand(database, SET, key, value, PXAT, decimal(expiresAtMs));
       }
     } else {
-      WholeKey.append(stream, database, key, entry);
+      KeyRestoreEffect.append(stream, database, key, entry);
     }
     keyspace.database(database).putMoved(entry, key, 0, key.length, expiresAtMs);
     stats.changed(1);
@@ -89,14 +89,14 @@ final class ImportedKeys {
       }
       stream.append(database, encoded.bytes(), 0, encoded.size());
     } else {
-      batch.visit(start, end, new PiecedWrite(stream, database));
+      batch.visit(start, end, new ChunkedWrite(stream, database));
     }
   }
 
   /** Adds a script of the other shard to the script cache, and passes it to replicas and files. */
-  void takeScript(KnownScript script) {
-    if (ScriptNews.learn(keyspace.scripts(), script)) {
-      byte[] news = ScriptNews.of(script);
+  void takeScript(CachedScript script) {
+    if (ScriptReplication.learn(keyspace.scripts(), script)) {
+      byte[] news = ScriptReplication.of(script);
       stream.log().appendRaw(news, 0, news.length);
     }
   }

@@ -1,13 +1,13 @@
 package io.vedette.node.part.slots;
 
-import io.vedette.node.engine.SlotStream;
+import io.vedette.node.engine.SlotStreamFilter;
 import io.vedette.node.part.replication.LinkEvent;
 import io.vedette.node.part.replication.MasterView;
 import io.vedette.node.part.replication.PsyncDecision;
 import io.vedette.node.part.replication.SourcePersistence;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.KeySpec;
-import io.vedette.protocol.message.MoveProgress;
+import io.vedette.protocol.message.SlotMoveProgress;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
@@ -19,7 +19,7 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.script.ScriptNews;
+import io.vedette.store.script.ScriptReplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -85,9 +85,9 @@ final class SlotImport {
 
   private final SlotMove move;
   private final Surroundings surroundings;
-  private final SlotCleaning cleaning;
+  private final ForeignKeyCleaner cleaning;
   private final ImportedKeys keys;
-  private final SlotStream stream;
+  private final SlotStreamFilter stream;
   private final Commands commands;
   private final LongSupplier clockNs;
 
@@ -128,7 +128,7 @@ final class SlotImport {
       SlotMove move,
       Endpoint master,
       Surroundings surroundings,
-      SlotCleaning cleaning,
+      ForeignKeyCleaner cleaning,
       ImportedKeys keys,
       Commands commands,
       LongSupplier clockNs) {
@@ -137,7 +137,7 @@ final class SlotImport {
     this.surroundings = surroundings;
     this.cleaning = cleaning;
     this.keys = keys;
-    this.stream = new SlotStream(move.slots());
+    this.stream = new SlotStreamFilter(move.slots());
     this.commands = commands;
     this.clockNs = clockNs;
     cleaning.begin(move.slots());
@@ -371,10 +371,10 @@ final class SlotImport {
     if (spec.name().equals(REPLCONF)) {
       sourcePersistence = sourcePersistence.after(batch, command);
       // SCRIPT FLUSH is not followed: the proxy sends it to this shard as well.
-      ScriptNews.scriptOf(batch, command).ifPresent(keys::takeScript);
+      ScriptReplication.scriptOf(batch, command).ifPresent(keys::takeScript);
       return true;
     }
-    if (SlotStream.isWhole(spec)) {
+    if (SlotStreamFilter.isWhole(spec)) {
       // Every shard is told of functions by whoever loads them.
       return spec.name().startsWith(FUNCTION);
     }
@@ -463,12 +463,12 @@ final class SlotImport {
    * @param safe whether a majority has nearly all of it, and has persisted the copied keys
    * @param diskTrouble why the keys are not persisted; empty if there is no problem
    */
-  MoveProgress progress(boolean safe, String diskTrouble) {
-    return new MoveProgress(
+  SlotMoveProgress progress(boolean safe, String diskTrouble) {
+    return new SlotMoveProgress(
         move.since(),
         stage == Stage.FOLLOWING && safe
-            ? MoveProgress.Stage.FOLLOWING
-            : MoveProgress.Stage.COPYING,
+            ? SlotMoveProgress.Stage.FOLLOWING
+            : SlotMoveProgress.Stage.COPYING,
         taken,
         expected,
         reachedOffset,

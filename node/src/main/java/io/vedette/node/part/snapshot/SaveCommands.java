@@ -3,7 +3,7 @@ package io.vedette.node.part.snapshot;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
-import io.vedette.store.command.Server;
+import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
@@ -14,14 +14,14 @@ public final class SaveCommands {
   /** Redis says no more to the client; the log has the reason. */
   private static final byte[] FAILED = "-ERR\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  private final Saves saves;
+  private final RdbSaver saves;
 
-  private SaveCommands(Saves saves) {
+  private SaveCommands(RdbSaver saves) {
     this.saves = saves;
   }
 
   /** Adds the handlers; FLUSHALL has its own already. */
-  public static void register(Commands commands, Saves saves) {
+  public static void register(Commands commands, RdbSaver saves) {
     SaveCommands own = new SaveCommands(saves);
     commands
         .register("save", own::save)
@@ -31,7 +31,7 @@ public final class SaveCommands {
 
   private void save(Execution x) {
     saves.requireNoneInProgress();
-    Server server = x.server();
+    ServerContext server = x.server();
     Session session = x.session();
     server.block(session);
     saves.foreground(failure -> server.unblock(session, failure.isEmpty() ? OK : FAILED));

@@ -21,7 +21,7 @@ public final class ServerDirectives {
           .alias("slaveof")
           .immutable();
   public static final Directive<Path> DIR =
-      Directive.of("dir", new FolderType(), FolderType.WORKING_FOLDER).guarded();
+      Directive.of("dir", new DirectoryType(), DirectoryType.WORKING_FOLDER).guarded();
   public static final Directive<OomScore.Mode> OOM_SCORE_ADJ =
       Directive.choice("oom-score-adj", OomScore.Mode.NO);
   public static final Directive<List<Integer>> OOM_SCORE_ADJ_VALUES =

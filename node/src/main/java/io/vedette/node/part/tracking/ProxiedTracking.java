@@ -6,7 +6,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Tracker;
-import io.vedette.store.command.TrackingChoice.Mode;
+import io.vedette.store.command.TrackingMode.Mode;
 import io.vedette.store.keyspace.HashedBytes;
 
 /**
@@ -14,14 +14,14 @@ import io.vedette.store.keyspace.HashedBytes;
  * prefixes. See {@link ProxyCommands}.
  */
 public final class ProxiedTracking {
-  private final Tracking tracking;
+  private final CacheInvalidation tracking;
 
-  private ProxiedTracking(Tracking tracking) {
+  private ProxiedTracking(CacheInvalidation tracking) {
     this.tracking = tracking;
   }
 
   /** Adds the commands to a copy that sentinels control. */
-  public static void register(Commands commands, Tracking tracking) {
+  public static void register(Commands commands, CacheInvalidation tracking) {
     ProxiedTracking own = new ProxiedTracking(tracking);
     commands
         .register("vedette|as", own::nextIsOf)

@@ -9,14 +9,14 @@ import java.util.List;
 
 /** CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
 public final class TrackingCommands {
-  private final Tracking tracking;
+  private final CacheInvalidation tracking;
 
-  private TrackingCommands(Tracking tracking) {
+  private TrackingCommands(CacheInvalidation tracking) {
     this.tracking = tracking;
   }
 
   /** Adds the handlers. */
-  public static void register(Commands commands, Tracking tracking) {
+  public static void register(Commands commands, CacheInvalidation tracking) {
     TrackingCommands own = new TrackingCommands(tracking);
     commands
         .register("client|tracking", own::track)

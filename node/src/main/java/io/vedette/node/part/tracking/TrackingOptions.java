@@ -2,8 +2,8 @@ package io.vedette.node.part.tracking;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
-import io.vedette.store.command.TrackingChoice;
-import io.vedette.store.command.TrackingChoice.Mode;
+import io.vedette.store.command.TrackingMode;
+import io.vedette.store.command.TrackingMode.Mode;
 import io.vedette.store.keyspace.HashedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public final class TrackingOptions {
    *
    * @param now what the client has chosen already, or null
    */
-  public void check(TrackingChoice now) {
+  public void check(TrackingMode now) {
     if (!broadcast && !prefixes.isEmpty()) {
       throw new CommandError("ERR PREFIX option requires BCAST mode to be enabled");
     }
@@ -131,7 +131,7 @@ public final class TrackingOptions {
   }
 
   /** Makes the choice; to be called once it is checked. */
-  public void applyTo(TrackingChoice choice) {
+  public void applyTo(TrackingMode choice) {
     choice.redirect = redirect;
     choice.redirectBroken = false;
     choice.noLoop = noLoop;

@@ -2,8 +2,8 @@ package io.vedette.node.part.tracking;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
-import io.vedette.store.command.TrackingChoice;
-import io.vedette.store.command.TrackingChoice.Mode;
+import io.vedette.store.command.TrackingMode;
+import io.vedette.store.command.TrackingMode.Mode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class TrackingReplies {
    * @param word YES or NO, in any case
    * @throws CommandError if it makes no sense now
    */
-  public static void cache(TrackingChoice choice, String word) {
+  public static void cache(TrackingMode choice, String word) {
     if (choice == null) {
       throw new CommandError(
           "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
@@ -39,12 +39,12 @@ public final class TrackingReplies {
   }
 
   /** CLIENT GETREDIR: -1 without tracking, 0 where the client itself is told. */
-  public static long redirect(TrackingChoice choice) {
+  public static long redirect(TrackingMode choice) {
     return choice == null ? -1 : choice.redirect;
   }
 
   /** CLIENT TRACKINGINFO. */
-  public static void inform(ReplyBuffer reply, TrackingChoice choice) {
+  public static void inform(ReplyBuffer reply, TrackingMode choice) {
     List<String> flags = flags(choice);
     reply.map(3);
     reply.bulk("flags");
@@ -60,7 +60,7 @@ public final class TrackingReplies {
     }
   }
 
-  private static List<String> flags(TrackingChoice choice) {
+  private static List<String> flags(TrackingMode choice) {
     if (choice == null) {
       return List.of("off");
     }

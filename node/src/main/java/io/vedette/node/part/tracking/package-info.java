@@ -1,5 +1,5 @@
 /**
  * Client-side caching: who has read which keys, and is told when they change. {@link
- * io.vedette.node.part.tracking.Tracking} hears of reads and changes, and tells.
+ * io.vedette.node.part.tracking.CacheInvalidation} hears of reads and changes, and tells.
  */
 package io.vedette.node.part.tracking;

@@ -1,6 +1,6 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.CommandGate;
+import io.vedette.node.engine.CommandPreconditions;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.transaction.PeerMessage.Acknowledged;
@@ -160,7 +160,7 @@ final class CoordinatedTransaction {
     checkAdmission();
     // A shard that gave a watched key away has broken the watch, but may not be asked any more.
     if (plan.watchedShardCount() != call.request().watchConnections()) {
-      throw new CommandError(Refusals.WATCH_BROKEN);
+      throw new CommandError(TransactionErrors.WATCH_BROKEN);
     }
     locks.beginRound(plan);
     lockNext();
@@ -173,7 +173,7 @@ final class CoordinatedTransaction {
       throw new CommandError(refusal);
     }
     if (context.topology().handovers() != steps.topology().handovers()) {
-      throw new CommandError(Refusals.retry("slots are moving"));
+      throw new CommandError(TransactionErrors.retry("slots are moving"));
     }
   }
 
@@ -190,7 +190,7 @@ final class CoordinatedTransaction {
       case Event.OwnLockGranted granted when granted.id().equals(id) -> {
         if (plan.shareOf(context.shard()).isWatched()
             && !context.watches.isIntact(call.request().watchToken())) {
-          throw new CommandError(Refusals.WATCH_BROKEN);
+          throw new CommandError(TransactionErrors.WATCH_BROKEN);
         }
         lockNext();
       }
@@ -199,13 +199,13 @@ final class CoordinatedTransaction {
         lockNext();
       }
       case Event.Received(String _, Refused refused)
-          when refused.error().equals(Refusals.CONFLICT) ->
+          when refused.error().equals(TransactionErrors.CONFLICT) ->
           beginAttempt();
       case Event.Received(String _, Refused refused) -> fail(refused.error());
       case Event.Unreachable(String shard) when locks.awaits(shard) ->
-          fail(Refusals.retry(shard + " is unreachable or runs an earlier release"));
+          fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
       case Event.Drain _, Event.Demoted _ ->
-          fail(Refusals.retry(context.shard() + " is handing over"));
+          fail(TransactionErrors.retry(context.shard() + " is handing over"));
       case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
           fail(
               "MASTERDOWN "
@@ -213,7 +213,7 @@ final class CoordinatedTransaction {
                   + " could not be locked in time: the transaction was not executed.");
       case Event.Tick _ when context.nowMs() >= deadlineMs ->
           fail(
-              Refusals.retry(
+              TransactionErrors.retry(
                   "keys on " + locks.awaited() + " stayed locked, or its replicas did not answer"));
       default -> {}
     }
@@ -223,12 +223,12 @@ final class CoordinatedTransaction {
 
   private void execute() {
     long shippedBytes = ValueShipping.payloadBytes(locks.shipped().values());
-    if (shippedBytes > Refusals.MAX_SHIPPED_BYTES) {
-      throw new CommandError(Refusals.TOO_LARGE);
+    if (shippedBytes > TransactionErrors.MAX_SHIPPED_BYTES) {
+      throw new CommandError(TransactionErrors.TOO_LARGE);
     }
     checkAdmission();
     if (steps.isWrite() && coordinator.runner.lacksMemory(shippedBytes) && needsMemory()) {
-      throw new CommandError(CommandGate.OOM);
+      throw new CommandError(CommandPreconditions.OOM);
     }
     enter(State.EXECUTING);
     Session proxy = call.proxy();
@@ -291,7 +291,7 @@ final class CoordinatedTransaction {
 
   private void onMissing(List<DatabaseKey> missing) {
     if (!undeclared.addAll(missing)) {
-      fail(Refusals.retry("slots are moving"));
+      fail(TransactionErrors.retry("slots are moving"));
     } else if (++rounds > MAX_ROUNDS || undeclared.size() > MAX_UNDECLARED_KEYS) {
       fail("ERR " + ProxyCommands.FOREIGN_KEY);
     } else if (missing.stream()
@@ -397,14 +397,14 @@ final class CoordinatedTransaction {
 
   /** Ends a transaction that has run, without its reply. */
   private void giveUp(String reason) {
-    fail(steps.isWrite() ? Refusals.unknown(reason) : Refusals.retry(reason));
+    fail(steps.isWrite() ? TransactionErrors.unknown(reason) : TransactionErrors.retry(reason));
   }
 
   private void fail(String error) {
     if (record == null && locks != null) {
       locks.releaseExcept(List.of());
     }
-    boolean isNull = error.equals(Refusals.WATCH_BROKEN);
+    boolean isNull = error.equals(TransactionErrors.WATCH_BROKEN);
     ReplyBuffer out = isNull ? result() : new ReplyBuffer();
     if (isNull) {
       out.nullArray();

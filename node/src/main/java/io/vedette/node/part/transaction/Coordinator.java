@@ -1,6 +1,6 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Confirmation;
+import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.part.transaction.CoordinatedTransaction.Event;
 import io.vedette.node.part.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.part.transaction.PeerMessage.Inquire;
@@ -26,7 +26,7 @@ final class Coordinator {
   final CommitDelivery delivery;
   final OperationRunner runner;
   final ProxyResults results;
-  private final Confirmation confirmation;
+  private final WriteConfirmation confirmation;
 
   private final Map<String, CoordinatedTransaction> running = new LinkedHashMap<>();
 
@@ -40,7 +40,7 @@ final class Coordinator {
       CommitDelivery delivery,
       OperationRunner runner,
       ProxyResults results,
-      Confirmation confirmation) {
+      WriteConfirmation confirmation) {
     this.context = context;
     this.delivery = delivery;
     this.runner = runner;
@@ -63,7 +63,7 @@ final class Coordinator {
       throw new CommandError(refusal);
     }
     if (context.topology().shard(context.shard()).filter(own -> !own.slots().isEmpty()).isEmpty()) {
-      throw new CommandError(Refusals.retry(context.shard() + " has no slots"));
+      throw new CommandError(TransactionErrors.retry(context.shard() + " has no slots"));
     }
     TransactionSteps steps =
         new TransactionSteps(

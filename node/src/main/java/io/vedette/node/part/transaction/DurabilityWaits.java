@@ -1,8 +1,8 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Durability;
-import io.vedette.node.part.replication.CopyWait;
+import io.vedette.node.part.replication.WaitRequest;
 import io.vedette.node.part.replication.ReplicaProgress;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -24,8 +24,8 @@ final class DurabilityWaits {
   private static final long ASK_TIMEOUT_MS = 100;
 
   /** Only makes the replicas and the disk report; the offsets are compared here. */
-  private static final CopyWait QUESTION =
-      new CopyWait() {
+  private static final WaitRequest QUESTION =
+      new WaitRequest() {
         @Override
         public void resolved(int local, int replicas) {}
 
@@ -43,7 +43,7 @@ final class DurabilityWaits {
   private record ReplyWait(
       long offset, ConfirmPolicy policy, boolean needsDisk, long deadlineMs, Runnable action) {}
 
-  private final Copy copy;
+  private final ShardCopyContext copy;
   private final Replication replication;
   private final Durability disk;
 
@@ -54,7 +54,7 @@ final class DurabilityWaits {
   private boolean mustAsk;
   private int copies = 1;
 
-  DurabilityWaits(Copy copy, Replication replication, Durability disk) {
+  DurabilityWaits(ShardCopyContext copy, Replication replication, Durability disk) {
     this.copy = copy;
     this.replication = replication;
     this.disk = disk;

@@ -1,10 +1,10 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.CommandGate;
-import io.vedette.node.engine.WholeKey;
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Operation;
@@ -57,7 +57,7 @@ final class EffectRouter implements ShippedKeys {
   }
 
   /** Adds a step that its shard executes by itself. */
-  void addStep(Step step) {
+  void addStep(TransactionStep step) {
     checkMemory(step.shard(), step.spec());
     add(step.shard(), false, step.database(), step.encode());
   }
@@ -103,7 +103,7 @@ final class EffectRouter implements ShippedKeys {
       add(ownerOf(x, ElementMove.DESTINATION), true, database, move.add());
     } else {
       for (DatabaseKey key : writtenKeys) {
-        add(ownerOf(key), true, key.database(), WholeKey.read(x.keyspace(), key).toCommand());
+        add(ownerOf(key), true, key.database(), KeyRestoreEffect.read(x.keyspace(), key).toCommand());
       }
     }
     return true;
@@ -120,7 +120,7 @@ final class EffectRouter implements ShippedKeys {
     }
     // The stream knows a renamed command by its original name.
     String name = context.copy.commands().originalName(x.spec());
-    Words words = name == null ? new Words().add(x.copy(0)) : new Words().add(name);
+    RespArrayBuilder words = name == null ? new RespArrayBuilder().add(x.copy(0)) : new RespArrayBuilder().add(name);
     for (int i = 1; i < x.argumentCount(); i++) {
       words.add(x.copy(i));
     }
@@ -137,14 +137,14 @@ final class EffectRouter implements ShippedKeys {
 
   private void checkMemory(String shard, CommandSpec spec) {
     if (fullShards.contains(shard) && spec.has(CommandFlag.DENYOOM)) {
-      fail(CommandGate.OOM);
+      fail(CommandPreconditions.OOM);
     }
   }
 
   private void add(String shard, boolean isEffect, int database, byte[] commands) {
     bytes += commands.length;
-    if (bytes > Refusals.MAX_SHIPPED_BYTES) {
-      fail(Refusals.TOO_LARGE);
+    if (bytes > TransactionErrors.MAX_SHIPPED_BYTES) {
+      fail(TransactionErrors.TOO_LARGE);
     } else if (shard.equals(context.shard())) {
       context.stream.append(database, commands, 0, commands.length);
     } else {

@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
 import io.vedette.store.type.list.ListValue;
 import java.util.Set;
@@ -32,8 +32,8 @@ record ElementMove(byte[] remove, byte[] add) {
     byte[] destination = x.copy(DESTINATION);
     if (x.spec().name().equals("smove")) {
       return new ElementMove(
-          new Words().add("SREM").add(source).add(x.copy(MEMBER)).toBytes(),
-          new Words().add("SADD").add(destination).add(x.copy(MEMBER)).toBytes());
+          new RespArrayBuilder().add("SREM").add(source).add(x.copy(MEMBER)).toBytes(),
+          new RespArrayBuilder().add("SADD").add(destination).add(x.copy(MEMBER)).toBytes());
     }
     boolean namesEnds = x.spec().name().endsWith("lmove");
     boolean fromHead = namesEnds && x.is(FROM_END, "LEFT");
@@ -41,7 +41,7 @@ record ElementMove(byte[] remove, byte[] add) {
     ListValue list = ListValue.KIND.of(x.db().peek(destination, 0, destination.length));
     byte[] element = list.texts(0, 1, !toHead)[0];
     return new ElementMove(
-        new Words().add(fromHead ? "LPOP" : "RPOP").add(source).toBytes(),
-        new Words().add(toHead ? "LPUSH" : "RPUSH").add(destination).add(element).toBytes());
+        new RespArrayBuilder().add(fromHead ? "LPOP" : "RPOP").add(source).toBytes(),
+        new RespArrayBuilder().add(toHead ? "LPUSH" : "RPUSH").add(destination).add(element).toBytes());
   }
 }

@@ -1,12 +1,12 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.TransactionHooks;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.LackedKeys;
+import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
@@ -41,7 +41,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   private final Speculation speculation;
   private Session caller;
 
-  KeyAccessGuard(Copy copy, WriteStream stream, Speculation speculation) {
+  KeyAccessGuard(ShardCopyContext copy, WriteStream stream, Speculation speculation) {
     this.keyspace = copy.keyspace();
     this.locks = keyspace.locks();
     this.state = copy.state();
@@ -130,7 +130,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     if (speculation.isOn() || caller.proxy() == null || !caller.proxy().retriesLockedKeys()) {
       return LOCKED;
     }
-    String refusal = LackedKeys.error(ProxyCommands.LOCKED, List.of(key));
+    String refusal = UndeclaredKeysError.error(ProxyCommands.LOCKED, List.of(key));
     caller.proxy().refused(refusal);
     return new CommandError(refusal);
   }

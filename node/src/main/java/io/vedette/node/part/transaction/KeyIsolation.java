@@ -1,6 +1,6 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.pubsub.HeldMessages;
@@ -17,7 +17,7 @@ public final class KeyIsolation {
   private final LockAdmission admission;
 
   /** The copy's state must be bound. */
-  public KeyIsolation(Copy copy, WriteStream stream, HeldMessages messages) {
+  public KeyIsolation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
     this.speculation = new Speculation(copy, stream, messages);
     this.guard = new KeyAccessGuard(copy, stream, speculation);
     this.queue = new LockQueue(copy.keyspace().locks());

@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.LockQueue;
@@ -19,8 +19,8 @@ final class KeyReservations {
   private static final int ID = 2;
   private static final int TIMEOUT = 3;
   private static final int FIRST_KEY = 4;
-  private static final byte[] FREE = Words.bytes(":1\r\n");
-  private static final byte[] TIMED_OUT = Words.bytes(":0\r\n");
+  private static final byte[] FREE = RespArrayBuilder.bytes(":1\r\n");
+  private static final byte[] TIMED_OUT = RespArrayBuilder.bytes(":0\r\n");
 
   private record Ticket(Session connection, long id) {}
 
@@ -50,7 +50,7 @@ final class KeyReservations {
     long timeoutMs = x.integer(TIMEOUT);
     Set<String> keys = new LinkedHashSet<>();
     for (int i = FIRST_KEY; i < x.argumentCount(); i++) {
-      keys.add(Words.text(x.bytes(), x.offset(i), x.length(i)));
+      keys.add(RespArrayBuilder.text(x.bytes(), x.offset(i), x.length(i)));
     }
     remove(ticket);
     LockQueue.Request request =

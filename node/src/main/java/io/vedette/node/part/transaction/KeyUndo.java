@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PartlyExpiring;
@@ -45,7 +45,7 @@ final class KeyUndo {
    *     there was no such key
    */
   private record Before(
-      Database database, byte[] key, byte[] packed, Value copy, Frozen frozen, long expiresAtMs) {}
+      Database database, byte[] key, byte[] packed, Value copy, FrozenValue frozen, long expiresAtMs) {}
 
   private final Keyspace keyspace;
   private final List<Saved> saved = new ArrayList<>();
@@ -151,7 +151,7 @@ final class KeyUndo {
     }
   }
 
-  private Value thaw(Frozen frozen) {
+  private Value thaw(FrozenValue frozen) {
     byte[] payload =
         DumpPayload.of(
             frozen.rdbType(),

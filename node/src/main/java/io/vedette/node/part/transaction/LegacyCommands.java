@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
@@ -43,7 +43,7 @@ final class LegacyCommands {
   }
 
   private static void refuse(Execution x) {
-    throw new CommandError(Refusals.retry("the proxy runs an earlier release"));
+    throw new CommandError(TransactionErrors.retry("the proxy runs an earlier release"));
   }
 
   /**
@@ -55,7 +55,7 @@ final class LegacyCommands {
     String id = x.text(ID);
     List<KeyValue> values = new ArrayList<>();
     for (int i = FIRST_VALUE; i + WORDS_PER_VALUE <= x.argumentCount(); i += WORDS_PER_VALUE) {
-      DatabaseKey key = new DatabaseKey(Operation.DATABASE_OF_LOCK, Words.text(x.copy(i)));
+      DatabaseKey key = new DatabaseKey(Operation.DATABASE_OF_LOCK, RespArrayBuilder.text(x.copy(i)));
       values.add(new KeyValue(key, x.integer(i + 1), x.copy(i + 2)));
     }
     byte[] operations = Operation.encode(new CommitRecord.Legacy(id, values).operations());
@@ -69,7 +69,7 @@ final class LegacyCommands {
 
   private void outcome(Execution x) {
     TransactionContext.requireUnlimitedUser(x);
-    Words words = new Words();
+    RespArrayBuilder words = new RespArrayBuilder();
     if (x.keyspace().commitRecords().get(x.text(ID)) instanceof CommitRecord.Legacy record) {
       record.values().forEach(value -> value.addTo(words));
     }

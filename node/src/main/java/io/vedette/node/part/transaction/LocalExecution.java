@@ -43,7 +43,7 @@ record LocalExecution(
       }
     }
     for (int i = 0; i < replies.length; i++) {
-      Step step = steps.all().get(i);
+      TransactionStep step = steps.all().get(i);
       if (speculation.isDoomed() && !speculation.tryContinue(step.spec())) {
         break;
       }

@@ -1,15 +1,15 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Client;
+import io.vedette.node.engine.ClientInputQueue;
 import io.vedette.node.engine.Clients;
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.TransactionHooks;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.LackedKeys;
+import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 import io.vedette.store.transaction.LockQueue;
@@ -34,10 +34,10 @@ final class LockAdmission implements TransactionHooks.Admission {
   private final LockQueue queue;
   private final WriteStream stream;
   private final Clients clients;
-  private final Consumer<Client> resume;
+  private final Consumer<ClientInputQueue> resume;
   private final Map<Session, LockQueue.Request> waiting = new IdentityHashMap<>();
 
-  LockAdmission(Copy copy, WriteStream stream, LockQueue queue) {
+  LockAdmission(ShardCopyContext copy, WriteStream stream, LockQueue queue) {
     this.locks = copy.keyspace().locks();
     this.queue = queue;
     this.stream = stream;
@@ -73,7 +73,7 @@ final class LockAdmission implements TransactionHooks.Admission {
   }
 
   private void resume(Session session) {
-    Client client = clients.of(session);
+    ClientInputQueue client = clients.of(session);
     if (client != null) {
       resume.accept(client);
     }
@@ -92,10 +92,10 @@ final class LockAdmission implements TransactionHooks.Admission {
     if (scope == null) {
       return null;
     }
-    List<byte[]> keys = scope.keys().stream().map(Words::bytes).toList();
+    List<byte[]> keys = scope.keys().stream().map(RespArrayBuilder::bytes).toList();
     return scope.isWholeShard()
         ? ProxyCommands.LOCKED
-        : LackedKeys.error(ProxyCommands.LOCKED, keys);
+        : UndeclaredKeysError.error(ProxyCommands.LOCKED, keys);
   }
 
   @Override
@@ -139,7 +139,7 @@ final class LockAdmission implements TransactionHooks.Admission {
       writes |= spec.mayReplicate();
       isWholeShard |= spec.isWrite() && spec.isForAllKeys();
       for (int key : spec.keysIn(batch, command, 0)) {
-        keys.add(Words.text(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
+        keys.add(RespArrayBuilder.text(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
       }
     }
   }

@@ -1,10 +1,10 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Room;
+import io.vedette.node.engine.Evictor;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Session;
 import io.vedette.store.transaction.Lock;
@@ -15,14 +15,14 @@ import java.util.List;
 /** Performs a participant's operations when their transaction commits. */
 final class OperationRunner {
   private static final byte[] NOT_PERFORMED =
-      Words.bytes("-ERR the shard could not execute this command of the transaction\r\n");
+      RespArrayBuilder.bytes("-ERR the shard could not execute this command of the transaction\r\n");
 
   private final TransactionContext context;
   private final Commands commands;
-  private final Room room;
+  private final Evictor room;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
-  OperationRunner(TransactionContext context, Room room) {
+  OperationRunner(TransactionContext context, Evictor room) {
     this.context = context;
     this.commands = context.copy.commands();
     this.room = room;
@@ -80,7 +80,7 @@ final class OperationRunner {
     int[] keys = spec.keysIn(batch, command, 0);
     return keys.length == 0
         || context.owns(
-            Words.text(
+            RespArrayBuilder.text(
                 batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));
   }
 }

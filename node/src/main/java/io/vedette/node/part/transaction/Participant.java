@@ -86,7 +86,7 @@ final class Participant {
       case Prepare prepare when prepare.locking() == Locking.WAIT -> enqueue(coordinator, prepare);
       case Prepare prepare -> {
         if (context.locks.conflicts(prepare.scope(), lock -> !lock.id().equals(id))) {
-          refuse(coordinator, id, Refusals.CONFLICT);
+          refuse(coordinator, id, TransactionErrors.CONFLICT);
         } else {
           prepare(coordinator, prepare);
         }
@@ -159,10 +159,10 @@ final class Participant {
             ? prepare.handovers() == context.topology().handovers()
             : context.ownsAll(scope.keys());
     if (!hasSlots) {
-      throw new CommandError(Refusals.retry("slots are moving"));
+      throw new CommandError(TransactionErrors.retry("slots are moving"));
     }
     if (!prepare.watchToken().isEmpty() && !context.watches.isIntact(prepare.watchToken())) {
-      throw new CommandError(Refusals.WATCH_BROKEN);
+      throw new CommandError(TransactionErrors.WATCH_BROKEN);
     }
   }
 
@@ -171,7 +171,7 @@ final class Participant {
   }
 
   private String lostLock() {
-    return Refusals.retry(context.shard() + " has lost a lock");
+    return TransactionErrors.retry(context.shard() + " has lost a lock");
   }
 
   // ---- commit and abort
@@ -263,7 +263,7 @@ final class Participant {
 
   /** Gives up whatever of a coordinator's transactions this shard has not promised to keep. */
   void onUnreachable(String coordinator) {
-    refuseQueued(coordinator::equals, Refusals.retry(context.shard() + " lost its connection"));
+    refuseQueued(coordinator::equals, TransactionErrors.retry(context.shard() + " lost its connection"));
     locksOfOthers().stream()
         .filter(lock -> !lock.isPrepared() && lock.coordinator().equals(coordinator))
         .forEach(lock -> release(lock.id()));

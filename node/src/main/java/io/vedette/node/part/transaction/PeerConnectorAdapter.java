@@ -7,7 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vedette.node.part.replication.MasterLink;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.trunk.Caller;
+import io.vedette.protocol.transport.trunk.OutboundHandler;
 import io.vedette.protocol.transport.trunk.Dialer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ record PeerConnectorAdapter(
   }
 
   private static final class Socket extends ChannelInboundHandlerAdapter
-      implements Connection, Caller {
+      implements Connection, OutboundHandler {
     private final Listener listener;
     private final List<byte[]> early = new ArrayList<>();
     private Runnable hangUp;

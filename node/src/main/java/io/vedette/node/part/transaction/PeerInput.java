@@ -1,6 +1,6 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -15,7 +15,7 @@ final class PeerInput {
   private static final int FROM = 2;
   private static final int TYPE = 3;
   private static final int DATA = 4;
-  private static final long MAX_BATCH_BYTES = 3 * Refusals.MAX_SHIPPED_BYTES;
+  private static final long MAX_BATCH_BYTES = 3 * TransactionErrors.MAX_SHIPPED_BYTES;
 
   private static final class Peer {
     private final String shard;
@@ -74,7 +74,7 @@ final class PeerInput {
     peer.chunks = peer.chunks == null ? new ByteArrayOutputStream() : peer.chunks;
     if ((long) peer.chunks.size() + x.length(DATA) > MAX_BATCH_BYTES) {
       peers.remove(x.session());
-      throw new CommandError(Refusals.TOO_LARGE);
+      throw new CommandError(TransactionErrors.TOO_LARGE);
     }
     peer.chunks.write(x.bytes(), x.offset(DATA), x.length(DATA));
     if (isLast) {
@@ -86,7 +86,7 @@ final class PeerInput {
 
   private void decode(Peer peer, byte[] batch) {
     try {
-      for (Words.Reader words = new Words.Reader(batch); words.nextArray(); ) {
+      for (RespArrayBuilder.Reader words = new RespArrayBuilder.Reader(batch); words.nextArray(); ) {
         received.accept(peer.shard, PeerMessage.decode(words));
       }
     } catch (IllegalArgumentException e) {

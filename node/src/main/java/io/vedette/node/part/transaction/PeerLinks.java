@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +35,7 @@ final class PeerLinks {
   /** Less than the smallest {@code proto-max-bulk-len}. */
   private static final int CHUNK_BYTES = 512 * 1024;
 
-  private static final long MAX_UNSENT_BYTES = 2 * Refusals.MAX_SHIPPED_BYTES;
+  private static final long MAX_UNSENT_BYTES = 2 * TransactionErrors.MAX_SHIPPED_BYTES;
   private static final long BACKLOGGED_BYTES = 16L << 20;
   private static final long RECONNECT_MS = 10;
   private static final long HEARTBEAT_MS = 500;
@@ -143,7 +143,7 @@ final class PeerLinks {
   }
 
   private byte[] command(String type, byte[] argument) {
-    Words words = new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.PEER);
+    RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.PEER);
     return words.add(self).add(type).add(argument).toBytes();
   }
 
@@ -233,7 +233,7 @@ final class PeerLinks {
       bytesSinceHello = 0;
       overdueTicks = 0;
       awaitedReplies++;
-      connection.send(command(HELLO, Words.bytes(shard)));
+      connection.send(command(HELLO, RespArrayBuilder.bytes(shard)));
     }
 
     /** The peer only ever sends {@code +OK} or an error. */
@@ -302,7 +302,7 @@ final class PeerLinks {
       @Override
       public void onReceived(byte[] bytes) {
         if (ofGeneration == generation) {
-          Link.this.onReceived(Words.text(bytes));
+          Link.this.onReceived(RespArrayBuilder.text(bytes));
         }
       }
 

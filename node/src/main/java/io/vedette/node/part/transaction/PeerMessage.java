@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.LockScope;
@@ -63,7 +63,7 @@ sealed interface PeerMessage {
   /** The participant holds the lock. If the transaction writes, the lock survives a failover. */
   record Prepared(String id, boolean lacksMemory, List<KeyValue> values) implements PeerMessage {}
 
-  /** The participant did not take the lock, or has lost a read lock; see {@link Refusals}. */
+  /** The participant did not take the lock, or has lost a read lock; see {@link TransactionErrors}. */
   record Refused(String id, String error) implements PeerMessage {}
 
   /**
@@ -94,7 +94,7 @@ sealed interface PeerMessage {
   }
 
   default byte[] encode() {
-    Words words = new Words().add(id());
+    RespArrayBuilder words = new RespArrayBuilder().add(id());
     switch (this) {
       case Prepare m -> {
         words.add("prepare").addList(m.scope.keys()).add(m.scope.isExclusive());
@@ -121,7 +121,7 @@ sealed interface PeerMessage {
   }
 
   /** Reads one message; throws {@link IllegalArgumentException} if it is malformed. */
-  static PeerMessage decode(Words.Reader words) {
+  static PeerMessage decode(RespArrayBuilder.Reader words) {
     String id = words.text();
     String type = words.text();
     return switch (type) {
@@ -152,7 +152,7 @@ sealed interface PeerMessage {
     };
   }
 
-  private static Prepare decodePrepare(String id, Words.Reader words) {
+  private static Prepare decodePrepare(String id, RespArrayBuilder.Reader words) {
     LockScope scope = new LockScope(new LinkedHashSet<>(words.list()), words.flag());
     Locking locking = Locking.valueOf(words.text());
     ConfirmPolicy policy = ConfirmPolicy.valueOf(words.text());

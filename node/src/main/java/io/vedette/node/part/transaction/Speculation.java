@@ -1,14 +1,14 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.TransactionHooks;
 import io.vedette.node.engine.WriteStream;
-import io.vedette.node.log.HeldEffects;
+import io.vedette.node.log.BufferedEffects;
 import io.vedette.node.part.pubsub.HeldMessages;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.resp.LackedKeys;
+import io.vedette.protocol.resp.UndeclaredKeysError;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
@@ -38,7 +38,7 @@ public final class Speculation implements TransactionHooks.Rollback {
   private static final int MAX_DOOMED_COMMANDS = 10_000;
 
   /** A point to roll back to. */
-  public record Mark(KeyUndo.Mark keys, HeldEffects.Mark written, int expired) {}
+  public record Mark(KeyUndo.Mark keys, BufferedEffects.Mark written, int expired) {}
 
   /**
    * How a run ended. Unless it is complete, it had no effect.
@@ -73,7 +73,7 @@ public final class Speculation implements TransactionHooks.Rollback {
   /** Null unless a coordinator runs commands on shipped keys. */
   private ShippedKeys shipped;
 
-  Speculation(Copy copy, WriteStream stream, HeldMessages messages) {
+  Speculation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
     this.state = copy.state();
     this.locks = copy.keyspace().locks();
     this.stream = stream;
@@ -103,7 +103,7 @@ public final class Speculation implements TransactionHooks.Rollback {
   private void begin(boolean mayRetry) {
     isOn = true;
     isRetryable = mayRetry;
-    start = new Mark(undo.mark(), HeldEffects.NOTHING, 0);
+    start = new Mark(undo.mark(), BufferedEffects.NOTHING, 0);
     if (mayRetry) {
       commandsLeft = MAX_DOOMED_COMMANDS;
       messages.hold();
@@ -258,7 +258,7 @@ public final class Speculation implements TransactionHooks.Rollback {
       return new CommandError(result.error());
     }
     List<byte[]> keys = result.missing().stream().map(DatabaseKey::bytes).toList();
-    String refusal = LackedKeys.error(ProxyCommands.ELSEWHERE, keys);
+    String refusal = UndeclaredKeysError.error(ProxyCommands.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.
     client.proxy().refused(refusal);
     return new CommandError(refusal);

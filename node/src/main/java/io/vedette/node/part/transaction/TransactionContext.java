@@ -1,13 +1,13 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.Copy;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Durability;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.part.confirm.ConfirmDirectives;
 import io.vedette.node.part.replication.Replication;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.CommandError;
@@ -25,7 +25,7 @@ final class TransactionContext {
   /** How long a transaction may wait for its next event, unless confirm-timeout-ms is longer. */
   private static final long STEP_TIMEOUT_MS = 5_000;
 
-  final Copy copy;
+  final ShardCopyContext copy;
   final WriteStream stream;
   final LockTable locks;
   final LockQueue queue;
@@ -52,7 +52,7 @@ final class TransactionContext {
    * @param wake asks for the posted tasks to be run
    */
   TransactionContext(
-      Copy copy,
+      ShardCopyContext copy,
       String shard,
       Replication replication,
       Durability disk,
@@ -109,7 +109,7 @@ final class TransactionContext {
   }
 
   boolean owns(String key) {
-    return copy.state().owns(Slots.slotOf(Words.bytes(key)));
+    return copy.state().owns(Slots.slotOf(RespArrayBuilder.bytes(key)));
   }
 
   boolean ownsAll(Collection<String> keys) {
@@ -157,10 +157,10 @@ final class TransactionContext {
    */
   String refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
     if (isDraining) {
-      return Refusals.retry(shard + " is handing over");
+      return TransactionErrors.retry(shard + " is handing over");
     }
     if (!(isWrite ? commands.mayWrite() : commands.mayRead())) {
-      return Refusals.retry(shard + " is paused or has no master");
+      return TransactionErrors.retry(shard + " is paused or has no master");
     }
     if (!isWrite) {
       return null;
@@ -169,10 +169,10 @@ final class TransactionContext {
     String refusal = copy.state().diskRefusal();
     refusal = refusal == null ? copy.state().writeRefusal(client) : refusal;
     if (refusal != null) {
-      return refusal.startsWith("READONLY") ? Refusals.retry(shard + " has no master") : refusal;
+      return refusal.startsWith("READONLY") ? TransactionErrors.retry(shard + " has no master") : refusal;
     }
     String unsafe = isCrossShard ? durability.whyUnsafe() : null;
-    return unsafe == null ? null : Refusals.retry(shard + " " + unsafe);
+    return unsafe == null ? null : TransactionErrors.retry(shard + " " + unsafe);
   }
 
   // ---- records

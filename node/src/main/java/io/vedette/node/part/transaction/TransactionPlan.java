@@ -63,7 +63,7 @@ final class TransactionPlan {
     this.isOnCoordinator = new boolean[steps.all().size()];
     placeSteps(self, undeclared);
     for (int i = 0; i < isOnCoordinator.length; i++) {
-      Step step = steps.all().get(i);
+      TransactionStep step = steps.all().get(i);
       if (step.shard() != null) {
         share(step.shard());
       }
@@ -100,7 +100,7 @@ final class TransactionPlan {
     for (boolean hasGrown = true; hasGrown; ) {
       hasGrown = false;
       for (int i = 0; i < isOnCoordinator.length; i++) {
-        Step step = steps.all().get(i);
+        TransactionStep step = steps.all().get(i);
         if (isOnCoordinator[i]) {
           continue;
         }
@@ -116,7 +116,7 @@ final class TransactionPlan {
   }
 
   /** The destination of a move need not travel, unless something else may use it too. */
-  private boolean isTypeEnough(Step step, String key) {
+  private boolean isTypeEnough(TransactionStep step, String key) {
     return ElementMove.isMove(step.spec())
         && !steps.hasUndeclaredKeys()
         && !key.equals(step.keys().getFirst())
@@ -129,7 +129,7 @@ final class TransactionPlan {
         steps.hasUndeclaredKeys()
             || shares.entrySet().stream()
                 .anyMatch(each -> !each.getKey().equals(self) && !each.getValue().values.isEmpty());
-    for (Step step : mayShip ? steps.all() : List.<Step>of()) {
+    for (TransactionStep step : mayShip ? steps.all() : List.<TransactionStep>of()) {
       CommandSpec spec = step.spec();
       if (step.keys().isEmpty() && (spec.isForAllKeys() || spec.isWrite())) {
         throw new CommandError(

@@ -1,6 +1,6 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.ActingUsers;
+import io.vedette.node.engine.ProxiedUsers;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.protocol.access.Account;
 import io.vedette.protocol.command.CommandCategory;
@@ -9,7 +9,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -39,7 +39,7 @@ final class TransactionSteps {
           "function|restore");
 
   private final Topology topology;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<TransactionStep> steps = new ArrayList<>();
   private final int commandCount;
   private Account actor;
   private boolean isWrite;
@@ -64,7 +64,7 @@ final class TransactionSteps {
     CommandBatch plain = batch;
     for (int i = 0; i < commandCount; i++) {
       CommandSpec spec = commands.resolveNamed(batch, i);
-      if (ActingUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
+      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
         plain = unwrap(batch, commands);
         break;
       }
@@ -84,8 +84,8 @@ final class TransactionSteps {
     CommandBatch plain = new CommandBatch();
     for (int i = 0; i < batch.size(); i++) {
       CommandSpec spec = commands.resolveNamed(batch, i);
-      if (ActingUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
-        actor = ActingUsers.takeFrom(batch, i);
+      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
+        actor = ProxiedUsers.takeFrom(batch, i);
       }
       plain.addCopyOf(batch, i);
     }
@@ -133,7 +133,7 @@ final class TransactionSteps {
       needsAllShards = true;
       isWrite |= !spec.has(CommandFlag.READONLY);
       for (Shard shard : topology.shards()) {
-        steps.add(new Step(command, database, spec, batch, command, List.of(), shard.name()));
+        steps.add(new TransactionStep(command, database, spec, batch, command, List.of(), shard.name()));
       }
       return;
     }
@@ -143,7 +143,7 @@ final class TransactionSteps {
     boolean isOneShard = true;
     for (int position : positions) {
       keys.add(
-          Words.text(
+          RespArrayBuilder.text(
               batch.bytes(), batch.offset(command, position), batch.length(command, position)));
       String owner = ownerOf(keys.getLast());
       isOneShard &= shard == null || shard.equals(owner);
@@ -153,7 +153,7 @@ final class TransactionSteps {
       split(command, database, spec, batch, positions, keys);
     } else {
       shard = isOneShard && !spec.hasUndeclaredKeys() ? shard : null;
-      steps.add(new Step(command, database, spec, batch, command, keys, shard));
+      steps.add(new TransactionStep(command, database, spec, batch, command, keys, shard));
     }
   }
 
@@ -180,21 +180,21 @@ final class TransactionSteps {
       pieces.complete();
       String name = keys.get(key);
       steps.add(
-          new Step(
+          new TransactionStep(
               command, database, spec, pieces, pieces.size() - 1, List.of(name), ownerOf(name)));
     }
   }
 
   /** Returns the shard that owned a key when the transaction began. */
   String ownerOf(String key) {
-    return topology.shardOfSlot(Slots.slotOf(Words.bytes(key))).orElseThrow().name();
+    return topology.shardOfSlot(Slots.slotOf(RespArrayBuilder.bytes(key))).orElseThrow().name();
   }
 
   Topology topology() {
     return topology;
   }
 
-  List<Step> all() {
+  List<TransactionStep> all() {
     return steps;
   }
 

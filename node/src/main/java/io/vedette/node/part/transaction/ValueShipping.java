@@ -1,7 +1,7 @@
 package io.vedette.node.part.transaction;
 
-import io.vedette.node.engine.CommandGate;
-import io.vedette.node.engine.WholeKey;
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.node.part.transaction.PeerMessage.Prepare;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
@@ -32,11 +32,11 @@ final class ValueShipping {
         prepare.ship().keySet().stream().filter(key -> !prepare.ship().get(key)).toList();
     long estimate = memoryBytes(keyspace, whole);
     if (estimate > prepare.redirectAboveBytes()) {
-      throw new CommandError(Refusals.redirect(context.shard()));
+      throw new CommandError(TransactionErrors.redirect(context.shard()));
     }
     // A value takes more memory than its payload, so only the payload can show a narrow excess.
-    if (estimate > 4 * Refusals.MAX_SHIPPED_BYTES) {
-      throw new CommandError(Refusals.TOO_LARGE);
+    if (estimate > 4 * TransactionErrors.MAX_SHIPPED_BYTES) {
+      throw new CommandError(TransactionErrors.TOO_LARGE);
     }
     List<KeyValue> values = new ArrayList<>();
     try {
@@ -44,12 +44,12 @@ final class ValueShipping {
           .ship()
           .forEach(
               (key, isType) ->
-                  values.add(isType ? placeholder(keyspace, key) : WholeKey.read(keyspace, key)));
+                  values.add(isType ? placeholder(keyspace, key) : KeyRestoreEffect.read(keyspace, key)));
     } catch (OutOfMemoryError e) {
-      throw new CommandError(CommandGate.OOM);
+      throw new CommandError(CommandPreconditions.OOM);
     }
-    if (payloadBytes(values) > Refusals.MAX_SHIPPED_BYTES) {
-      throw new CommandError(Refusals.TOO_LARGE);
+    if (payloadBytes(values) > TransactionErrors.MAX_SHIPPED_BYTES) {
+      throw new CommandError(TransactionErrors.TOO_LARGE);
     }
     return values;
   }

@@ -2,9 +2,9 @@ package io.vedette.node.proxy.await;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -32,8 +32,8 @@ public final class MultiShardWaits {
       return false;
     }
     try {
-      Consumer<Pending> waiting = waiting(session, batch, command, spec);
-      Pending place = session.begin(Kind.BLOCKING, 0);
+      Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
+      PendingCommand place = session.begin(Kind.BLOCKING, 0);
       place.waitId = core.nextWaitId();
       waiting.accept(place);
     } catch (CommandError e) {
@@ -43,15 +43,15 @@ public final class MultiShardWaits {
   }
 
   /** What begins the waiting, once the command has its place. */
-  private Consumer<Pending> waiting(
+  private Consumer<PendingCommand> waiting(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     long nowMs = core.wallMicros() / 1000;
     if (StreamRead.is(spec)) {
       StreamRead read = StreamRead.parse(batch, command, spec, nowMs);
-      return place -> new ReadAsker(core, session, place, read, spec.isWrite()).begin();
+      return place -> new ReadRequester(core, session, place, read, spec.isWrite()).begin();
     }
     PopCommand pop = PopCommand.parse(batch, command, spec, nowMs);
-    return place -> new PopAsker(core, session, place, pop, silent).begin();
+    return place -> new PopRequester(core, session, place, pop, silent).begin();
   }
 
   /**
@@ -61,11 +61,11 @@ public final class MultiShardWaits {
    * @return false if it is only a part of one
    */
   public boolean goOn(
-      Pending stray, CommandBatch batch, int command, CommandSpec spec, ShardLane from) {
+      PendingCommand stray, CommandBatch batch, int command, CommandSpec spec, UpstreamConnection from) {
     if (!(stray.client instanceof ProxySession session)) {
       return false;
     }
-    Consumer<Pending> waiting = waiting(session, batch, command, spec);
+    Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
     from.release(stray);
     waiting.accept(stray);
     return true;

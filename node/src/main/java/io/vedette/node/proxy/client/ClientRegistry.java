@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.access.AccessLog;
-import io.vedette.protocol.login.GuessLimit;
+import io.vedette.protocol.access.DenialLog;
+import io.vedette.protocol.login.AuthRateLimiter;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,8 +18,8 @@ public final class ClientRegistry {
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
-  private final AccessLog refusals = new AccessLog();
-  private final GuessLimit guesses = new GuessLimit();
+  private final DenialLog refusals = new DenialLog();
+  private final AuthRateLimiter guesses = new AuthRateLimiter();
   private volatile int maxClients;
 
   public ClientRegistry(int maxClients) {
@@ -72,12 +72,12 @@ public final class ClientRegistry {
   }
 
   /** What they were refused. */
-  public AccessLog refusals() {
+  public DenialLog refusals() {
     return refusals;
   }
 
   /** How often they may guess passwords. */
-  public GuessLimit guesses() {
+  public AuthRateLimiter guesses() {
     return guesses;
   }
 

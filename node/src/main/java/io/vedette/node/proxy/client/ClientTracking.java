@@ -3,13 +3,13 @@ package io.vedette.node.proxy.client;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.TrackingChoice;
+import io.vedette.store.command.TrackingMode;
 
 /**
  * What one client of the proxy chose by CLIENT TRACKING. Each of its commands says to the shard
  * whose it is, so that changes are told to the right client of a connection that many share.
  */
-final class ClientTracking extends TrackingChoice {
+final class ClientTracking extends TrackingMode {
   private final byte[] untold;
   private final byte[] told;
   private final long client;
@@ -17,7 +17,7 @@ final class ClientTracking extends TrackingChoice {
   /** Who is told instead, on whatever event loop; null for the client itself. */
   final ProxyClientInfo target;
 
-  ClientTracking(long client, TrackingChoice choice, ProxyClientInfo target) {
+  ClientTracking(long client, TrackingMode choice, ProxyClientInfo target) {
     this.client = client;
     this.target = target;
     mode = choice.mode;

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.WaitPlace;
+import io.vedette.node.proxy.lane.WaitLocation;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,7 +16,7 @@ final class ClientWait {
   /** The wait's id in its place. Whoever ends it early takes it, so that this happens once. */
   private final AtomicLong id = new AtomicLong(NONE);
 
-  private WaitPlace place;
+  private WaitLocation place;
 
   /**
    * @param loop the client's event loop
@@ -26,7 +26,7 @@ final class ClientWait {
   }
 
   /** The shard has said that the command waits, under an id from 1. */
-  void begins(WaitPlace at, long waitId) {
+  void begins(WaitLocation at, long waitId) {
     place = at;
     id.set(waitId);
   }

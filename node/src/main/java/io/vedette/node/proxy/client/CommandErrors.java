@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.command.AbsentCommands;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -56,7 +56,7 @@ public final class CommandErrors {
    */
   public static String impossible(CommandSpec spec, Topology topology) {
     if (spec.has(CommandFlag.ABSENT)) {
-      return AbsentCommands.refusal(spec);
+      return UnsupportedCommands.refusal(spec);
     }
     String refusal =
         "ERR "

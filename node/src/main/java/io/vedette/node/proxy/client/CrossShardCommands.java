@@ -18,7 +18,7 @@ public record CrossShardCommands(
     boolean writes,
     boolean callsScripts,
     List<byte[]> found,
-    WatchLanes watched) {
+    WatchConnections watched) {
 
   /** One command that names all its keys. */
   public CrossShardCommands(byte[] request, boolean writes) {

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 
 /** Has commands executed atomically whose keys belong to several shards. */
 public interface CrossShardExecutor {
@@ -13,7 +13,7 @@ public interface CrossShardExecutor {
   boolean start(ProxySession session, CrossShardCommands commands);
 
   /** Starts commands that are the only part of a client's command, which already has its place. */
-  void run(ProxySession session, Pending part, CrossShardCommands commands);
+  void run(ProxySession session, PendingCommand part, CrossShardCommands commands);
 
   /**
    * Takes over commands that were sent to one shard and turned out to need several.
@@ -21,5 +21,5 @@ public interface CrossShardExecutor {
    * @param stray has their place; the lane releases it
    * @return false if that is not possible
    */
-  boolean goOn(Pending stray, CrossShardCommands commands, ShardLane from);
+  boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from);
 }

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.node.proxy.lane.ReplyBytes;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -55,7 +55,7 @@ final class DeferredCommands {
   private long bytes;
 
   /** EXEC's place in the client's order of replies. */
-  private Pending place;
+  private PendingCommand place;
 
   private byte[] blockReply = {};
 
@@ -96,9 +96,9 @@ final class DeferredCommands {
    * @param blockCommands number of commands in the block
    * @return the request for the block, to give to a lane or to {@link CrossShardExecutor#run}
    */
-  Pending beginBlock(Kind kind, int blockCommands) {
+  PendingCommand beginBlock(Kind kind, int blockCommands) {
     begin(State.AWAITING_BLOCK);
-    Pending part = core.pool().take(session, kind);
+    PendingCommand part = core.pool().take(session, kind);
     part.db = place.db;
     part.whole = place;
     part.gather = (_, answer, from, to) -> onBlockReply(blockCommands, answer, from, to);

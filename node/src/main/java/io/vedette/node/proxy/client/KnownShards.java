@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.LaneHost;
+import io.vedette.node.proxy.lane.UpstreamContext;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.node.proxy.lane.ShardTarget;
 import io.vedette.protocol.topology.Shard;
@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /** The shards as one event loop knows them, from one topology to the next. Pure. */
 final class KnownShards {
-  private final LaneHost host;
-  private Routing routing = new Routing(Topology.none());
+  private final UpstreamContext host;
+  private SlotRouting routing = new SlotRouting(Topology.none());
   private ShardState[] shards = {};
 
   /** Counts shards that have given slots away, or are gone. */
@@ -25,11 +25,11 @@ final class KnownShards {
   /** Shards that are gone, as long as something of theirs may be answered yet. */
   private final List<ShardState> former = new ArrayList<>();
 
-  KnownShards(LaneHost host) {
+  KnownShards(UpstreamContext host) {
     this.host = host;
   }
 
-  Routing routing() {
+  SlotRouting routing() {
     return routing;
   }
 
@@ -55,7 +55,7 @@ final class KnownShards {
 
   /** Lanes to masters that changed are redirected, and what waits for keys. */
   void follow(Topology topology, Iterable<ProxySession> sessions) {
-    Routing now = new Routing(topology);
+    SlotRouting now = new SlotRouting(topology);
     BitSet[] heirs = routing.heirs(now);
     routing = now;
     ShardState[] before = shards;

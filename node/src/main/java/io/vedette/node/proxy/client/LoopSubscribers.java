@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.SubscriptionLane;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.SubscriptionConnection;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -25,10 +25,10 @@ public final class LoopSubscribers {
 
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
-  private final List<Subscribing> unconfirmed = new ArrayList<>();
+  private final List<PendingSubscription> unconfirmed = new ArrayList<>();
 
   /** The same by name: shards that have confirmed it already are not to forget it meanwhile. */
-  private final SubscriberIndex<Subscribing> expected = new SubscriberIndex<>();
+  private final SubscriberIndex<PendingSubscription> expected = new SubscriberIndex<>();
 
   LoopSubscribers(ProxyCore core) {
     this.core = core;
@@ -36,10 +36,10 @@ public final class LoopSubscribers {
 
   /** Subscribes a client; its next commands wait until all shards have confirmed. */
   public void subscribe(ProxySession session, ChannelKind kind, List<ChannelName> names) {
-    Pending place = session.begin(Pending.Kind.READ, 0);
-    Subscribing who = new Subscribing(this, session, place, kind, names, core.nowMs());
+    PendingCommand place = session.begin(PendingCommand.Kind.READ, 0);
+    PendingSubscription who = new PendingSubscription(this, session, place, kind, names, core.nowMs());
     for (ChannelName name : names) {
-      for (SubscriptionLane lane : lanes(kind, name)) {
+      for (SubscriptionConnection lane : lanes(kind, name)) {
         lane.want(kind, name, who);
       }
     }
@@ -54,13 +54,13 @@ public final class LoopSubscribers {
     }
   }
 
-  private List<SubscriptionLane> lanes(ChannelKind kind, ChannelName name) {
+  private List<SubscriptionConnection> lanes(ChannelKind kind, ChannelName name) {
     if (kind == ChannelKind.SHARD_CHANNEL) {
       byte[] bytes = name.bytes();
       int shard = core.routing().shardOf(bytes, 0, bytes.length);
       return List.of(core.shard(shard).subscriptions());
     }
-    List<SubscriptionLane> all = new ArrayList<>();
+    List<SubscriptionConnection> all = new ArrayList<>();
     for (int i = 0; i < core.routing().shards(); i++) {
       all.add(core.shard(i).subscriptions());
     }
@@ -68,18 +68,18 @@ public final class LoopSubscribers {
   }
 
   /** The shards confirmed all names. */
-  void confirmed(Subscribing who) {
+  void confirmed(PendingSubscription who) {
     waitsNoMore(who);
     complete(who);
   }
 
-  private void waitsNoMore(Subscribing who) {
+  private void waitsNoMore(PendingSubscription who) {
     unconfirmed.remove(who);
     who.names.forEach(name -> expected.remove(who.kind, name, who));
     who.session.subscribing = null;
   }
 
-  private void complete(Subscribing who) {
+  private void complete(PendingSubscription who) {
     ProxySession session = who.session;
     ReplyBuffer out = core.scratch();
     out.clear();
@@ -149,7 +149,7 @@ public final class LoopSubscribers {
     }
   }
 
-  private void giveUp(Subscribing who) {
+  private void giveUp(PendingSubscription who) {
     waitsNoMore(who);
     for (ChannelName name : who.names) {
       lanes(who.kind, name).forEach(lane -> lane.forget(who.kind, name, who));
@@ -159,11 +159,11 @@ public final class LoopSubscribers {
 
   /** There may be shards that were not there before, and channels may have another one. */
   void onTopology() {
-    List<Subscribing> waiting = List.copyOf(unconfirmed);
+    List<PendingSubscription> waiting = List.copyOf(unconfirmed);
     List<Runnable> wishes = new ArrayList<>();
-    for (Subscribing who : waiting) {
+    for (PendingSubscription who : waiting) {
       for (ChannelName name : who.names) {
-        for (SubscriptionLane lane : lanes(who.kind, name)) {
+        for (SubscriptionConnection lane : lanes(who.kind, name)) {
           if (!lane.wants(who.kind, name)) {
             wishes.add(() -> lane.want(who.kind, name, who));
           }
@@ -178,7 +178,7 @@ public final class LoopSubscribers {
       }
     }
     Set<ChannelName> ofShards = new HashSet<>(index.allNames(ChannelKind.SHARD_CHANNEL));
-    for (Subscribing who : waiting) {
+    for (PendingSubscription who : waiting) {
       if (who.kind == ChannelKind.SHARD_CHANNEL) {
         who.names.forEach(name -> awaitNoFormerHome(name, who));
         ofShards.addAll(who.names);
@@ -189,8 +189,8 @@ public final class LoopSubscribers {
     }
   }
 
-  private void awaitNoFormerHome(ChannelName name, Subscribing who) {
-    for (SubscriptionLane lane : formerHomes(name)) {
+  private void awaitNoFormerHome(ChannelName name, PendingSubscription who) {
+    for (SubscriptionConnection lane : formerHomes(name)) {
       if (lane.forget(who.kind, name, who)) {
         who.confirmed();
       }
@@ -198,8 +198,8 @@ public final class LoopSubscribers {
   }
 
   /** Where no message of a shard channel comes from, though it may have before. */
-  private List<SubscriptionLane> formerHomes(ChannelName name) {
-    List<SubscriptionLane> others = new ArrayList<>();
+  private List<SubscriptionConnection> formerHomes(ChannelName name) {
+    List<SubscriptionConnection> others = new ArrayList<>();
     for (int i = 0; i < core.routing().shards(); i++) {
       others.add(core.shard(i).subscriptions());
     }
@@ -210,7 +210,7 @@ public final class LoopSubscribers {
   /** Time passed: who waited too long is refused. Answers whether it wants to be told again. */
   boolean tick() {
     long timeoutMs = core.parking().timeoutMs();
-    for (Subscribing who : List.copyOf(unconfirmed)) {
+    for (PendingSubscription who : List.copyOf(unconfirmed)) {
       if (core.nowMs() - who.sinceMs >= timeoutMs) {
         giveUp(who);
         byte[] error =

@@ -1,16 +1,16 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.part.tracking.Tracking;
-import io.vedette.node.proxy.lane.Collector;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.part.tracking.CacheInvalidation;
+import io.vedette.node.proxy.lane.ReplyCollector;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.node.proxy.lane.ReplyBytes;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.TrackingChoice;
-import io.vedette.store.command.TrackingChoice.Mode;
+import io.vedette.store.command.TrackingMode;
+import io.vedette.store.command.TrackingMode.Mode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,21 +42,21 @@ public final class LoopTrackers {
    * @param target who is told instead; null for the client itself
    * @return false if its command is answered later, when all shards know of it
    */
-  boolean begin(ProxySession session, TrackingChoice choice, ProxyClientInfo target) {
+  boolean begin(ProxySession session, TrackingMode choice, ProxyClientInfo target) {
     ClientTracking tracking = new ClientTracking(session.info().id(), choice, target);
     byId.put(session.info().id(), session);
     int shards = core.routing().shards();
     boolean isAnswered = choice.mode != Mode.BCAST || shards == 0;
     if (!isAnswered) {
-      Pending place = session.begin(Kind.READ, 0);
+      PendingCommand place = session.begin(Kind.READ, 0);
       Registration registration = new Registration(session, place, shards);
       byte[] request = tracking.registration(false);
       for (int i = 0; i < shards; i++) {
-        Pending part = core.pool().take(session, Kind.READ);
+        PendingCommand part = core.pool().take(session, Kind.READ);
         part.gather = registration;
         part.part = i;
         part.db = session.db();
-        ShardLane lane = session.sharedLane(core.shard(i));
+        UpstreamConnection lane = session.sharedLane(core.shard(i));
         lane.markTracking();
         lane.add(part, request, 0, request.length);
       }
@@ -65,13 +65,13 @@ public final class LoopTrackers {
     return isAnswered;
   }
 
-  private final class Registration implements Collector {
+  private final class Registration implements ReplyCollector {
     private final ProxySession session;
-    private final Pending place;
+    private final PendingCommand place;
     private int missing;
     private byte[] error;
 
-    Registration(ProxySession session, Pending place, int parts) {
+    Registration(ProxySession session, PendingCommand place, int parts) {
       this.session = session;
       this.place = place;
       this.missing = parts;
@@ -126,7 +126,7 @@ public final class LoopTrackers {
   }
 
   /** The client's reads go over this lane as well from now on. */
-  void lent(ProxySession session, ShardLane lane) {
+  void lent(ProxySession session, UpstreamConnection lane) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
       lane.markTracking();
@@ -135,7 +135,7 @@ public final class LoopTrackers {
   }
 
   /** The client's reads go over this lane no more; what it read there is still remembered. */
-  void returned(ProxySession session, ShardLane lane) {
+  void returned(ProxySession session, UpstreamConnection lane) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
       lane.addInternalIfConnected(farewell(session));
@@ -143,7 +143,7 @@ public final class LoopTrackers {
   }
 
   /** A lane has a connection whose shard knows nothing of the clients yet. */
-  void connected(ShardLane lane) {
+  void connected(UpstreamConnection lane) {
     for (ProxySession session : byId.values()) {
       if (session.sharedLane(lane.shard()) == lane || session.transaction.has(lane)) {
         lent(session, lane);
@@ -227,7 +227,7 @@ public final class LoopTrackers {
     } else if (forAnother && client.isSubscriber()) {
       frame.array(3);
       frame.bulk("message");
-      frame.bulk(Tracking.CHANNEL);
+      frame.bulk(CacheInvalidation.CHANNEL);
     } else {
       return;
     }

@@ -3,29 +3,29 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.part.tracking.TrackingOptions;
 import io.vedette.node.part.tracking.TrackingReplies;
 import io.vedette.protocol.access.Users;
-import io.vedette.protocol.login.ClientAnswers;
+import io.vedette.protocol.login.ClientReplies;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.store.command.CommandError;
-import io.vedette.store.command.Interruption;
+import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ReplyMode;
-import io.vedette.store.command.TrackingChoice;
+import io.vedette.store.command.TrackingMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
 /** The CLIENT family. */
-public final class ProxyClientCommands implements ClientAnswers.Port {
+public final class ProxyClientCommands implements ClientReplies.Port {
   private final ProxyCore core;
   private final ClientRegistry registry;
-  private final ClientAnswers answers;
+  private final ClientReplies answers;
 
   public ProxyClientCommands(ProxyCore core, ClientRegistry registry, Users users) {
     this.core = core;
     this.registry = registry;
-    this.answers = new ClientAnswers(users);
+    this.answers = new ClientReplies(users);
   }
 
   @Override
@@ -44,14 +44,14 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
   }
 
   /** Answers the command; an {@link ErrorReply} that it throws is the answer as well. */
-  public void run(Call call) {
+  public void run(LocalCall call) {
     ProxyClientInfo me = call.session().info();
     if (answers.answer(call.request(), me, this, core.nowMs())) {
       return;
     }
     switch (call.spec().ownName()) {
       case "confirm" ->
-          ClientAnswers.confirm(
+          ClientReplies.confirm(
               call.request(),
               me,
               policy -> {
@@ -69,7 +69,7 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
     }
   }
 
-  private void track(Call call, ProxyClientInfo me) {
+  private void track(LocalCall call, ProxyClientInfo me) {
     List<byte[]> words = new ArrayList<>();
     for (int i = 3; i < call.arguments(); i++) {
       words.add(call.bytes(i));
@@ -77,7 +77,7 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
     TrackingOptions options = TrackingOptions.parse(words, id -> registry.find(id) != null);
     if (call.is(2, "ON")) {
       options.check(me.tracking);
-      TrackingChoice choice = new TrackingChoice();
+      TrackingMode choice = new TrackingMode();
       if (me.tracking != null) {
         choice.prefixes.addAll(me.tracking.prefixes);
       }
@@ -94,20 +94,20 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
     }
   }
 
-  private static void cache(Call call, ProxyClientInfo me) {
+  private static void cache(LocalCall call, ProxyClientInfo me) {
     TrackingReplies.cache(me.tracking, call.text(2));
     call.out().ok();
   }
 
-  private void unblock(Call call) {
-    boolean error = call.arguments() == 4 && call.is(3, Interruption.ERROR);
+  private void unblock(LocalCall call) {
+    boolean error = call.arguments() == 4 && call.is(3, ClientUnblocker.ERROR);
     if (call.arguments() > 4) {
       call.error(
           String.format(
               Locale.ROOT,
               "ERR unknown subcommand or wrong number of arguments for '%s'. Try CLIENT HELP.",
               call.text(1)));
-    } else if (call.arguments() == 4 && !error && !call.is(3, Interruption.TIMEOUT)) {
+    } else if (call.arguments() == 4 && !error && !call.is(3, ClientUnblocker.TIMEOUT)) {
       call.error("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     } else if (!call.isInteger(2)) {
       call.error(CommandErrors.BAD_NUMBER);
@@ -117,7 +117,7 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
     }
   }
 
-  private static void reply(Call call) {
+  private static void reply(LocalCall call) {
     if (call.is(2, "ON")) {
       call.session().replyMode(ReplyMode.ON);
       call.out().ok();
@@ -130,7 +130,7 @@ public final class ProxyClientCommands implements ClientAnswers.Port {
     }
   }
 
-  private static void help(Call call) {
+  private static void help(LocalCall call) {
     HelpReply.write(
         call.out(),
         "client",

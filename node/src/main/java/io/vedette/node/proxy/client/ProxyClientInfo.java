@@ -2,7 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.node.part.tracking.TrackingReplies;
 import io.vedette.protocol.access.User;
-import io.vedette.protocol.login.ClientFigures;
+import io.vedette.protocol.login.ClientStats;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
@@ -112,8 +112,8 @@ public final class ProxyClientInfo extends ClientState {
   }
 
   @Override
-  protected ClientFigures figures() {
-    return new ClientFigures(
+  protected ClientStats figures() {
+    return new ClientStats(
         -1,
         db,
         channels,

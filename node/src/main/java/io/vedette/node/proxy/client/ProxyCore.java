@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Collector;
-import io.vedette.node.proxy.lane.LaneHost;
-import io.vedette.node.proxy.lane.Parking;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.ShardLane;
-import io.vedette.node.proxy.lane.ShardSocket;
+import io.vedette.node.proxy.lane.ReplyCollector;
+import io.vedette.node.proxy.lane.UpstreamContext;
+import io.vedette.node.proxy.lane.FailoverBufferLimit;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.lane.UpstreamSocket;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.node.proxy.lane.SocketOwner;
 import io.vedette.protocol.resp.CommandBatch;
@@ -26,11 +26,11 @@ import java.util.Optional;
  * <p>Work is collected while the loop handles what it read; {@link #flush} at the end of the
  * iteration sends each lane's commands in one write, and lets sessions go on that had to pause.
  */
-public final class ProxyCore implements LaneHost {
+public final class ProxyCore implements UpstreamContext {
   /** What the core asks of the event loop around it. */
-  public interface Shell extends Neighbour {
+  public interface Shell extends SiblingLoop {
     /** Begins to connect a lane to its shard's target; the outcome is reported to the lane. */
-    ShardSocket connect(SocketOwner lane);
+    UpstreamSocket connect(SocketOwner lane);
 
     /** Wants {@link ProxyCore#flush} called at the end of this loop iteration. */
     void scheduleFlush();
@@ -45,7 +45,7 @@ public final class ProxyCore implements LaneHost {
     Iterable<ProxySession> sessions();
 
     /** The other event loops that have clients. */
-    List<? extends Neighbour> neighbours();
+    List<? extends SiblingLoop> neighbours();
 
     /** Has this loop do something soon. From any thread. */
     void execute(Runnable task);
@@ -62,27 +62,27 @@ public final class ProxyCore implements LaneHost {
   private static final byte[] NULL_3 = "_\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Shell shell;
-  private final Parking parking;
-  private final Pending.Pool pool = new Pending.Pool();
+  private final FailoverBufferLimit parking;
+  private final PendingCommand.Pool pool = new PendingCommand.Pool();
   private final ReplyBuffer scratch = new ReplyBuffer();
   private final ReplyBuffer request = new ReplyBuffer();
   private final LoopSubscribers subscribers = new LoopSubscribers(this);
   private final LoopTrackers trackers = new LoopTrackers(this);
 
   private final PublishOrder publishOrder;
-  private final LoopMaintenance maintenance;
+  private final LoopMaintenanceNotifier maintenance;
 
   private final KnownShards shards = new KnownShards(this);
-  private final StrayRoutes strays = new StrayRoutes(this);
-  private final RoamingScripts roamingScripts = new RoamingScripts();
-  private Homes homes;
+  private final MisroutedCommandRouter strays = new MisroutedCommandRouter(this);
+  private final CrossShardScripts roamingScripts = new CrossShardScripts();
+  private ShardResolver homes;
   private CrossShardExecutor across;
 
-  private List<ShardLane> dirty = new ArrayList<>();
-  private List<ShardLane> flushing = new ArrayList<>();
+  private List<UpstreamConnection> dirty = new ArrayList<>();
+  private List<UpstreamConnection> flushing = new ArrayList<>();
   private boolean subscriptionsAreDirty;
   private List<ProxySession> paused = new ArrayList<>();
-  private final ReplyTimes replyTimes = new ReplyTimes();
+  private final ReplyLatencies replyTimes = new ReplyLatencies();
   private long nowNs;
   private long nowMs;
   private long lastWaitId;
@@ -90,20 +90,20 @@ public final class ProxyCore implements LaneHost {
   /** Counts how often policies of users have changed. */
   private int policies;
 
-  public ProxyCore(Parking parking, Shell shell) {
+  public ProxyCore(FailoverBufferLimit parking, Shell shell) {
     this.parking = parking;
     this.shell = shell;
     this.publishOrder = new PublishOrder(this, shell);
-    this.maintenance = new LoopMaintenance(this, shell);
+    this.maintenance = new LoopMaintenanceNotifier(this, shell);
   }
 
   @Override
-  public Parking parking() {
+  public FailoverBufferLimit parking() {
     return parking;
   }
 
   @Override
-  public Pending.Pool pool() {
+  public PendingCommand.Pool pool() {
     return pool;
   }
 
@@ -122,7 +122,7 @@ public final class ProxyCore implements LaneHost {
     return subscribers;
   }
 
-  public LoopMaintenance maintenance() {
+  public LoopMaintenanceNotifier maintenance() {
     return maintenance;
   }
 
@@ -162,11 +162,11 @@ public final class ProxyCore implements LaneHost {
   }
 
   /** Says who knows where commands belong that were accepted before. */
-  public void homes(Homes who) {
+  public void homes(ShardResolver who) {
     homes = who;
   }
 
-  Homes homes() {
+  ShardResolver homes() {
     return homes;
   }
 
@@ -185,7 +185,7 @@ public final class ProxyCore implements LaneHost {
   }
 
   /** The scripts that need more keys than they declare. */
-  public RoamingScripts roamingScripts() {
+  public CrossShardScripts roamingScripts() {
     return roamingScripts;
   }
 
@@ -194,7 +194,7 @@ public final class ProxyCore implements LaneHost {
     return shards.handovers();
   }
 
-  public Routing routing() {
+  public SlotRouting routing() {
     return shards.routing();
   }
 
@@ -227,7 +227,7 @@ public final class ProxyCore implements LaneHost {
   }
 
   /** How long clients wait. */
-  public ReplyTimes replyTimes() {
+  public ReplyLatencies replyTimes() {
     return replyTimes;
   }
 
@@ -249,17 +249,17 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public boolean isAtHome(ShardLane lane, CommandBatch request) {
+  public boolean isAtHome(UpstreamConnection lane, CommandBatch request) {
     return strays.isAtHome(lane, request);
   }
 
   @Override
-  public void sendHome(ShardLane lane, Pending stray) {
+  public void sendHome(UpstreamConnection lane, PendingCommand stray) {
     strays.sendHome(lane, stray);
   }
 
   @Override
-  public ShardSocket connect(SocketOwner lane) {
+  public UpstreamSocket connect(SocketOwner lane) {
     return shell.connect(lane);
   }
 
@@ -289,7 +289,7 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public void dirty(ShardLane lane) {
+  public void dirty(UpstreamConnection lane) {
     if (!lane.dirty) {
       lane.dirty = true;
       dirty.add(lane);
@@ -312,11 +312,11 @@ public final class ProxyCore implements LaneHost {
         session.resume();
       }
     }
-    List<ShardLane> lanes = dirty;
+    List<UpstreamConnection> lanes = dirty;
     dirty = flushing;
     flushing = lanes;
     for (int i = 0; i < lanes.size(); i++) {
-      ShardLane lane = lanes.get(i);
+      UpstreamConnection lane = lanes.get(i);
       lane.dirty = false;
       lane.flush();
     }
@@ -352,8 +352,8 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public void answer(Pending pending, byte[] bytes, int from, int to) {
-    Collector gather = pending.gather;
+  public void answer(PendingCommand pending, byte[] bytes, int from, int to) {
+    ReplyCollector gather = pending.gather;
     if (pending.isOwn()) {
       pool.give(pending);
     } else if (gather != null) {
@@ -366,12 +366,12 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public void answer(Pending pending, byte[] reply) {
+  public void answer(PendingCommand pending, byte[] reply) {
     answer(pending, reply, 0, reply.length);
   }
 
   @Override
-  public void fail(Pending pending, String error) {
+  public void fail(PendingCommand pending, String error) {
     answer(pending, ("-" + error + "\r\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -396,7 +396,7 @@ public final class ProxyCore implements LaneHost {
   }
 
   @Override
-  public void connected(ShardLane lane) {
+  public void connected(UpstreamConnection lane) {
     trackers.connected(lane);
   }
 

@@ -1,13 +1,13 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Asker;
-import io.vedette.node.proxy.lane.Collector;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.Requester;
+import io.vedette.node.proxy.lane.ReplyCollector;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.node.proxy.lane.UnconfirmedWrites;
-import io.vedette.node.proxy.lane.WaitPlace;
+import io.vedette.node.proxy.lane.WaitLocation;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
@@ -29,16 +29,16 @@ import java.util.List;
  * replies or for a publish permit. The rest of the batch then waits, and the proxy stops reading
  * from the client. Pausing is independent of the lifecycle, and several reasons can apply at once.
  */
-public final class ProxySession implements Asker {
+public final class ProxySession implements Requester {
   /**
    * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
    * them. It is well above the share of one client in {@link
-   * io.vedette.protocol.transport.UntakenReplies}.
+   * io.vedette.protocol.transport.OutputBackpressure}.
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 
   private final ProxyCore core;
-  private final CommandStart router;
+  private final CommandDispatch router;
   private final ClientOutput output;
   private final ProxyClientInfo info;
 
@@ -61,7 +61,7 @@ public final class ProxySession implements Asker {
   private int blockedCommands;
 
   /** Where the most recent command that may block on keys was sent. */
-  private WaitPlace lastWaitPlace;
+  private WaitLocation lastWaitPlace;
 
   /** The protocol error to report after the commands that preceded it, or null. */
   private String protocolError;
@@ -82,7 +82,7 @@ public final class ProxySession implements Asker {
   public final ProxyTransaction transaction;
 
   /** Receives the reply of the deferred command that is being started; null at all other times. */
-  private Collector capture;
+  private ReplyCollector capture;
 
   /** The rest of an EXEC, to run at the end of this loop iteration, or null. */
   private Runnable continuation;
@@ -97,10 +97,10 @@ public final class ProxySession implements Asker {
   final Subscriptions subscriptions = new Subscriptions();
 
   /** The subscription that is waiting for confirmation from the shards, or null. */
-  Subscribing subscribing;
+  PendingSubscription subscribing;
 
   public ProxySession(
-      ProxyCore core, CommandStart router, ClientOutput output, ProxyClientInfo info) {
+      ProxyCore core, CommandDispatch router, ClientOutput output, ProxyClientInfo info) {
     this.core = core;
     this.router = router;
     this.output = output;
@@ -157,7 +157,7 @@ public final class ProxySession implements Asker {
   }
 
   /** Returns the shared upstream connection for the client's RESP version and policy. */
-  public ShardLane sharedLane(ShardState to) {
+  public UpstreamConnection sharedLane(ShardState to) {
     return to.lane(protocol(), policyAt(to));
   }
 
@@ -199,7 +199,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public boolean hasAbandoned(Pending pending) {
+  public boolean hasAbandoned(PendingCommand pending) {
     return hasLeft() && pending.mayWaitForKeys();
   }
 
@@ -209,7 +209,7 @@ public final class ProxySession implements Asker {
   }
 
   /** Returns whether all commands before this one are answered, or replies are discarded. */
-  public boolean isNext(Pending pending) {
+  public boolean isNext(PendingCommand pending) {
     return replies.isNext(pending);
   }
 
@@ -224,7 +224,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public void mayWaitAt(WaitPlace at) {
+  public void mayWaitAt(WaitLocation at) {
     lastWaitPlace = at;
     waitForAnswers();
   }
@@ -349,7 +349,7 @@ public final class ProxySession implements Asker {
   }
 
   /** Starts a command whose reply goes to a collector instead of the client, in any reply mode. */
-  void runCaptured(Runnable command, Collector collector) {
+  void runCaptured(Runnable command, ReplyCollector collector) {
     capture = collector;
     try {
       command.run();
@@ -364,18 +364,18 @@ public final class ProxySession implements Asker {
   // ---- commands in flight
 
   /** Registers a new command and reserves the next position in the reply order for it. */
-  public Pending begin(Kind kind, int requestBytes) {
+  public PendingCommand begin(Kind kind, int requestBytes) {
     return begin(core.pool().take(this, kind), requestBytes);
   }
 
   /** Registers a new command with a large value, which is shared instead of copied. */
-  public Pending begin(Kind kind, int requestBytes, PagedBytes pages, int pagesAt) {
-    Pending pending = core.pool().take(this, kind);
+  public PendingCommand begin(Kind kind, int requestBytes, PagedBytes pages, int pagesAt) {
+    PendingCommand pending = core.pool().take(this, kind);
     pending.share(pages, pagesAt);
     return begin(pending, requestBytes);
   }
 
-  private Pending begin(Pending pending, int requestBytes) {
+  private PendingCommand begin(PendingCommand pending, int requestBytes) {
     pending.db = db;
     byte[] preface = preface();
     pending.length = preface == null ? requestBytes : preface.length + requestBytes;
@@ -413,7 +413,7 @@ public final class ProxySession implements Asker {
         replies.append(reply.bytes(), 0, reply.size());
       }
     } else {
-      Pending placeholder = begin(Kind.READ, 0);
+      PendingCommand placeholder = begin(Kind.READ, 0);
       replies.hold(placeholder, reply.bytes(), 0, reply.size());
       enforceOutputLimit();
     }
@@ -444,7 +444,7 @@ public final class ProxySession implements Asker {
     if (replies.isEmpty()) {
       push(frame.bytes(), 0, frame.size());
     } else {
-      Pending placeholder = core.pool().take(this, Kind.READ);
+      PendingCommand placeholder = core.pool().take(this, Kind.READ);
       placeholder.length = 0;
       replies.expect(placeholder);
       replies.hold(placeholder, frame.bytes(), 0, frame.size());
@@ -462,7 +462,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public void onReply(Pending pending, byte[] bytes, int from, int to) {
+  public void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
     if (pending.isTimed()) {
       core.replyTimes().answered(pending, core.nowNs());
     }
@@ -471,7 +471,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public void onReply(Pending pending, PagedBytes reply) {
+  public void onReply(PendingCommand pending, PagedBytes reply) {
     if (pending.isTimed()) {
       core.replyTimes().answered(pending, core.nowNs());
     }
@@ -501,7 +501,7 @@ public final class ProxySession implements Asker {
 
   // ---- handoff to another process
 
-  /** Returns whether {@link Belongings} can describe the session once it is quiescent. */
+  /** Returns whether {@link SessionSnapshot} can describe the session once it is quiescent. */
   public boolean supportsHandoff() {
     return !isSubscriber()
         && subscribing == null
@@ -569,7 +569,7 @@ public final class ProxySession implements Asker {
    */
   public void onInputEnded() {
     inputEnded = true;
-    Pending last = replies.last();
+    PendingCommand last = replies.last();
     if (blockedCommands > 0) {
       closeBlockedClient();
     } else if (last != null && last.mayWaitForKeys()) {
@@ -583,7 +583,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public void beginsToWait(Pending wait, WaitPlace at) {
+  public void beginsToWait(PendingCommand wait, WaitLocation at) {
     if (wait.mayWaitForKeys()) {
       info.wait.begins(at, wait.waitId);
     }
@@ -596,7 +596,7 @@ public final class ProxySession implements Asker {
   }
 
   @Override
-  public void waitEnded(Pending wait) {
+  public void waitEnded(PendingCommand wait) {
     blockedCommands--;
     if (wait.mayWaitForKeys()) {
       info.wait.ended();

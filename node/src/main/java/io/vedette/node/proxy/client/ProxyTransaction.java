@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.KeptRequest;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.BufferedRequest;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
@@ -56,7 +56,7 @@ public final class ProxyTransaction {
   private DeferredCommands deferred;
 
   private boolean writes;
-  private int shard = Routing.ANY_SHARD;
+  private int shard = SlotRouting.ANY_SHARD;
 
   /** Number of commands in the block. */
   private int count;
@@ -66,7 +66,7 @@ public final class ProxyTransaction {
   /** {@link ProxyCore#handovers} when {@link #shard} was right. */
   private int handovers;
 
-  private final WatchLanes watches;
+  private final WatchConnections watches;
 
   /** What the scripts of the last one needed in vain: its client will try again. */
   private List<byte[]> lacked = List.of();
@@ -74,7 +74,7 @@ public final class ProxyTransaction {
   ProxyTransaction(ProxyCore core, ProxySession session) {
     this.core = core;
     this.session = session;
-    this.watches = new WatchLanes(core, session);
+    this.watches = new WatchConnections(core, session);
   }
 
   /** Whether commands are being queued. */
@@ -84,7 +84,7 @@ public final class ProxyTransaction {
 
   /** Whether the client watches keys of this shard, and of no other. */
   public boolean watchesOnlyAt(int index) {
-    ShardLane only = watches.only();
+    UpstreamConnection only = watches.only();
     return only != null && only.shard().index() == index;
   }
 
@@ -94,13 +94,13 @@ public final class ProxyTransaction {
   }
 
   /** Whether the lane is the client's own at present. */
-  boolean has(ShardLane lane) {
+  boolean has(UpstreamConnection lane) {
     return watches.have(lane);
   }
 
   /** The lane for a command of this client: its own one if it watches keys of that shard. */
-  public ShardLane laneFor(ShardState to) {
-    ShardLane own = watches.to(to);
+  public UpstreamConnection laneFor(ShardState to) {
+    UpstreamConnection own = watches.to(to);
     return own != null ? own : session.sharedLane(to);
   }
 
@@ -125,16 +125,16 @@ public final class ProxyTransaction {
     if (handovers != core.handovers()) {
       handovers = core.handovers();
       if (shard >= 0) {
-        shard = core.homes().shardOf(KeptRequest.parse(block.bytes(), 0, block.size(), -1));
+        shard = core.homes().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
       }
     }
   }
 
-  /** Queues a command for a shard, or for {@link Routing#ANY_SHARD}. */
+  /** Queues a command for a shard, or for {@link SlotRouting#ANY_SHARD}. */
   public void queue(CommandBatch batch, int command, int toShard, boolean isWrite) {
     followKeys();
     boolean isAcross =
-        toShard != Routing.ANY_SHARD && shard != Routing.ANY_SHARD && shard != toShard;
+        toShard != SlotRouting.ANY_SHARD && shard != SlotRouting.ANY_SHARD && shard != toShard;
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
     byte[] bytes = batch.bytes();
@@ -153,8 +153,8 @@ public final class ProxyTransaction {
       return;
     }
     block.raw(bytes, start, length);
-    if (toShard != Routing.ANY_SHARD) {
-      shard = isAcross ? Routing.CROSS : toShard;
+    if (toShard != SlotRouting.ANY_SHARD) {
+      shard = isAcross ? SlotRouting.CROSS : toShard;
     }
     writes |= isWrite;
     count++;
@@ -170,14 +170,14 @@ public final class ProxyTransaction {
   public void queueForAllShards(CommandBatch batch, int command, boolean isWrite, boolean changes) {
     needsAllShards = true;
     changesAllShards |= changes;
-    queue(batch, command, Routing.ANY_SHARD, isWrite);
+    queue(batch, command, SlotRouting.ANY_SHARD, isWrite);
   }
 
   /** Queues a valid SELECT. The session's database changes only if EXEC succeeds. */
   public void queueSelect(CommandBatch batch, int command, int database) {
     selects = true;
     deferred().addSelect(count, database);
-    queue(batch, command, Routing.ANY_SHARD, false);
+    queue(batch, command, SlotRouting.ANY_SHARD, false);
   }
 
   /**
@@ -279,14 +279,14 @@ public final class ProxyTransaction {
 
   /** Whether keys of several shards are concerned, those that are watched among them. */
   private boolean isAcross() {
-    ShardLane only = watches.only();
-    return shard == Routing.CROSS
+    UpstreamConnection only = watches.only();
+    return shard == SlotRouting.CROSS
         || selects
         || needsAllShards && core.routing().shards() > 1
         || roams
         || callsScripts && !lacked.isEmpty()
         || only == null && !watches.isEmpty()
-        || only != null && shard != Routing.ANY_SHARD && only.shard().index() != shard;
+        || only != null && shard != SlotRouting.ANY_SHARD && only.shard().index() != shard;
   }
 
   /** The shard that will execute what was queued. */
@@ -296,7 +296,7 @@ public final class ProxyTransaction {
     }
     List<byte[]> keys =
         new ArrayList<>(
-            core.keysOf(KeptRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
+            core.keysOf(BufferedRequest.parse(block.bytes(), MULTI.length, block.size(), -1)));
     keys.addAll(watches.keys());
     byte[] first = keys.isEmpty() ? new byte[0] : keys.getFirst();
     return core.routing().shardOf(first, 0, first.length);
@@ -332,13 +332,13 @@ public final class ProxyTransaction {
     }
     block.raw(EXEC);
     Kind kind = writes ? Kind.WRITE : Kind.READ;
-    ShardLane lane = watches.only();
+    UpstreamConnection lane = watches.only();
     if (lane != null) {
       kind = writes ? Kind.WATCHED_EXEC : Kind.WATCHED_READS;
     } else {
       lane = session.sharedLane(core.shard(Math.max(0, shard)));
     }
-    Pending pending =
+    PendingCommand pending =
         deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
     pending.blockReplies = count + 1;
     lane.add(pending, block.bytes(), 0, block.size());
@@ -359,7 +359,7 @@ public final class ProxyTransaction {
     selects = false;
     deferred = null;
     writes = false;
-    shard = Routing.ANY_SHARD;
+    shard = SlotRouting.ANY_SHARD;
     count = 0;
     block = null;
     session.info().queuedCommands = -1;

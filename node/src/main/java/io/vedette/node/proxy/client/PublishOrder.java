@@ -29,7 +29,7 @@ public final class PublishOrder {
     if (session.hasPublishPermit(shard)) {
       return true;
     }
-    List<? extends Neighbour> others = shell.neighbours();
+    List<? extends SiblingLoop> others = shell.neighbours();
     if (others.isEmpty() && core.shard(shard).subscriptions().isSettled()) {
       return true;
     }
@@ -78,9 +78,9 @@ public final class PublishOrder {
     }
 
     void begin() {
-      List<? extends Neighbour> others = shell.neighbours();
+      List<? extends SiblingLoop> others = shell.neighbours();
       missing = 1 + others.size();
-      for (Neighbour other : others) {
+      for (SiblingLoop other : others) {
         other.afterInput(there -> there.onceSubscribed(shard, () -> shell.execute(this::settled)));
       }
       if (others.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.protocol.pages.PagedBytes;
 import java.util.Arrays;
 
@@ -12,17 +12,17 @@ final class ReplyOrder {
   /** A client with more request bytes than this in flight gets no further command started. */
   static final long MAX_IN_FLIGHT_BYTES = 4L << 20;
 
-  private final Pending.Pool pool;
+  private final PendingCommand.Pool pool;
   private final ClientOutput output;
   private final InFlightWindow window = new InFlightWindow();
-  private Pending head;
-  private Pending tail;
+  private PendingCommand head;
+  private PendingCommand tail;
   private int inFlight;
   private long inFlightBytes;
   private long heldBytes;
   private boolean closed;
 
-  ReplyOrder(Pending.Pool pool, ClientOutput output) {
+  ReplyOrder(PendingCommand.Pool pool, ClientOutput output) {
     this.pool = pool;
     this.output = output;
   }
@@ -33,12 +33,12 @@ final class ReplyOrder {
   }
 
   /** The newest command without a reply to its client, or null. */
-  Pending last() {
+  PendingCommand last() {
     return tail;
   }
 
   /** Whether everything before a command is answered. */
-  boolean isNext(Pending pending) {
+  boolean isNext(PendingCommand pending) {
     return closed || head == pending;
   }
 
@@ -53,7 +53,7 @@ final class ReplyOrder {
   }
 
   /** A command has begun, the next in the order. */
-  void expect(Pending pending) {
+  void expect(PendingCommand pending) {
     if (tail == null) {
       head = pending;
     } else {
@@ -72,7 +72,7 @@ final class ReplyOrder {
   }
 
   /** The reply of a command: it leaves with all that waited for it, or waits itself. */
-  void answer(Pending pending, byte[] bytes, int from, int to) {
+  void answer(PendingCommand pending, byte[] bytes, int from, int to) {
     window.onReply(to - from);
     if (pending != head) {
       hold(pending, bytes, from, to);
@@ -85,7 +85,7 @@ final class ReplyOrder {
   }
 
   /** The same of a long reply. */
-  void answer(Pending pending, PagedBytes reply) {
+  void answer(PendingCommand pending, PagedBytes reply) {
     window.onReply(reply.length());
     if (pending != head) {
       hold(pending, reply.toByteArray(), 0, reply.length());
@@ -110,7 +110,7 @@ final class ReplyOrder {
   }
 
   /** The reply of a command that others stand before. */
-  void hold(Pending pending, byte[] bytes, int from, int to) {
+  void hold(PendingCommand pending, byte[] bytes, int from, int to) {
     pending.answered = true;
     if (!pending.muted && !closed) {
       pending.reply = Arrays.copyOfRange(bytes, from, to);
@@ -119,7 +119,7 @@ final class ReplyOrder {
   }
 
   private void leave() {
-    Pending done = head;
+    PendingCommand done = head;
     head = done.next;
     if (head == null) {
       tail = null;
@@ -132,7 +132,7 @@ final class ReplyOrder {
   /** Nobody takes replies any more: those that wait are dropped, and those still to come. */
   void close() {
     closed = true;
-    for (Pending pending = head; pending != null; pending = pending.next) {
+    for (PendingCommand pending = head; pending != null; pending = pending.next) {
       pending.reply = null;
     }
     heldBytes = 0;

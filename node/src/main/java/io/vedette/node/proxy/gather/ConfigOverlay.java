@@ -5,8 +5,8 @@ import static io.vedette.node.proxy.lane.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ public final class ConfigOverlay extends Gather {
   private final Map<String, String> all = new LinkedHashMap<>();
   private final Map<String, String> own;
 
-  private ConfigOverlay(ProxyCore core, Pending place, Map<String, String> own) {
+  private ConfigOverlay(ProxyCore core, PendingCommand place, Map<String, String> own) {
     super(core, place, 1);
     this.own = own;
   }
@@ -25,8 +25,8 @@ public final class ConfigOverlay extends Gather {
   /** Asks the first shard. */
   public static void ask(
       ProxyCore core, ProxySession session, byte[] request, Map<String, String> own) {
-    Pending place = session.begin(Kind.READ, request.length);
-    Pending part = new ConfigOverlay(core, place, own).part(0, Kind.READ, 0);
+    PendingCommand place = session.begin(Kind.READ, request.length);
+    PendingCommand part = new ConfigOverlay(core, place, own).part(0, Kind.READ, 0);
     core.shard(0).lane(2).add(part, request, 0, request.length);
   }
 

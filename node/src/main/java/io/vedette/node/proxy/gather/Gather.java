@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Asker;
-import io.vedette.node.proxy.lane.Collector;
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.Requester;
+import io.vedette.node.proxy.lane.ReplyCollector;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
@@ -12,9 +12,9 @@ import java.util.Arrays;
  * the first such error; it is awaited like the others, so that nothing of the command is in flight
  * afterwards.
  */
-abstract class Gather implements Collector {
+abstract class Gather implements ReplyCollector {
   private final ProxyCore core;
-  private final Pending place;
+  private final PendingCommand place;
   private int missing;
   private byte[] error;
 
@@ -27,7 +27,7 @@ abstract class Gather implements Collector {
    * @param place the command's place in its client's order
    * @param parts number of replies to come
    */
-  Gather(ProxyCore core, Pending place, int parts) {
+  Gather(ProxyCore core, PendingCommand place, int parts) {
     this.core = core;
     this.place = place;
     this.missing = parts;
@@ -42,7 +42,7 @@ abstract class Gather implements Collector {
     handovers = core.handovers();
   }
 
-  final Asker client() {
+  final Requester client() {
     return place.client;
   }
 
@@ -51,8 +51,8 @@ abstract class Gather implements Collector {
   }
 
   /** A part of the command, to be given to a lane. */
-  final Pending part(int index, Pending.Kind kind, int db) {
-    Pending part = core.pool().take(place.client, kind);
+  final PendingCommand part(int index, PendingCommand.Kind kind, int db) {
+    PendingCommand part = core.pool().take(place.client, kind);
     part.gather = this;
     part.part = index;
     part.db = db;

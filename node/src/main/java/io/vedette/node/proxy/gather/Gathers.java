@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
 import static io.vedette.node.proxy.lane.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -22,7 +22,7 @@ final class Gathers {
   static final class Sum extends Gather {
     private long sum;
 
-    Sum(ProxyCore core, Pending place, int parts) {
+    Sum(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -41,7 +41,7 @@ final class Gathers {
   static final class Any extends Gather {
     private byte[] reply;
 
-    Any(ProxyCore core, Pending place, int parts) {
+    Any(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -61,7 +61,7 @@ final class Gathers {
     private final ReplyBuffer elements = new ReplyBuffer();
     private int count;
 
-    Concatenation(ProxyCore core, Pending place, int parts) {
+    Concatenation(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -87,7 +87,7 @@ final class Gathers {
     /**
      * @param partOfKey for each key the index of the part that holds its element
      */
-    Interleaving(ProxyCore core, Pending place, int parts, int[] partOfKey) {
+    Interleaving(ProxyCore core, PendingCommand place, int parts, int[] partOfKey) {
       super(core, place, parts);
       this.partOfKey = partOfKey;
       this.replies = new byte[parts][];
@@ -128,7 +128,7 @@ final class Gathers {
     /**
      * @param preferred the part to take unless its shard is empty
      */
-    Choice(ProxyCore core, Pending place, int parts, int preferred) {
+    Choice(ProxyCore core, PendingCommand place, int parts, int preferred) {
       super(core, place, parts);
       this.preferred = preferred;
     }
@@ -161,7 +161,7 @@ final class Gathers {
      * @param wanted number of replicas the client asked for
      * @param asked the shard of each part
      */
-    Least(ProxyCore core, Pending place, long wanted, ShardState[] asked) {
+    Least(ProxyCore core, PendingCommand place, long wanted, ShardState[] asked) {
       super(core, place, asked.length);
       this.wanted = wanted;
       this.asked = asked;
@@ -197,7 +197,7 @@ final class Gathers {
      */
     LeastDurable(
         ProxyCore core,
-        Pending place,
+        PendingCommand place,
         long wantedLocally,
         long wantedReplicas,
         ShardState[] asked) {

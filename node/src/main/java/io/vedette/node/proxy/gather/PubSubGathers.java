@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
 import static io.vedette.node.proxy.lane.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelName;
 import java.util.LinkedHashSet;
@@ -18,7 +18,7 @@ final class PubSubGathers {
   static final class Union extends Gather {
     private final Set<ChannelName> names = new LinkedHashSet<>();
 
-    Union(ProxyCore core, Pending place, int parts) {
+    Union(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -44,7 +44,7 @@ final class PubSubGathers {
   static final class Greatest extends Gather {
     private long greatest;
 
-    Greatest(ProxyCore core, Pending place, int parts) {
+    Greatest(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -69,7 +69,7 @@ final class PubSubGathers {
      * @param homes for each channel the index of its shard
      * @param names of the channels
      */
-    OfHomes(ProxyCore core, Pending place, int parts, int[] homes, byte[][] names) {
+    OfHomes(ProxyCore core, PendingCommand place, int parts, int[] homes, byte[][] names) {
       super(core, place, parts);
       this.homes = homes;
       this.names = names;

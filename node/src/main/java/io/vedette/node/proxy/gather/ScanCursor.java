@@ -3,7 +3,7 @@ package io.vedette.node.proxy.gather;
 import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.KeyCursor;
@@ -89,7 +89,7 @@ final class ScanCursor {
     private long next = INVALID;
     private byte[] elements;
 
-    Step(ProxyCore core, Pending place, int shard, int shards, int note) {
+    Step(ProxyCore core, PendingCommand place, int shard, int shards, int note) {
       super(core, place, 1);
       this.note = note;
       this.shard = shard;

@@ -3,10 +3,10 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.LaneWaits;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.UpstreamWaits;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -53,7 +53,7 @@ public final class Scatter {
       return;
     }
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
-    Pending place = session.begin(kind, batch.rawEnd(command) - batch.rawStart(command));
+    PendingCommand place = session.begin(kind, batch.rawEnd(command) - batch.rawStart(command));
     spread(place, session, null, session.preface(), batch, command, spec);
   }
 
@@ -64,8 +64,8 @@ public final class Scatter {
    * @param preface what each shard must hear right before; null for nothing
    */
   public void spread(
-      Pending place,
-      ShardLane from,
+      PendingCommand place,
+      UpstreamConnection from,
       byte[] preface,
       CommandBatch batch,
       int command,
@@ -80,9 +80,9 @@ public final class Scatter {
    * @param from null if it does not
    */
   private void spread(
-      Pending place,
+      PendingCommand place,
       ProxySession session,
-      ShardLane from,
+      UpstreamConnection from,
       byte[] preface,
       CommandBatch batch,
       int command,
@@ -118,18 +118,18 @@ public final class Scatter {
           }
         }
         ShardState home = core.shard(shard);
-        ShardLane lane =
+        UpstreamConnection lane =
             from == null
                 ? session.transaction.laneFor(home)
                 : home.lane(from.protocol(), from.policy());
-        Pending part = gather.part(partOfShard[shard], kind, place.db);
+        PendingCommand part = gather.part(partOfShard[shard], kind, place.db);
         lane.add(part, preface, request.bytes(), 0, request.size());
       }
     }
   }
 
   private Gather gatherOf(
-      CommandSpec spec, Pending place, int parts, short[] shardOfKey, int[] partOfShard) {
+      CommandSpec spec, PendingCommand place, int parts, short[] shardOfKey, int[] partOfShard) {
     if (!spec.name().equals("mget")) {
       return byPolicy(spec, place, parts);
     }
@@ -141,7 +141,7 @@ public final class Scatter {
   }
 
   /** Puts replies together as the command table's tip for proxies says. */
-  private Gather byPolicy(CommandSpec spec, Pending place, int parts) {
+  private Gather byPolicy(CommandSpec spec, PendingCommand place, int parts) {
     return switch (spec.responsePolicy()) {
       case "agg_sum" -> new Gathers.Sum(core, place, parts);
       case "agg_logical_and" -> new ScriptGathers.Everywhere(core, place, parts);
@@ -162,29 +162,29 @@ public final class Scatter {
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     ReplyBuffer request = core.request(batch, command);
     if (isAboutAllKeys(spec)) {
-      Pending place = session.begin(kind, request.size());
+      PendingCommand place = session.begin(kind, request.size());
       askOfAllKeys(session, place, spec, request.toByteArray());
       return;
     }
     byte[] bytes = shards > 1 ? request.toByteArray() : request.bytes();
     int size = request.size();
-    Pending place = session.begin(kind, size);
+    PendingCommand place = session.begin(kind, size);
     Gather gather =
         switch (spec.name()) {
           case "acl|log" ->
               batch.argumentCount(command) > 2 && own[0] == '+'
                   ? new Gathers.Any(core, place, parts)
-                  : new ObservationGathers.Refusals(core, place, parts, batch, command);
+                  : new DiagnosticsGathers.Refusals(core, place, parts, batch, command);
           case "latency|reset" -> new Gathers.Sum(core, place, shards);
           case "pubsub|channels", "pubsub|shardchannels" ->
               new PubSubGathers.Union(core, place, shards);
           case "pubsub|numpat" -> new PubSubGathers.Greatest(core, place, shards);
           case "pubsub|numsub", "pubsub|shardnumsub" -> ofHomes(place, batch, command, shards);
           case "function|stats" -> new ScriptGathers.Running(core, place, shards);
-          case "slowlog|get" -> new ObservationGathers.Slowest(core, place, shards, batch, command);
-          case "latency|latest" -> new ObservationGathers.Events(core, place, shards);
-          case "latency|histogram" -> new CallTimes(core, place, shards);
-          case "latency|history" -> new ObservationGathers.Samples(core, place, shards);
+          case "slowlog|get" -> new DiagnosticsGathers.Slowest(core, place, shards, batch, command);
+          case "latency|latest" -> new DiagnosticsGathers.Events(core, place, shards);
+          case "latency|histogram" -> new LatencyHistogramMerge(core, place, shards);
+          case "latency|history" -> new DiagnosticsGathers.Samples(core, place, shards);
           default -> byPolicy(spec, place, shards);
         };
     if (isAboutRunningScripts(spec)) {
@@ -192,7 +192,7 @@ public final class Scatter {
       return;
     }
     for (int shard = 0; shard < shards; shard++) {
-      ShardLane lane = session.transaction.laneFor(core.shard(shard));
+      UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
       lane.add(gather.part(shard, kind, session.db()), bytes, 0, size);
     }
     if (own != null) {
@@ -204,7 +204,7 @@ public final class Scatter {
     return ABOUT_ALL_KEYS.contains(spec.name());
   }
 
-  private void askOfAllKeys(ProxySession session, Pending place, CommandSpec spec, byte[] request) {
+  private void askOfAllKeys(ProxySession session, PendingCommand place, CommandSpec spec, byte[] request) {
     int shards = core.routing().shards();
     Gather gather =
         switch (spec.name()) {
@@ -215,7 +215,7 @@ public final class Scatter {
     gather.startsOverBy(() -> askOfAllKeys(session, place, spec, request));
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     for (int shard = 0; shard < shards; shard++) {
-      ShardLane lane = session.transaction.laneFor(core.shard(shard));
+      UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
       lane.add(gather.part(shard, kind, place.db), request, 0, request.length);
     }
   }
@@ -239,7 +239,7 @@ public final class Scatter {
     }
   }
 
-  private Gather ofHomes(Pending place, CommandBatch batch, int command, int shards) {
+  private Gather ofHomes(PendingCommand place, CommandBatch batch, int command, int shards) {
     int channels = batch.argumentCount(command) - 2;
     int[] homes = new int[channels];
     byte[][] names = new byte[channels][];
@@ -259,8 +259,8 @@ public final class Scatter {
    */
   public void judged(ProxySession session, CommandBatch batch, Kind kind, int shard) {
     ReplyBuffer request = core.request(batch, 0);
-    Pending place = session.begin(kind, request.size());
-    Pending part = core.pool().take(session, kind);
+    PendingCommand place = session.begin(kind, request.size());
+    PendingCommand part = core.pool().take(session, kind);
     part.db = session.db();
     part.whole = place;
     part.gather =
@@ -298,7 +298,7 @@ public final class Scatter {
     for (int i = 2; i < arguments; i++) {
       copy(request, batch, command, i);
     }
-    Pending place = session.begin(Kind.READ, request.size());
+    PendingCommand place = session.begin(Kind.READ, request.size());
     Gather gather = new ScanCursor.Step(core, place, shard, core.routing().shards(), note);
     add(session, gather.part(0, Kind.READ, session.db()), shard, request);
   }
@@ -323,7 +323,7 @@ public final class Scatter {
     }
     long replicas = Math.min(number[number.length - 2], Integer.MAX_VALUE);
     number[number.length - 2] = replicas;
-    Pending place = session.begin(Kind.READ, 0);
+    PendingCommand place = session.begin(Kind.READ, 0);
     await(session, place, durable, number, core.nowMs());
     session.waitForAnswers();
   }
@@ -335,7 +335,7 @@ public final class Scatter {
    * @param sinceMs when the client asked
    */
   private void await(
-      ProxySession session, Pending place, boolean durable, long[] number, long sinceMs) {
+      ProxySession session, PendingCommand place, boolean durable, long[] number, long sinceMs) {
     long replicas = number[number.length - 2];
     // Without writes of its own, a client learns how many replicas every shard has.
     List<ShardState> asked = new ArrayList<>();
@@ -359,9 +359,9 @@ public final class Scatter {
           await(session, place, durable, rest, core.nowMs());
         });
     for (int i = 0; i < shards.length; i++) {
-      Pending part = gather.part(i, Kind.WAIT, session.db());
+      PendingCommand part = gather.part(i, Kind.WAIT, session.db());
       if (session.written().hasLost(shards[i])) {
-        core.answer(part, LaneWaits.NONE);
+        core.answer(part, UpstreamWaits.NONE);
       } else {
         part.waitId = core.nextWaitId();
         ReplyBuffer request = core.request();
@@ -378,8 +378,8 @@ public final class Scatter {
     }
   }
 
-  private void add(ProxySession session, Pending part, int shard, ReplyBuffer request) {
-    ShardLane lane = session.transaction.laneFor(core.shard(shard));
+  private void add(ProxySession session, PendingCommand part, int shard, ReplyBuffer request) {
+    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
     lane.add(part, request.bytes(), 0, request.size());
   }
 
@@ -395,10 +395,10 @@ public final class Scatter {
    */
   public void info(ProxySession session, byte[] request, Map<String, Map<String, Object>> own) {
     int shards = core.routing().shards();
-    Pending place = session.begin(Kind.READ, request.length);
+    PendingCommand place = session.begin(Kind.READ, request.length);
     Gather gather = new ShardsInfo(core, place, shards, own);
     for (int shard = 0; shard < shards; shard++) {
-      Pending part = gather.part(shard, Kind.READ, 0);
+      PendingCommand part = gather.part(shard, Kind.READ, 0);
       core.shard(shard).lane(2).add(part, request, 0, request.length);
     }
   }

@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
 import static io.vedette.node.proxy.lane.ReplyBytes.numberOf;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Pending;
+import io.vedette.node.proxy.lane.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
@@ -16,7 +16,7 @@ final class ScriptGathers {
   static final class Running extends Gather {
     private byte[] reply;
 
-    Running(ProxyCore core, Pending place, int parts) {
+    Running(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -40,7 +40,7 @@ final class ScriptGathers {
   static final class Everywhere extends Gather {
     private long[] least;
 
-    Everywhere(ProxyCore core, Pending place, int parts) {
+    Everywhere(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 
@@ -71,7 +71,7 @@ final class ScriptGathers {
   static final class OneOk extends Gather {
     private boolean done;
 
-    OneOk(ProxyCore core, Pending place, int parts) {
+    OneOk(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
     }
 

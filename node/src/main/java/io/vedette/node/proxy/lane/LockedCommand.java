@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.lane;
 
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,11 +16,11 @@ final class LockedCommand {
       "UNBLOCKED The client disconnected while the keys were locked: the command was not"
           + " executed.";
 
-  private final LaneHost core;
-  private final ShardLane lane;
-  private final Pending refused;
-  private final List<Pending> behind = new ArrayList<>();
-  private final Consumer<List<Pending>> resend;
+  private final UpstreamContext core;
+  private final UpstreamConnection lane;
+  private final PendingCommand refused;
+  private final List<PendingCommand> behind = new ArrayList<>();
+  private final Consumer<List<PendingCommand>> resend;
   private final long reservation;
 
   /**
@@ -28,7 +28,7 @@ final class LockedCommand {
    *
    * @param resend puts commands back on their way, in order
    */
-  LockedCommand(LaneHost core, ShardLane lane, Pending refused, Consumer<List<Pending>> resend) {
+  LockedCommand(UpstreamContext core, UpstreamConnection lane, PendingCommand refused, Consumer<List<PendingCommand>> resend) {
     this.core = core;
     this.lane = lane;
     this.refused = refused;
@@ -37,18 +37,18 @@ final class LockedCommand {
   }
 
   /** Returns the list for the client's later commands. */
-  List<Pending> behind() {
+  List<PendingCommand> behind() {
     return behind;
   }
 
   /** Asks the shard to report when the keys are free, and to keep them free for the command. */
   void reserve() {
-    Words words = new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.RESERVE);
+    RespArrayBuilder words = new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.RESERVE);
     words.add(reservation).add(Math.max(1, remainingMs()));
     refused.lockedKeys.forEach(words::add);
     refused.lockedKeys = null;
-    Pending wait =
-        core.pool().take(new InternalAsker(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
+    PendingCommand wait =
+        core.pool().take(new InternalRequester(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
     wait.waitId = reservation;
     wait.db = refused.db;
     wait.gather = (_, bytes, from, _) -> resume(bytes[from] == ':' && bytes[from + 1] == '1');
@@ -66,18 +66,18 @@ final class LockedCommand {
       behind.addFirst(refused);
     } else {
       lane.release(refused);
-      core.fail(refused, LaneErrors.lockedTooLong(lane.shard().name(), core.parking().timeoutMs()));
+      core.fail(refused, UpstreamErrors.lockedTooLong(lane.shard().name(), core.parking().timeoutMs()));
     }
-    List<Pending> abandoned =
+    List<PendingCommand> abandoned =
         behind.stream().filter(each -> each.client.hasAbandoned(each)).toList();
     behind.removeAll(abandoned);
-    for (Pending pop : abandoned) {
+    for (PendingCommand pop : abandoned) {
       lane.release(pop);
       core.fail(pop, ABANDONED);
     }
     resend.accept(behind);
     if (isReserved) {
-      lane.addInternal(Kind.UNBLOCK, LaneWaits.request(ProxyCommands.RELEASE, reservation));
+      lane.addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.RELEASE, reservation));
     }
   }
 }

@@ -38,12 +38,12 @@ final class MovableWait {
     if (to <= from || bytes[from] != '-') {
       return false;
     }
-    return LaneErrors.isRefusal(bytes, from, to)
-        || leaves && !(ends && endsByError) && LaneErrors.isUnblocked(bytes, from, to);
+    return UpstreamErrors.isRefusal(bytes, from, to)
+        || leaves && !(ends && endsByError) && UpstreamErrors.isUnblocked(bytes, from, to);
   }
 
   /** The request for where it waits on. */
   byte[] rest(long nowMs) {
-    return TimeLeft.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
+    return RemainingTimeout.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
   }
 }

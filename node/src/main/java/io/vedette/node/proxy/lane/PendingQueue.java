@@ -4,7 +4,7 @@ package io.vedette.node.proxy.lane;
 final class PendingQueue {
   private static final int INITIAL_CAPACITY = 64;
 
-  private Pending[] ring = new Pending[INITIAL_CAPACITY];
+  private PendingCommand[] ring = new PendingCommand[INITIAL_CAPACITY];
   private int head;
   private int size;
 
@@ -13,19 +13,19 @@ final class PendingQueue {
   }
 
   /** The entry at {@code index}, 0 being the oldest. */
-  Pending get(int index) {
+  PendingCommand get(int index) {
     return ring[(head + index) & (ring.length - 1)];
   }
 
-  void addLast(Pending pending) {
+  void addLast(PendingCommand pending) {
     if (size == ring.length) {
       grow();
     }
     ring[(head + size++) & (ring.length - 1)] = pending;
   }
 
-  Pending removeFirst() {
-    Pending first = ring[head];
+  PendingCommand removeFirst() {
+    PendingCommand first = ring[head];
     ring[head] = null;
     head = (head + 1) & (ring.length - 1);
     size--;
@@ -33,8 +33,8 @@ final class PendingQueue {
   }
 
   /** Removes the entry at {@code index} by moving the older ones. */
-  Pending remove(int index) {
-    Pending removed = get(index);
+  PendingCommand remove(int index) {
+    PendingCommand removed = get(index);
     for (int i = index; i > 0; i--) {
       ring[(head + i) & (ring.length - 1)] = get(i - 1);
     }
@@ -43,7 +43,7 @@ final class PendingQueue {
   }
 
   private void grow() {
-    Pending[] bigger = new Pending[ring.length * 2];
+    PendingCommand[] bigger = new PendingCommand[ring.length * 2];
     for (int i = 0; i < size; i++) {
       bigger[i] = get(i);
     }

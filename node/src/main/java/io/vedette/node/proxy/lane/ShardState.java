@@ -21,18 +21,18 @@ public final class ShardState {
   /** How an answer begins that did not come from the copy. */
   public static final String UNREACHED = "-UNREACHED ";
 
-  private final LaneHost core;
+  private final UpstreamContext core;
   private final String name;
   private final int index;
-  private final ShardLane[] usual = new ShardLane[2];
+  private final UpstreamConnection[] usual = new UpstreamConnection[2];
 
   /** Those, and what clients with policies of their own have needed so far: twelve at most. */
-  private ShardLane[] shared;
+  private UpstreamConnection[] shared;
 
-  private final ArrayDeque<ShardLane> idleWatchLanes = new ArrayDeque<>();
-  private final Set<ShardLane> watchLanes = new LinkedHashSet<>();
-  private final SubscriptionLane subscriptions;
-  private final List<CopyQuestion> questions = new ArrayList<>();
+  private final ArrayDeque<UpstreamConnection> idleWatchLanes = new ArrayDeque<>();
+  private final Set<UpstreamConnection> watchLanes = new LinkedHashSet<>();
+  private final SubscriptionConnection subscriptions;
+  private final List<CopyRequest> questions = new ArrayList<>();
   private ShardTarget target;
 
   /** What confirms the writes of some users, as its master has said. */
@@ -44,14 +44,14 @@ public final class ShardState {
    */
   long generation = 1;
 
-  public ShardState(LaneHost core, String name, int index) {
+  public ShardState(UpstreamContext core, String name, int index) {
     this.core = core;
     this.name = name;
     this.index = index;
-    usual[0] = new ShardLane(core, this, 2, null);
-    usual[1] = new ShardLane(core, this, 3, null);
+    usual[0] = new UpstreamConnection(core, this, 2, null);
+    usual[1] = new UpstreamConnection(core, this, 3, null);
     shared = usual;
-    subscriptions = new SubscriptionLane(core, this);
+    subscriptions = new SubscriptionConnection(core, this);
   }
 
   public String name() {
@@ -79,10 +79,10 @@ public final class ShardState {
       return;
     }
     generation++;
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       lane.onMasterChanged();
     }
-    for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
       lane.onMasterChanged();
     }
     subscriptions.onTarget();
@@ -90,10 +90,10 @@ public final class ShardState {
 
   /** The master keeps what it knows of its connections, and what they have written to it. */
   private void onNewEpoch() {
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       lane.onNewEpoch();
     }
-    for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
       lane.onNewEpoch();
     }
     subscriptions.onNewEpoch();
@@ -104,17 +104,17 @@ public final class ShardState {
     while (!idleWatchLanes.isEmpty()) {
       dropWatchLane(idleWatchLanes.poll());
     }
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       lane.onSlotsLeft();
     }
-    for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
       lane.breakWatch();
       lane.onSlotsLeft();
     }
   }
 
   /** The lane that all clients of a RESP version share, except for those with policies. */
-  public ShardLane lane(int protocol) {
+  public UpstreamConnection lane(int protocol) {
     return usual[protocol - 2];
   }
 
@@ -124,16 +124,16 @@ public final class ShardState {
    *
    * @param policy null for clients without one of their own
    */
-  public ShardLane lane(int protocol, ConfirmPolicy policy) {
+  public UpstreamConnection lane(int protocol, ConfirmPolicy policy) {
     if (policy == null) {
       return usual[protocol - 2];
     }
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       if (lane.protocol() == protocol && lane.policy() == policy) {
         return lane;
       }
     }
-    ShardLane lane = new ShardLane(core, this, protocol, policy);
+    UpstreamConnection lane = new UpstreamConnection(core, this, protocol, policy);
     shared = Arrays.copyOf(shared, shared.length + 1);
     shared[shared.length - 1] = lane;
     return lane;
@@ -158,7 +158,7 @@ public final class ShardState {
   }
 
   /** The lane over which all clients hear messages. */
-  public SubscriptionLane subscriptions() {
+  public SubscriptionConnection subscriptions() {
     return subscriptions;
   }
 
@@ -167,8 +167,8 @@ public final class ShardState {
    *
    * @param policy as for {@link #lane(int, ConfirmPolicy)}
    */
-  public ShardLane takeWatchLane(int protocol, ConfirmPolicy policy) {
-    for (ShardLane lane : idleWatchLanes) {
+  public UpstreamConnection takeWatchLane(int protocol, ConfirmPolicy policy) {
+    for (UpstreamConnection lane : idleWatchLanes) {
       if (lane.protocol() == protocol && lane.policy() == policy) {
         idleWatchLanes.remove(lane);
         return lane;
@@ -177,13 +177,13 @@ public final class ShardState {
     if (watchLanes.size() >= MAX_WATCH_LANES) {
       return null;
     }
-    ShardLane lane = new ShardLane(core, this, protocol, policy);
+    UpstreamConnection lane = new UpstreamConnection(core, this, protocol, policy);
     watchLanes.add(lane);
     return lane;
   }
 
   /** The client watches nothing any more and all of its commands on this lane are answered. */
-  public void giveWatchLane(ShardLane lane) {
+  public void giveWatchLane(UpstreamConnection lane) {
     boolean isClean = !lane.watchBroken();
     lane.resetWatch();
     if (isClean && idleWatchLanes.size() < MAX_IDLE_WATCH_LANES) {
@@ -194,18 +194,18 @@ public final class ShardState {
   }
 
   /** The client left while it watched: only closing the connection makes the shard forget. */
-  public void dropWatchLane(ShardLane lane) {
+  public void dropWatchLane(UpstreamConnection lane) {
     watchLanes.remove(lane);
-    lane.close(LaneErrors.parkedTooLong(name, 0));
+    lane.close(UpstreamErrors.parkedTooLong(name, 0));
   }
 
   /** Commands in flight or parked, over all lanes. */
   int load() {
     int load = 0;
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       load += lane.inFlightCount() + lane.unsentCount();
     }
-    for (ShardLane lane : watchLanes) {
+    for (UpstreamConnection lane : watchLanes) {
       load += lane.inFlightCount() + lane.unsentCount();
     }
     return load;
@@ -213,27 +213,27 @@ public final class ShardState {
 
   /** Whether commands wait because no master takes them. */
   public boolean awaitsMaster() {
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       if (lane.isWaitingForMaster()) {
         return true;
       }
     }
-    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(ShardLane::isWaitingForMaster);
+    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
   }
 
   /** Says something on every connection that there is. */
   public void tell(byte[] request) {
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       lane.addInternalIfConnected(request);
     }
-    for (ShardLane lane : watchLanes) {
+    for (UpstreamConnection lane : watchLanes) {
       lane.addInternalIfConnected(request);
     }
   }
 
   /** A client is gone, and waits for nothing any more. */
-  public void forgetWaits(Asker gone) {
-    for (ShardLane lane : shared) {
+  public void forgetWaits(Requester gone) {
+    for (UpstreamConnection lane : shared) {
       lane.cancelWaits(gone);
     }
   }
@@ -241,7 +241,7 @@ public final class ShardState {
   /** Connects before anybody asks for it; answers whether the connections stand. */
   public boolean connect() {
     boolean all = true;
-    for (ShardLane lane : usual) {
+    for (UpstreamConnection lane : usual) {
       all &= lane.connect();
     }
     return all;
@@ -250,7 +250,7 @@ public final class ShardState {
   /** Asks idle connections for a sign of life; returns after how long to call again. */
   public long probe() {
     long pauseMs = Long.MAX_VALUE;
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       pauseMs = Math.min(pauseMs, lane.probe());
     }
     return pauseMs;
@@ -263,7 +263,7 @@ public final class ShardState {
    * @param asker gets the reply, or {@link #UNREACHED} and why there is none
    */
   public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> asker) {
-    CopyQuestion question = new CopyQuestion(core, this, copy, protocol, request, asker);
+    CopyRequest question = new CopyRequest(core, this, copy, protocol, request, asker);
     questions.add(question);
     question.ask();
   }
@@ -275,18 +275,18 @@ public final class ShardState {
       questions.removeAll(List.copyOf(questions).stream().filter(each -> !each.tick()).toList());
       again |= !questions.isEmpty();
     }
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       again |= tick(lane);
     }
     if (!watchLanes.isEmpty()) {
-      for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+      for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
         again |= tick(lane);
       }
     }
     return again;
   }
 
-  private static boolean tick(ShardLane lane) {
+  private static boolean tick(UpstreamConnection lane) {
     if (lane.needsTick()) {
       lane.tick();
     }
@@ -298,10 +298,10 @@ public final class ShardState {
    * #tick} until that is over.
    */
   public void retire(String error) {
-    for (ShardLane lane : shared) {
+    for (UpstreamConnection lane : shared) {
       lane.retire(error);
     }
-    for (ShardLane lane : watchLanes.toArray(ShardLane[]::new)) {
+    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
       lane.retire(error);
     }
     subscriptions.close();

@@ -37,18 +37,18 @@ public interface SocketOwner {
   }
 
   /** The shell connected and the shard accepted the handshake. */
-  void onReady(ShardSocket which);
+  void onReady(UpstreamSocket which);
 
   /** Connecting failed, or the shard refused the handshake. */
-  void onConnectFailed(ShardSocket which);
+  void onConnectFailed(UpstreamSocket which);
 
   /** A master to which hands were shaken before does not take commands again yet. */
-  default void onStillRefused(ShardSocket which) {
+  default void onStillRefused(UpstreamSocket which) {
     onConnectFailed(which);
   }
 
   /** The connection ended. */
-  void onSocketLost(ShardSocket which);
+  void onSocketLost(UpstreamSocket which);
 
   /** Bytes arrived from the shard: its replies follow. */
   void onProgress();

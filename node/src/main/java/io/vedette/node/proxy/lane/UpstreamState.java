@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.lane;
 
 /**
- * The lifecycle of a {@link ShardLane}. Commands are sent only in {@link #READY}; in every other
+ * The lifecycle of a {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in every other
  * state they are parked.
  *
  * <pre>
@@ -39,7 +39,7 @@ enum UpstreamState {
   READY,
 
   /**
-   * The master has not replied for {@link ShardLane#STALL_MS}. Sending nothing more limits the
+   * The master has not replied for {@link UpstreamConnection#STALL_MS}. Sending nothing more limits the
    * number of writes with an unknown outcome if the master has failed.
    */
   STALLED,

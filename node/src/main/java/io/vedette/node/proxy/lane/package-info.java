@@ -2,7 +2,7 @@
  * The way to the shards: one order of commands towards the master of each, whoever they are from,
  * and what becomes of them while masters come and go.
  *
- * <p>Pure, and confined to one event loop. {@link io.vedette.node.proxy.lane.LaneHost} is what
- * lanes need of it, {@link io.vedette.node.proxy.lane.Asker} what they know of a client.
+ * <p>Pure, and confined to one event loop. {@link io.vedette.node.proxy.lane.UpstreamContext} is what
+ * lanes need of it, {@link io.vedette.node.proxy.lane.Requester} what they know of a client.
  */
 package io.vedette.node.proxy.lane;

@@ -3,20 +3,20 @@ package io.vedette.node.proxy.transaction;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Asker;
-import io.vedette.node.proxy.lane.InternalAsker;
-import io.vedette.node.proxy.lane.KeptRequest;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.Requester;
+import io.vedette.node.proxy.lane.InternalRequester;
+import io.vedette.node.proxy.lane.BufferedRequest;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import io.vedette.node.proxy.lane.ReplyBytes;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.lane.ShardState;
 import io.vedette.node.proxy.lane.UnconfirmedWrites;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,10 +55,10 @@ final class ForwardedTransaction {
 
   private final ProxyCore core;
   private final ProxySession session;
-  private final Pending place;
+  private final PendingCommand place;
   private final CrossShardCommands commands;
   private final CommandBatch parsed;
-  private final Asker asker;
+  private final Requester asker;
 
   /** Named keys first, then undeclared and watched ones. */
   private final List<byte[]> keys;
@@ -81,14 +81,14 @@ final class ForwardedTransaction {
   private long failingSinceMs = NEVER;
 
   ForwardedTransaction(
-      ProxyCore core, ProxySession session, Pending place, CrossShardCommands commands) {
+      ProxyCore core, ProxySession session, PendingCommand place, CrossShardCommands commands) {
     this.core = core;
     this.session = session;
     this.place = place;
     this.commands = commands;
-    this.parsed = KeptRequest.parse(commands.requests(), 0, commands.requests().length, -1);
+    this.parsed = BufferedRequest.parse(commands.requests(), 0, commands.requests().length, -1);
     this.asker =
-        new InternalAsker(
+        new InternalRequester(
             session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
     List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
     this.watchedKeys = texts(watched);
@@ -100,7 +100,7 @@ final class ForwardedTransaction {
   }
 
   private static List<String> texts(List<byte[]> keys) {
-    return keys.isEmpty() ? List.of() : keys.stream().map(Words::text).toList();
+    return keys.isEmpty() ? List.of() : keys.stream().map(RespArrayBuilder::text).toList();
   }
 
   void start() {
@@ -146,7 +146,7 @@ final class ForwardedTransaction {
   }
 
   private void bindWatches() {
-    List<ShardLane> lanes = commands.watched() == null ? List.of() : commands.watched().lanes();
+    List<UpstreamConnection> lanes = commands.watched() == null ? List.of() : commands.watched().lanes();
     if (!watchedKeys.isEmpty()) {
       watchToken =
           Long.toHexString(core.wallMicros())
@@ -166,8 +166,8 @@ final class ForwardedTransaction {
     lanes.forEach(lane -> lane.add(part(Kind.WATCH), null, request, 0, request.length));
   }
 
-  private Pending part(Kind kind) {
-    Pending part = core.pool().take(asker, kind);
+  private PendingCommand part(Kind kind) {
+    PendingCommand part = core.pool().take(asker, kind);
     part.db = place.db;
     part.gather = (_, bytes, from, to) -> on(bytes, from, to);
     return part;
@@ -181,7 +181,7 @@ final class ForwardedTransaction {
   private void submit(ShardState shard) {
     state = State.SUBMITTED;
     coordinator = shard;
-    Pending part = part(Kind.TRANSACTION);
+    PendingCommand part = part(Kind.TRANSACTION);
     part.waitId = core.nextWaitId();
     byte[] payload =
         new TransactionRequest(
@@ -193,8 +193,8 @@ final class ForwardedTransaction {
                 watchConnections,
                 redirects < MAX_REDIRECTS)
             .encode();
-    Words words =
-        new Words().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
+    RespArrayBuilder words =
+        new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
     for (int from = 0; from < payload.length; from += CHUNK_BYTES) {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
@@ -203,7 +203,7 @@ final class ForwardedTransaction {
   }
 
   private void onError(byte[] reply, int from, int to) {
-    String error = Words.text(reply, from + 1, to - from - 3);
+    String error = RespArrayBuilder.text(reply, from + 1, to - from - 3);
     if (error.startsWith(ProxyCommands.REDIRECT + " ")) {
       redirects++;
       submit(
@@ -247,7 +247,7 @@ final class ForwardedTransaction {
     for (int i = 0; i < shards; i++) {
       int length = (int) ReplyBytes.numberOf(result, at);
       at = ReplyBytes.afterLine(result, at);
-      core.shardNamed(Words.text(result, at, length)).ifPresent(session.written()::addSent);
+      core.shardNamed(RespArrayBuilder.text(result, at, length)).ifPresent(session.written()::addSent);
       at += length + 2;
     }
     if (commands.callsScripts()) {

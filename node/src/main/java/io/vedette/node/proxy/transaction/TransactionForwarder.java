@@ -4,9 +4,9 @@ import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.CrossShardExecutor;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 
 /**
  * Starts the cross-shard commands of one event loop. The proxy holds no lock and no decision, so
@@ -24,7 +24,7 @@ public final class TransactionForwarder implements CrossShardExecutor {
     if (session.hasUnanswered()) {
       return false;
     }
-    Pending place =
+    PendingCommand place =
         session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
     session.waitForAnswers();
     run(session, place, commands);
@@ -32,12 +32,12 @@ public final class TransactionForwarder implements CrossShardExecutor {
   }
 
   @Override
-  public void run(ProxySession session, Pending part, CrossShardCommands commands) {
+  public void run(ProxySession session, PendingCommand part, CrossShardCommands commands) {
     new ForwardedTransaction(core, session, part, commands).start();
   }
 
   @Override
-  public boolean goOn(Pending stray, CrossShardCommands commands, ShardLane from) {
+  public boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
     boolean isWhole = stray.gather == null || stray.whole != null;
     if (!isWhole || !(stray.client instanceof ProxySession session)) {
       return false;

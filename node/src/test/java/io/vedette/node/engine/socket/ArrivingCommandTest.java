@@ -10,7 +10,7 @@ import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.transport.trunk.Doors;
+import io.vedette.protocol.transport.trunk.MuxPorts;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -24,7 +24,7 @@ class ArrivingCommandTest {
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> shard = new ArrayDeque<>();
-  private final PortCommons port = new PortCommons(new PortSettings(), new Doors());
+  private final PortContext port = new PortContext(new PortSettings(), new MuxPorts());
   private EmbeddedChannel channel;
   private EmbeddedChannel operator;
 

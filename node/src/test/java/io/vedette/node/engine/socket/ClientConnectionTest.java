@@ -10,7 +10,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.protocol.transport.trunk.Doors;
+import io.vedette.protocol.transport.trunk.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class ClientConnectionTest {
     settings.passwordRequired = () -> true;
     channel =
         new EmbeddedChannel(
-            new ClientConnection(new PortCommons(settings, new Doors()), shard.getRef()::tell));
+            new ClientConnection(new PortContext(settings, new MuxPorts()), shard.getRef()::tell));
     runShard();
   }
 

@@ -37,7 +37,7 @@ class AofActorTest {
         folder.resolve(AofManifest.empty().withNextIncrement(NAME).lastIncrement().get().name());
     Files.write(old, new byte[FILE_BYTES]);
     Path backup = Files.createLink(folder.resolve("backup"), old);
-    TestProbe<AofDone> shard = kit.createTestProbe(AofDone.class);
+    TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
     try (InputStream reader = Files.newInputStream(old)) {
       assertThat(reader.read()).isZero();
       kit.spawn(AofActor.create(folder, NAME, shard.getRef()::tell, new DiskWait()))

@@ -3,12 +3,12 @@ package io.vedette.node.part.aof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.aof.AofAnnotation;
-import io.vedette.protocol.aof.AofEnd;
+import io.vedette.protocol.aof.AofScanResult;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.protocol.aof.AofReader;
-import io.vedette.protocol.aof.AofReserve;
+import io.vedette.protocol.aof.AofPreallocation;
 import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.aof.AofSource;
 import io.vedette.protocol.aof.AofVisitor;
@@ -43,7 +43,7 @@ class AofFilesTest {
 
   @Test
   void aTaskThatCannotBeDoneIsAnsweredAsAFileThatIsLost() {
-    AofDone done = files.run(1, new AofTask.Sync(0));
+    AofTaskResult done = files.run(1, new AofTask.Sync(0));
     assertThat(done.failure()).isNotNull();
     assertThat(done.syncFailed()).isTrue();
   }
@@ -92,7 +92,7 @@ class AofFilesTest {
     Files.writeString(folder.resolve("temp-1-1.rdb"), "half a base");
     Files.writeString(folder.resolve("mine.txt"), "not ours");
     files = new AofFiles(folder, NAME);
-    AofDone seen = run(new AofTask.Prepare());
+    AofTaskResult seen = run(new AofTask.Prepare());
     assertThat(seen.inForce().toLoad()).hasSize(2);
     assertThat(files.takeUnlisted())
         .extracting(path -> path.getFileName().toString())
@@ -119,20 +119,20 @@ class AofFilesTest {
     run(new AofTask.Prepare());
     firstChain();
     Path increment = folder.resolve(NAME + ".1.incr.aof");
-    for (int i = 0; i < Reserve.AFTER_BLOCKS - 1; i++) {
+    for (int i = 0; i < AofPreallocator.AFTER_BLOCKS - 1; i++) {
       write(true, "SET", "a", "1");
     }
     long whole = Files.size(increment);
     write(true, "SET", "a", "2");
     long reserved = Files.size(increment);
-    assertThat(reserved).isGreaterThan(whole + AofReserve.BYTES);
+    assertThat(reserved).isGreaterThan(whole + AofPreallocation.BYTES);
     write(true, "SET", "a", "3");
     assertThat(increment).hasSize(reserved);
     assertThat(loaded()).isEqualTo(text(0));
     String value = "v".repeat(20_000);
     for (int i = 0; i < 20; i++) {
       write(true, "SET", "b", value);
-      assertThat(Files.size(increment)).isBetween(whole, whole + stream.size() + AofReserve.BYTES);
+      assertThat(Files.size(increment)).isBetween(whole, whole + stream.size() + AofPreallocation.BYTES);
     }
     assertThat(loaded()).isEqualTo(text(0));
     run(new AofTask.Close(stream.size()));
@@ -145,14 +145,14 @@ class AofFilesTest {
     run(new AofTask.Prepare());
     firstChain();
     Path increment = folder.resolve(NAME + ".1.incr.aof");
-    String large = "v".repeat(AofReserve.MAX_BLOCK_BYTES);
+    String large = "v".repeat(AofPreallocation.MAX_BLOCK_BYTES);
     for (boolean sync : new boolean[] {true, false}) {
-      for (int i = 0; i < Reserve.AFTER_BLOCKS; i++) {
+      for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
         write(true, "SET", "a", "1");
       }
-      assertThat(Files.size(increment)).isGreaterThan(AofReserve.BYTES);
+      assertThat(Files.size(increment)).isGreaterThan(AofPreallocation.BYTES);
       write(sync, "SET", "b", sync ? large : "1");
-      assertThat(Files.size(increment)).isLessThan(AofReserve.BYTES);
+      assertThat(Files.size(increment)).isLessThan(AofPreallocation.BYTES);
       assertThat(loaded()).isEqualTo(text(0));
     }
   }
@@ -161,7 +161,7 @@ class AofFilesTest {
   void theIncrementBeforeTheLastKeepsNoReserve() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
-    for (int i = 0; i < Reserve.AFTER_BLOCKS; i++) {
+    for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
       write(true, "SET", "a", "1");
     }
     AofManifest continued = chain.takeIncrement();
@@ -174,7 +174,7 @@ class AofFilesTest {
   void saysWhyAFileCannotBeMade() throws Exception {
     Path inTheWay = Files.writeString(folder.resolve("file"), "");
     files = new AofFiles(inTheWay.resolve("sub"), NAME);
-    AofDone done = files.run(1, new AofTask.Prepare());
+    AofTaskResult done = files.run(1, new AofTask.Prepare());
     assertThat(done.failure()).isNotEmpty();
     assertThat(done.syncFailed()).isFalse();
   }
@@ -206,8 +206,8 @@ class AofFilesTest {
     assertThat(loaded()).isEqualTo(text(0));
   }
 
-  private AofDone run(AofTask task) {
-    AofDone done = files.run(1, task);
+  private AofTaskResult run(AofTask task) {
+    AofTaskResult done = files.run(1, task);
     assertThat(done.failure()).as(task.toString()).isNull();
     return done;
   }
@@ -276,12 +276,12 @@ class AofFilesTest {
               }
             },
             0);
-    AofEnd end;
+    AofScanResult end;
     try (FileChannel channel = FileChannel.open(path)) {
       end = AofReader.read(new AofSource(channel::read, channel.size()), scanner, 0, _ -> {});
     }
     assertThat(scanner.isChecksummed()).isTrue();
-    assertThat(end).isInstanceOf(AofEnd.Complete.class);
-    return ((AofEnd.Complete) end).streamOffset();
+    assertThat(end).isInstanceOf(AofScanResult.Complete.class);
+    return ((AofScanResult.Complete) end).streamOffset();
   }
 }

@@ -13,10 +13,10 @@ class FullDiskTest {
 
   private final AofSettings settings = new AofSettings(null, "test");
   private final ReplicationLog log = new ReplicationLog(0, 0);
-  private final SimDisk disk = new SimDisk();
+  private final FakeAofDisk disk = new FakeAofDisk();
   private final Surroundings around = new Surroundings();
-  private final AppendOnly aof = new AppendOnly(settings, log, around, around, around, around);
-  private SimDisk.Fate fate = SimDisk.Fate.SUCCEEDS;
+  private final AppendOnlyFile aof = new AppendOnlyFile(settings, log, around, around, around, around);
+  private FakeAofDisk.Fate fate = FakeAofDisk.Fate.SUCCEEDS;
 
   private void begin(FsyncPolicy policy) {
     settings.enabled = true;
@@ -29,7 +29,7 @@ class FullDiskTest {
   @Test
   void writesAreRefusedForAsLongAsItLastsAndDoNotWait() {
     begin(FsyncPolicy.EVERYSEC);
-    fate = SimDisk.Fate.CANNOT_WRITE;
+    fate = FakeAofDisk.Fate.CANNOT_WRITE;
     write();
     run(200);
     for (int i = 0; i < 50; i++) {
@@ -39,7 +39,7 @@ class FullDiskTest {
     }
     // What a master sends is another matter: it would fill the memory.
     assertThat(aof.holdsWrites()).isTrue();
-    fate = SimDisk.Fate.SUCCEEDS;
+    fate = FakeAofDisk.Fate.SUCCEEDS;
     run(1000);
     assertThat(aof.writeRefusal()).isNull();
     assertThat(aof.holdsClients()).isFalse();
@@ -91,11 +91,11 @@ class FullDiskTest {
   void whoWaitsForAWriteThatFindsNoSpaceIsToldAtOnce() {
     begin(FsyncPolicy.ALWAYS);
     int before = around.losses;
-    fate = SimDisk.Fate.CANNOT_WRITE;
+    fate = FakeAofDisk.Fate.CANNOT_WRITE;
     write();
     run(1000);
     assertThat(around.losses).isEqualTo(before + 1);
-    fate = SimDisk.Fate.SUCCEEDS;
+    fate = FakeAofDisk.Fate.SUCCEEDS;
     run(1000);
     assertThat(aof.durableOffset()).isEqualTo(log.offset());
   }

@@ -9,7 +9,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -23,7 +23,7 @@ class ClusterRepliesTest {
       new ClusterMap(
           "vedette",
           new Topology(
-              new Version(9, 1),
+              new TopologyVersion(9, 1),
               List.of(
                   new Shard("shard-0", FIRST, 7, "b", 1, List.of(copy("a", 1), copy("b", 1))),
                   new Shard(

@@ -3,7 +3,7 @@ package io.vedette.node.part.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.Opinion;
+import io.vedette.protocol.message.DownVote;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class DownReportsTest {
   private final DownReports reports = new DownReports();
 
-  private static HealthCheck check(int sentinel, Opinion... down) {
+  private static HealthCheck check(int sentinel, DownVote... down) {
     return new HealthCheck(new Endpoint("s" + sentinel, 1), "shard-0", 1, 1, -1, 1)
         .with(List.of(down));
   }
 
   @Test
   void eachSentinelCountsOnceAndForAWhile() {
-    Opinion down = new Opinion("shard-1", "node-2", 4, false);
+    DownVote down = new DownVote("shard-1", "node-2", 4, false);
     reports.on(check(1, down), 0);
     reports.on(check(1, down), 1_000);
     reports.on(check(2, down), 2_000);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.engine.blocking.Offers;
+import io.vedette.node.engine.blocking.ElementOffers;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,7 @@ class OfferHandlerTest {
     await(proxy, 2, "a");
     await(other, 3, "a");
     client.send("RPUSH a 1");
-    rig.nowMs += Offers.PATIENCE_MS - 1;
+    rig.nowMs += ElementOffers.PATIENCE_MS - 1;
     rig.blocking.clients().offers().tick(rig.nowMs);
     client.send("PING");
     assertThat(other.take()).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofException;
-import io.vedette.protocol.aof.LostWritesHead;
+import io.vedette.protocol.aof.LostWritesHeader;
 import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class LostWritesTest {
   @TempDir Path folder;
 
   private final ReplicationLog log = new ReplicationLog(ReplicationLog.MIN_BACKLOG_BYTES, 0);
-  private final Moments moments = new Moments();
+  private final OffsetTimeline moments = new OffsetTimeline();
   private int losses;
 
   private void write(int database, String... words) {
@@ -40,21 +40,21 @@ class LostWritesTest {
 
   private void tick(long second) {
     moments.add(
-        new Moments.Moment(log.offset(), Math.max(0, log.selectedDatabase()), second * 1000));
+        new OffsetTimeline.Moment(log.offset(), Math.max(0, log.selectedDatabase()), second * 1000));
   }
 
-  private LostWritesFolder.Kept keep(long from, long maxBytes) throws IOException {
-    LostWritesHead head =
-        new LostWritesHead(
+  private LostWritesDirectory.Kept keep(long from, long maxBytes) throws IOException {
+    LostWritesHeader head =
+        new LostWritesHeader(
             Instant.ofEpochSecond(1000 + losses++), "host:1", "id", from, log.offset(), 0, 0);
-    LossActor.Loss loss =
-        new LossActor.Loss(head, LostTail.of(log, moments, from, maxBytes), Optional.empty());
-    return new LostWritesFolder(folder, maxBytes).keep(head, moments.from(0, 0), loss::show);
+    LostWritesActor.Loss loss =
+        new LostWritesActor.Loss(head, DivergedLogTail.of(log, moments, from, maxBytes), Optional.empty());
+    return new LostWritesDirectory(folder, maxBytes).keep(head, moments.from(0, 0), loss::show);
   }
 
-  private static String body(LostWritesFolder.Kept kept) throws IOException, AofException {
+  private static String body(LostWritesDirectory.Kept kept) throws IOException, AofException {
     String text = Files.readString(Path.of(kept.file()));
-    LostWritesHead head = LostWritesHead.parse(text.getBytes(StandardCharsets.UTF_8));
+    LostWritesHeader head = LostWritesHeader.parse(text.getBytes(StandardCharsets.UTF_8));
     assertThat(head.writes()).isEqualTo(kept.writes());
     assertThat(head.missingBytes()).isEqualTo(kept.missingBytes());
     return text.substring(head.toBytes().length);
@@ -123,7 +123,7 @@ class LostWritesTest {
       write(0, "SET", "k", text("FLUSHALL") + "v".repeat(1000));
       written++;
     }
-    LostWritesFolder.Kept kept = keep(0, MUCH);
+    LostWritesDirectory.Kept kept = keep(0, MUCH);
     assertThat(kept.writes()).isPositive().isLessThan(written);
     assertThat(kept.missingBytes()).isEqualTo(log.offset() - kept.writes() * command.length());
     assertThat(body(kept).replaceAll("#TS:\\d+\r\n", ""))
@@ -136,11 +136,11 @@ class LostWritesTest {
     for (int i = 0; i < 10; i++) {
       write(0, "SET", "k" + i, "v".repeat(100));
     }
-    LostWritesFolder.Kept first = keep(0, 1000);
+    LostWritesDirectory.Kept first = keep(0, 1000);
     assertThat(first.writes()).isBetween(3L, 7L);
     assertThat(first.missingBytes()).isPositive();
     assertThat(body(first)).contains("k0").doesNotContain("k9");
-    LostWritesFolder.Kept second = keep(0, 1000);
+    LostWritesDirectory.Kept second = keep(0, 1000);
     assertThat(folder).isDirectoryNotContaining(file -> file.toString().equals(first.file()));
     assertThat(Path.of(second.file())).exists();
   }

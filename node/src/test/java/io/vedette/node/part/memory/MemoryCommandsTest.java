@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.node.figures.ProcessFacts;
+import io.vedette.node.figures.ProcessInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ class MemoryCommandsTest {
   private ShardRig.Connection client;
 
   /** A process of which the test says what it needs. */
-  private static final class Machine implements ProcessFacts {
+  private static final class Machine implements ProcessInfo {
     long used = 40 * MIB;
     long peak = 50 * MIB;
     long limit = 1000 * MIB;

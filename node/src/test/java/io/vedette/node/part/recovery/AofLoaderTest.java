@@ -3,12 +3,12 @@ package io.vedette.node.part.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.node.engine.IncrementExecutor;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.RecoveredAof;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.StreamExecutor;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofBlock;
 import io.vedette.protocol.aof.AofManifest;
@@ -52,25 +52,25 @@ class AofLoaderTest {
     return new Keyspace(16, new Random(1), (database, key) -> {});
   }
 
-  private static IncrementExecutor executor(Keyspace keyspace) {
+  private static AofReplayer executor(Keyspace keyspace) {
     Commands commands = new Commands(CommandTable.standard());
     StringCommands.register(commands);
     KeyCommands.register(commands);
     return new StreamExecutor(keyspace, commands, null, ShardClock.SYSTEM);
   }
 
-  private Recovered load(boolean truncated) throws LoadException {
+  private RecoveredState load(boolean truncated) throws LoadException {
     return load(
         new DataFiles(
-            dir.resolve("dump.rdb"), Optional.of(new AofPlace(folder, NAME, truncated)), false));
+            dir.resolve("dump.rdb"), Optional.of(new AofLocation(folder, NAME, truncated)), false));
   }
 
-  private Recovered loadOfMember(boolean appendOnly) throws LoadException {
-    AofPlace aof = new AofPlace(folder, NAME, true);
+  private RecoveredState loadOfMember(boolean appendOnly) throws LoadException {
+    AofLocation aof = new AofLocation(folder, NAME, true);
     return load(DataFiles.ofMember(dir.resolve("dump.rdb"), aof, appendOnly));
   }
 
-  private Recovered load(DataFiles files) throws LoadException {
+  private RecoveredState load(DataFiles files) throws LoadException {
     LoadObserver observer =
         new LoadObserver() {
           @Override
@@ -165,7 +165,7 @@ class AofLoaderTest {
     return manifest.withBase(manifest.nextBase(NAME), increments);
   }
 
-  private static boolean has(Recovered recovered, int database, String key) {
+  private static boolean has(RecoveredState recovered, int database, String key) {
     byte[] bytes = ascii(key);
     return recovered.keyspace().database(database).peek(bytes, 0, bytes.length) != null;
   }
@@ -183,7 +183,7 @@ class AofLoaderTest {
   void aMemberLoadsTheSnapshotThatIsNewerThanItsOldAof() throws Exception {
     snapshotBesideAof(5000, -60_000);
     for (boolean appendOnly : new boolean[] {true, false}) {
-      Recovered recovered = loadOfMember(appendOnly);
+      RecoveredState recovered = loadOfMember(appendOnly);
       assertThat(has(recovered, 0, "saved")).as("appendonly %s", appendOnly).isTrue();
       assertThat(has(recovered, 0, "logged")).isFalse();
       assertThat(recovered.aof()).isEmpty();
@@ -195,7 +195,7 @@ class AofLoaderTest {
     snapshotBesideAof(900, 60_000);
     assertThat(has(loadOfMember(true), 0, "logged")).isTrue();
     assertThat(loadOfMember(true).aof()).isPresent();
-    Recovered withoutAof = loadOfMember(false);
+    RecoveredState withoutAof = loadOfMember(false);
     assertThat(has(withoutAof, 0, "logged")).isTrue();
     assertThat(withoutAof.aof()).as("nothing is appended with appendonly no").isEmpty();
   }
@@ -219,14 +219,14 @@ class AofLoaderTest {
     file(NAME + ".2.incr.aof", two);
     manifest(baseAnd(2));
 
-    Recovered recovered = load(true);
+    RecoveredState recovered = load(true);
     assertThat(recovered.keyspace().size()).isEqualTo(4);
     assertThat(has(recovered, 0, "base")).isTrue();
     assertThat(has(recovered, 0, "b")).isTrue();
     assertThat(has(recovered, 5, "c")).isTrue();
     assertThat(recovered.history())
         .isEqualTo(
-            new Recovered.History(
+            new RecoveredState.History(
                 ID, OTHER_ID, 77, 1000 + first.length() + second.length() + third.length(), 5));
     assertThat(recovered.epoch()).isEqualTo(9);
     assertThat(recovered.aof().orElseThrow())
@@ -250,7 +250,7 @@ class AofLoaderTest {
       Path path = file(NAME + ".1.incr.aof", Arrays.copyOf(whole, length));
       manifest(increments(1));
       for (int start = 0; start < 2; start++) {
-        Recovered recovered = load(true);
+        RecoveredState recovered = load(true);
         assertThat(recovered.keyspace().size()).as("%d bytes", length).isEqualTo(1);
         assertThat(recovered.history().offsetBytes()).isEqualTo(kept.length());
         assertThat(recovered.aof().orElseThrow().validBytes()).isEqualTo(valid.length);
@@ -347,10 +347,10 @@ class AofLoaderTest {
         ascii(
             "file appendonly.aof.1.base.rdb seq 1 type b\n"
                 + "file appendonly.aof.1.incr.aof seq 1 type i\n"));
-    Recovered recovered = load(true);
+    RecoveredState recovered = load(true);
     assertThat(recovered.keyspace().size()).isEqualTo(2);
     assertThat(has(recovered, 2, "a")).isTrue();
-    assertThat(recovered.history()).isEqualTo(Recovered.History.NONE);
+    assertThat(recovered.history()).isEqualTo(RecoveredState.History.NONE);
     assertThat(recovered.aof().orElseThrow().checksummed()).isFalse();
   }
 
@@ -373,9 +373,9 @@ class AofLoaderTest {
     Files.delete(folder);
     Files.write(dir.resolve(NAME), old.toByteArray());
     for (int start = 0; start < 2; start++) {
-      Recovered recovered = load(true);
+      RecoveredState recovered = load(true);
       assertThat(recovered.keyspace().size()).isEqualTo(2);
-      assertThat(recovered.history()).isEqualTo(Recovered.History.NONE);
+      assertThat(recovered.history()).isEqualTo(RecoveredState.History.NONE);
       assertThat(recovered.aof().orElseThrow().manifest())
           .isEqualTo(AofManifest.ofSingleFile(NAME));
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.rdb.RdbWriter;
@@ -38,7 +38,7 @@ class CopyRecoveryTest {
   @Test
   void aMasterDeletesWhatRanOutWhileItWasDownSoThatReplicasHearOfIt() throws Exception {
     Files.write(folder.resolve("dump.rdb"), dumpWithAKeyThatRanOut());
-    Recovered recovered =
+    RecoveredState recovered =
         new DataLoader(CopyRecovery.files(folder, config, false).orElseThrow(), LoadObserver.NOBODY)
             .load();
     assertThat(recovered.history().isKnown()).isTrue();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.store.keyspace.Keyspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ class LoaderActorTest {
     Files.createSymbolicLink(rdb, rdb);
     assertThat(DataFiles.snapshot(rdb).exist()).isTrue();
     assertThat(failure(DataFiles.snapshot(rdb), LoaderActorTest::keyspace)).contains("dump.rdb");
-    AofPlace place = new AofPlace(folder, "aof", true);
+    AofLocation place = new AofLocation(folder, "aof", true);
     Files.createSymbolicLink(place.manifest(), place.manifest());
     DataFiles files = new DataFiles(folder.resolve("none"), Optional.of(place), false);
     assertThat(files.exist()).isTrue();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.StreamExecutor;
-import io.vedette.node.part.aof.backlog.AofPlace;
+import io.vedette.node.part.aof.backlog.AofLocation;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Commands;
@@ -54,7 +54,7 @@ class NewerFilesTest {
   })
   void snapshotsAndCommandsLoad(String server, String digest) throws LoadException {
     Path folder = FILES.resolve(server);
-    AofPlace aof = new AofPlace(folder.resolve("appendonlydir"), "appendonly.aof", false);
+    AofLocation aof = new AofLocation(folder.resolve("appendonlydir"), "appendonly.aof", false);
     DataFiles files = new DataFiles(folder.resolve("dump.rdb"), Optional.of(aof), false);
     LoadRequest request =
         new LoadRequest(

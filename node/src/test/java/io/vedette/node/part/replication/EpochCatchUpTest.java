@@ -13,7 +13,7 @@ class EpochCatchUpTest {
   private static final int WRITES = 100;
   private static final int VALUE_BYTES = 80;
 
-  private final SimWorld world = new SimWorld(5);
+  private final ReplicationSimulation world = new ReplicationSimulation(5);
   private final SimCopy old = world.addCopy(1);
   private final SimCopy successor = world.addCopy(2);
   private final SimCopy lagging = world.addCopy(3);

@@ -15,7 +15,7 @@ import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.protocol.control.LoopDispatchers;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.protocol.transport.Processors;
+import io.vedette.protocol.transport.CpuList;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
@@ -35,7 +35,7 @@ class MasterLinkTest {
   private static final String SNAPSHOT = "+FULLRESYNC " + "1".repeat(40) + " 0\r\n$100\r\n";
   private static final int NUMBER = 7;
 
-  private final EventLoops loops = new EventLoops(Transport.NIO, 1, Processors.ANY);
+  private final EventLoops loops = new EventLoops(Transport.NIO, 1, CpuList.ANY);
   private final LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
   private final ActorTestKit kit =
       ActorTestKit.create(

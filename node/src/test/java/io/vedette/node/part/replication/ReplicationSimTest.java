@@ -29,7 +29,7 @@ class ReplicationSimTest {
 
   private static final class Schedule {
     final long seed;
-    final SimWorld world;
+    final ReplicationSimulation world;
     final List<SimCopy> copies = new ArrayList<>();
     final List<String> acknowledged = new ArrayList<>();
     SimCopy master;
@@ -38,7 +38,7 @@ class ReplicationSimTest {
 
     Schedule(long seed) {
       this.seed = seed;
-      world = new SimWorld(seed);
+      world = new ReplicationSimulation(seed);
       for (int port = 1; port <= 3; port++) {
         copies.add(world.addCopy(port));
       }
@@ -84,8 +84,8 @@ class ReplicationSimTest {
     private void writeAndWait() {
       String key = write();
       SimCopy asked = master;
-      CopyWait waiting =
-          new CopyWait() {
+      WaitRequest waiting =
+          new WaitRequest() {
             @Override
             public void resolved(int local, int replicas) {
               if (replicas >= 1) {

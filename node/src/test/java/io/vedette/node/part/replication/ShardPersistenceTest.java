@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
-import io.vedette.node.engine.Recovered;
+import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.part.replication.PersistenceReport.Mode;
 import io.vedette.node.part.snapshot.FakeSnapshotSaver;
@@ -104,7 +104,7 @@ class ShardPersistenceTest {
   void aRestartedCopyAppendsNothingUntilItBecomesMaster() {
     long offset = 1_000;
     String id = "a".repeat(40);
-    rig.replication.restore(new Recovered.History(id, "0".repeat(40), -1, offset, 0), 1);
+    rig.replication.restore(new RecoveredState.History(id, "0".repeat(40), -1, offset, 0), 1);
     persistence.announceIfChanged();
     persistence.requestSnapshot(offset);
     persistence.requestFsync(offset);

@@ -1,6 +1,6 @@
 package io.vedette.node.part.replication;
 
-import io.vedette.node.engine.MasterCommands;
+import io.vedette.node.engine.ReplicatedCommands;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.part.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A copy in a {@link SimWorld}: the real replication, key space and log behind simulated sockets.
+ * A copy in a {@link ReplicationSimulation}: the real replication, key space and log behind simulated sockets.
  */
-final class SimCopy implements ReplicationPort, MasterCommands {
+final class SimCopy implements ReplicationPort, ReplicatedCommands {
   final Endpoint endpoint;
   final Replication replication;
   final Keyspace keyspace;
@@ -32,11 +32,11 @@ final class SimCopy implements ReplicationPort, MasterCommands {
   boolean intact;
 
   final List<String> notes = new ArrayList<>();
-  private final SimWorld world;
-  private final Map<Long, SimWorld.Socket> sessions = new HashMap<>();
-  private SimWorld.Socket masterSocket;
+  private final ReplicationSimulation world;
+  private final Map<Long, ReplicationSimulation.Socket> sessions = new HashMap<>();
+  private ReplicationSimulation.Socket masterSocket;
 
-  SimCopy(SimWorld world, int port) {
+  SimCopy(ReplicationSimulation world, int port) {
     this.world = world;
     this.endpoint = new Endpoint("127.0.0.1", port);
     this.keyspace = emptyKeyspace();
@@ -103,8 +103,8 @@ final class SimCopy implements ReplicationPort, MasterCommands {
     disconnectFromMaster();
     SimCopy other = world.copyAt(target.master());
     MasterInput[] input = new MasterInput[1];
-    SimWorld.Socket[] pair = world.connect();
-    SimWorld.Socket mine = pair[0];
+    ReplicationSimulation.Socket[] pair = world.connect();
+    ReplicationSimulation.Socket mine = pair[0];
     masterSocket = mine;
     MasterHandshake handshake =
         new MasterHandshake(
@@ -128,7 +128,7 @@ final class SimCopy implements ReplicationPort, MasterCommands {
     world.after(0, () -> replication.onLink(event, world.nowMs));
   }
 
-  private void accept(SimWorld.Socket socket) {
+  private void accept(ReplicationSimulation.Socket socket) {
     long id = world.nextId();
     sessions.put(id, socket);
     RequestParser parser = new RequestParser();
@@ -156,7 +156,7 @@ final class SimCopy implements ReplicationPort, MasterCommands {
         };
   }
 
-  void becameWritable(SimWorld.Socket socket) {
+  void becameWritable(ReplicationSimulation.Socket socket) {
     sessions.forEach(
         (id, mine) -> {
           if (mine == socket) {
@@ -165,7 +165,7 @@ final class SimCopy implements ReplicationPort, MasterCommands {
         });
   }
 
-  private void request(long id, SimWorld.Socket socket, CommandBatch batch, int command) {
+  private void request(long id, ReplicationSimulation.Socket socket, CommandBatch batch, int command) {
     List<String> words = new ArrayList<>();
     for (int i = 0; i < batch.argumentCount(command); i++) {
       words.add(
@@ -272,9 +272,9 @@ final class SimCopy implements ReplicationPort, MasterCommands {
 
   private final class SimLink implements MasterInput.Listener {
     private final int number;
-    private final SimWorld.Socket socket;
+    private final ReplicationSimulation.Socket socket;
 
-    SimLink(int number, SimWorld.Socket socket) {
+    SimLink(int number, ReplicationSimulation.Socket socket) {
       this.number = number;
       this.socket = socket;
     }

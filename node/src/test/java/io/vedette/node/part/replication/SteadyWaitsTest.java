@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that wait for replicas all the time: these tell unasked then. */
 class SteadyWaitsTest {
-  private final SimWorld world = new SimWorld(1);
+  private final ReplicationSimulation world = new ReplicationSimulation(1);
   private final SimCopy master = world.addCopy(1);
   private final SimCopy replica = world.addCopy(2);
   private int confirmed;
 
-  private final CopyWait waiting =
-      new CopyWait() {
+  private final WaitRequest waiting =
+      new WaitRequest() {
         @Override
         public void resolved(int local, int replicas) {
           confirmed += replicas;

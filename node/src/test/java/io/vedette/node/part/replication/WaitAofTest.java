@@ -83,7 +83,7 @@ class WaitAofTest {
   @Test
   void aReplicaTellsOfEveryFsyncUntilAllThatWasAskedForIsDone() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
-    Following following = rig.replication.following();
+    ReplicaRole following = rig.replication.following();
     following.onLink(
         new LinkEvent.Continued(1, null, new LinkEvent.Origin(MasterEpoch.NONE, List.of(), -1)),
         rig.nowMs);
@@ -102,7 +102,7 @@ class WaitAofTest {
             "acknowledgeToMaster[" + asked + ", " + asked + "]");
   }
 
-  private void getAckFsync(Following following) {
+  private void getAckFsync(ReplicaRole following) {
     CommandBatch batch = new CommandBatch();
     byte[] text =
         "*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$5\r\nFSYNC\r\n"

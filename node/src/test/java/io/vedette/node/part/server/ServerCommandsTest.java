@@ -11,7 +11,7 @@ import io.vedette.protocol.config.ConfigSet;
 import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.config.Directives;
 import io.vedette.store.command.CommandError;
-import io.vedette.store.keyspace.Adoption;
+import io.vedette.store.keyspace.LoadMergePolicy;
 import io.vedette.store.type.Types;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -167,7 +167,7 @@ class ServerCommandsTest {
     }
 
     @Override
-    public void snapshot(boolean save, Adoption how, Consumer<Optional<String>> done) {
+    public void snapshot(boolean save, LoadMergePolicy how, Consumer<Optional<String>> done) {
       done.accept(save ? Optional.empty() : Optional.of("damaged"));
     }
 

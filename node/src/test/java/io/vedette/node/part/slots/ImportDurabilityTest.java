@@ -3,7 +3,7 @@ package io.vedette.node.part.slots;
 import static io.vedette.node.part.replication.SourcePersistence.MEMORY_ONLY;
 import static io.vedette.node.part.replication.SourcePersistence.ON_DISK;
 import static io.vedette.node.part.replication.SourcePersistence.UNKNOWN;
-import static io.vedette.node.part.slots.MovingKeysRig.out;
+import static io.vedette.node.part.slots.MigratingKeysRig.out;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.Durability;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ImportDurabilityTest {
-  private final MovingKeysRig rig = new MovingKeysRig();
+  private final MigratingKeysRig rig = new MigratingKeysRig();
   private final Connection client = rig.shard.connect();
   private final FakeSnapshotSaver saver = new FakeSnapshotSaver();
   private final ImportDurability durability =

@@ -1,14 +1,14 @@
 package io.vedette.node.part.slots;
 
-import static io.vedette.node.part.slots.MovingKeysRig.MOVING;
-import static io.vedette.node.part.slots.MovingKeysRig.in;
-import static io.vedette.node.part.slots.MovingKeysRig.out;
+import static io.vedette.node.part.slots.MigratingKeysRig.MOVING;
+import static io.vedette.node.part.slots.MigratingKeysRig.in;
+import static io.vedette.node.part.slots.MigratingKeysRig.out;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.node.part.replication.LinkEvent;
-import io.vedette.protocol.message.MoveProgress.Stage;
+import io.vedette.protocol.message.SlotMoveProgress.Stage;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
@@ -16,10 +16,10 @@ import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
-import io.vedette.protocol.topology.Version;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.keyspace.KnownScript;
+import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class SlotImportTest {
   private static final String HISTORY = "a".repeat(40);
 
-  private final MovingKeysRig rig = new MovingKeysRig();
+  private final MigratingKeysRig rig = new MigratingKeysRig();
   private final Connection client = rig.shard.connect();
   private final List<String> asked = new ArrayList<>();
   private int link;
@@ -82,10 +82,10 @@ class SlotImportTest {
     rig.arriving();
     copying =
         new SlotImport(
-            new SlotMove(new Version(1, 1), MOVING, "shard-1", "shard-0", Phase.COPYING),
+            new SlotMove(new TopologyVersion(1, 1), MOVING, "shard-1", "shard-0", Phase.COPYING),
             new Endpoint("127.0.0.1", 7001),
             surroundings,
-            new SlotCleaning(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
+            new ForeignKeyCleaner(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
             new ImportedKeys(rig.shard.copy, rig.shard.replication),
             rig.shard.commands,
             () -> 0);
@@ -152,8 +152,8 @@ class SlotImportTest {
   void scriptsAreCopiedAndPassedOn() {
     stream(resp("REPLCONF", "capa", "vedette-kept-script:return 1"));
     stream(resp("REPLCONF", "capa", "vedette-script:return 2") + resp("REPLCONF", "GETACK", "*"));
-    List<KnownScript> scripts = rig.shard.keyspace.scripts().all();
-    assertThat(scripts).extracting(KnownScript::isKept).containsExactly(true, false);
+    List<CachedScript> scripts = rig.shard.keyspace.scripts().all();
+    assertThat(scripts).extracting(CachedScript::isKept).containsExactly(true, false);
     assertThat(client.send("EVALSHA " + scripts.getFirst().sha() + " 0")).isEqualTo(":1");
     assertThat(client.send("EVALSHA " + scripts.getLast().sha() + " 0")).isEqualTo(":2");
     assertThat(rig.shard.logged(0))

@@ -6,7 +6,7 @@ import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
-import io.vedette.node.proxy.lane.KeptRequest;
+import io.vedette.node.proxy.lane.BufferedRequest;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProtocolException;
@@ -188,7 +188,7 @@ final class ShardsRig {
   }
 
   private static void execute(Wire wire, byte[] request) {
-    CommandBatch command = KeptRequest.parse(request, 0, request.length, -1);
+    CommandBatch command = BufferedRequest.parse(request, 0, request.length, -1);
     String name =
         new String(command.copy(0, 1 % command.argumentCount(0), 9), StandardCharsets.UTF_8);
     if (name.equals("WAIT")) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.EvictionPolicy;
 import io.vedette.store.keyspace.Keyspace;
@@ -337,7 +337,7 @@ class TransactionFaultsTest {
   }
 
   private static void load(ShardRig shard, String... record) {
-    Words words = new Words();
+    RespArrayBuilder words = new RespArrayBuilder();
     for (String word : record) {
       words.add(word);
     }

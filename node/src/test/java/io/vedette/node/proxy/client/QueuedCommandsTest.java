@@ -4,9 +4,9 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.lane.Pending;
-import io.vedette.node.proxy.lane.Pending.Kind;
-import io.vedette.node.proxy.lane.ShardLane;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.SlotSet;
@@ -283,7 +283,7 @@ class QueuedCommandsTest {
 
   /** Records what the proxy hands to the cross-shard path. */
   private final class FakeCoordinator implements CrossShardExecutor {
-    private Pending part;
+    private PendingCommand part;
     private CrossShardCommands commands;
 
     void assertRequests(String... expected) {
@@ -308,14 +308,14 @@ class QueuedCommandsTest {
     }
 
     @Override
-    public void run(ProxySession session, Pending pending, CrossShardCommands joint) {
+    public void run(ProxySession session, PendingCommand pending, CrossShardCommands joint) {
       assertThat(session.isNext(pending.gather == null ? pending : pending.whole)).isTrue();
       part = pending;
       commands = joint;
     }
 
     @Override
-    public boolean goOn(Pending stray, CrossShardCommands joint, ShardLane from) {
+    public boolean goOn(PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
       from.release(stray);
       run((ProxySession) stray.client, stray, joint);
       return true;

@@ -145,7 +145,7 @@ class BlockingTest {
     wait("BLPOP foo 0");
     proxy.advance(ProxyHarness.PARK_TIMEOUT_MS);
     proxy.client().send("GET foo");
-    proxy.advance(ShardLane.STALL_MS + 5);
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
     client.leave();
     ProxyHarness.FakeClient late = proxy.client().send("GET foo");
     proxy.advance(ProxyHarness.PARK_TIMEOUT_MS + 10);

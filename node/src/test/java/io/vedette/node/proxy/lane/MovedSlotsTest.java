@@ -168,7 +168,7 @@ class MovedSlotsTest {
     client.send("SET " + near + " 1");
     link.received();
     link.reply(SEALED);
-    proxy.advance(LaneRetry.REFUSED_RETRY_MS + 5);
+    proxy.advance(ReconnectBackoff.REFUSED_RETRY_MS + 5);
     link.refuse();
     proxy.topology(after);
     assertThat(link.ready).isFalse();
@@ -338,7 +338,7 @@ class MovedSlotsTest {
     connect();
     Topology three =
         new Topology(
-            new io.vedette.protocol.topology.Version(2, 1),
+            new io.vedette.protocol.topology.TopologyVersion(2, 1),
             List.of(
                 before.shards().get(0),
                 before.shards().get(1),

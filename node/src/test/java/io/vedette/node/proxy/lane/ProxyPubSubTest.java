@@ -75,7 +75,7 @@ class ProxyPubSubTest {
     impatient.leave();
     proxy.iterate();
     assertThat(proxy.messages(0).received()).as("confirmed there already").isEmpty();
-    proxy.advance(LaneRetry.LAST_RETRY_MS);
+    proxy.advance(ReconnectBackoff.LAST_RETRY_MS);
     proxy.accept();
     proxy.messages(1).reply(CONFIRM);
     proxy.messages(0).reply(MESSAGE);
@@ -103,7 +103,7 @@ class ProxyPubSubTest {
     publisher.send("PUBLISH a x");
     proxy.client().send("MULTI", "PUBLISH a y", "EXEC");
     proxy.accept();
-    assertThat(proxy.links).allMatch(link -> link.lane instanceof SubscriptionLane);
+    assertThat(proxy.links).allMatch(link -> link.lane instanceof SubscriptionConnection);
     proxy.messages(0).reply(CONFIRM);
     proxy.messages(1).reply(CONFIRM);
     proxy.accept();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.proxy.ProxyHarness;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.node.proxy.ProxyHarness.FakeLink;
-import io.vedette.node.proxy.lane.Pending.Kind;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,7 @@ class UpstreamTransitionsTest {
   void aTemporarilyRefusedHandshakeIsRepeatedOnTheSameSocket() {
     FakeLink link = rehandshakeAfterAWrite();
     link.refuse();
-    proxy.advance(LaneRetry.LAST_RETRY_MS);
+    proxy.advance(ReconnectBackoff.LAST_RETRY_MS);
     proxy.accept();
     assertThat(link.received()).isEqualTo("GET a");
     assertThat(hasLostWrites()).isFalse();
@@ -57,10 +57,10 @@ class UpstreamTransitionsTest {
   @Test
   void aRepeatedHandshakeThatTimesOutLosesUnconfirmedWrites() {
     FakeLink link = rehandshakeAfterAWrite();
-    proxy.advance(ShardLane.CONNECT_TIMEOUT_MS / 2);
+    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2);
     proxy.client().send("GET b");
     assertThat(link.closed).isFalse();
-    proxy.advance(ShardLane.CONNECT_TIMEOUT_MS / 2 + 10);
+    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2 + 10);
     assertThat(link.closed).isTrue();
     assertThat(hasLostWrites()).isTrue();
   }
@@ -77,7 +77,7 @@ class UpstreamTransitionsTest {
   @Test
   void aStalledConnectionRepeatsTheHandshakeAfterANewEpoch() {
     FakeLink link = send("SET a 1");
-    proxy.advance(ShardLane.STALL_MS + 5);
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
     client.send("SET b 2");
     assertThat(proxy.core.shard(0).awaitsMaster()).isFalse();
     newEpoch(2);
@@ -92,9 +92,9 @@ class UpstreamTransitionsTest {
   @Test
   void aStalledConnectionStillQueuesInternalRequests() {
     FakeLink link = send("SET a 1");
-    proxy.advance(ShardLane.STALL_MS + 5);
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
     client.send("SET b 2");
-    proxy.core.shard(0).tell(LaneProbe.PING);
+    proxy.core.shard(0).tell(UpstreamHeartbeat.PING);
     link.reply("+OK");
     assertThat(link.received()).isEqualTo("SET b 2, PING");
   }
@@ -126,7 +126,7 @@ class UpstreamTransitionsTest {
     FakeLink old = send("SET a 1", "SET b 2");
     proxy.advance(100);
     proxy.topology(topology(1, 2, 2));
-    proxy.advance(ShardLane.DRAIN_TIMEOUT_MS - 5);
+    proxy.advance(UpstreamConnection.DRAIN_TIMEOUT_MS - 5);
     old.reply(READONLY);
     proxy.topology(topology(1, 3, 2));
     assertThat(old.closed).isFalse();
@@ -153,9 +153,9 @@ class UpstreamTransitionsTest {
   @Test
   void aClosedConnectionReconnectsAndRepeatsAnOutdatedHandshake() {
     ShardState shard = proxy.core.shard(0);
-    ShardLane lane = shard.takeWatchLane(2, null);
+    UpstreamConnection lane = shard.takeWatchLane(2, null);
     shard.dropWatchLane(lane);
-    lane.addInternal(Kind.PROBE, LaneProbe.PING);
+    lane.addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
     proxy.iterate();
     FakeLink link = proxy.link(0);
     newEpoch(2);

@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.command.AbsentCommands;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -67,7 +67,7 @@ public final class Commands {
   }
 
   private static void refuseAbsent(Execution x) {
-    throw new CommandError(AbsentCommands.refusal(x.spec()));
+    throw new CommandError(UnsupportedCommands.refusal(x.spec()));
   }
 
   /**

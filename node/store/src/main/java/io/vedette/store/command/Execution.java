@@ -31,7 +31,7 @@ import java.util.function.LongSupplier;
  */
 public final class Execution {
   private final Keyspace keyspace;
-  private final Server server;
+  private final ServerContext server;
   private final ReplyBuffer reply;
   private final TransactionRunner transactions;
   private final Effects effects = new Effects();
@@ -55,7 +55,7 @@ public final class Execution {
   private KeyspaceEvents events = KeyspaceEvents.untold();
 
   public Execution(
-      Keyspace keyspace, Server server, ReplyBuffer reply, TransactionRunner transactions) {
+      Keyspace keyspace, ServerContext server, ReplyBuffer reply, TransactionRunner transactions) {
     this.keyspace = keyspace;
     this.server = server;
     this.reply = reply;
@@ -300,7 +300,7 @@ public final class Execution {
     return keyspace.limits();
   }
 
-  public Server server() {
+  public ServerContext server() {
     return server;
   }
 

@@ -4,7 +4,7 @@ import io.vedette.protocol.access.Account;
 import io.vedette.protocol.access.User;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.login.ClientAddress;
-import io.vedette.protocol.login.ClientFigures;
+import io.vedette.protocol.login.ClientStats;
 import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.channel.ChannelKind;
@@ -43,7 +43,7 @@ public final class Session extends ClientState {
   private boolean readsReplicas;
   private boolean blocked;
   private boolean postponed;
-  private Interruption interruption;
+  private ClientUnblocker interruption;
   private long inputBytes;
 
   /** Creates the state of a new connection. */
@@ -244,12 +244,12 @@ public final class Session extends ClientState {
   }
 
   /** What ends its waiting before the time; null if nothing may, or it does not wait. */
-  public Interruption interruption() {
+  public ClientUnblocker interruption() {
     return interruption;
   }
 
   /** Says what ends its waiting; forgotten when it ends. */
-  public void interruption(Interruption means) {
+  public void interruption(ClientUnblocker means) {
     interruption = means;
   }
 
@@ -289,10 +289,10 @@ public final class Session extends ClientState {
   }
 
   @Override
-  protected ClientFigures figures() {
+  protected ClientStats figures() {
     CommandBatch arriving = socket.arriving();
     long arguments = arriving == null ? 0 : arriving.partialArgumentBytes();
-    return new ClientFigures(
+    return new ClientStats(
         socket.fileDescriptor(),
         db,
         subscriptions.count(ChannelKind.CHANNEL),

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
  * A client that keeps what it read and wants to hear of changes. Clients that do not track have no
  * tracker, and cost one look for it. Confined to the shard's thread.
  */
-public final class Tracker extends TrackingChoice {
+public final class Tracker extends TrackingMode {
   private static final long DIRECT = -1;
 
   private final Session session;

@@ -107,7 +107,7 @@ public final class ActiveExpiry {
         if (expiresAtMs >= 0) {
           earliest = Math.min(earliest, expiresAtMs);
         }
-        PartlyExpiring value = segment.partlyExpiring == 0 ? null : PartExpiry.of(entry);
+        PartlyExpiring value = segment.partlyExpiring == 0 ? null : FieldExpiryPolicy.of(entry);
         if (value != null
             && value.earliestExpiryMs() <= keyspace.nowMs()
             && !keyspace.isPinned(entry)) {
@@ -134,8 +134,8 @@ public final class ActiveExpiry {
   private boolean expireParts(Database current, Object entry) {
     long hash = Entry.hash(current.table().seed, entry);
     Segment home = current.table().segmentOf(hash);
-    PartExpiry.remove(keyspace, current, home, home.indexOf(hash, entry), PARTS_PER_CHECK);
-    long nextMs = PartExpiry.of(entry).earliestExpiryMs();
+    FieldExpiryPolicy.remove(keyspace, current, home, home.indexOf(hash, entry), PARTS_PER_CHECK);
+    long nextMs = FieldExpiryPolicy.of(entry).earliestExpiryMs();
     current.table().segmentOf(hash).due(nextMs);
     return nextMs <= keyspace.nowMs();
   }

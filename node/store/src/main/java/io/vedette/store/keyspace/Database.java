@@ -130,7 +130,7 @@ public final class Database {
       return null;
     }
     Object entry = segment.slots[slot];
-    return segment.partlyExpiring == 0 ? entry : PartExpiry.visible(keyspace, entry);
+    return segment.partlyExpiring == 0 ? entry : FieldExpiryPolicy.visible(keyspace, entry);
   }
 
   /** The entry of a living key, to be changed in place and then {@link #changed}; or null. */
@@ -145,7 +145,7 @@ public final class Database {
     Object entry = segment.slots[slot];
     table.beforeChange(segment, slot);
     if (segment.partlyExpiring > 0) {
-      PartExpiry.prepareWrite(keyspace, table, entry);
+      FieldExpiryPolicy.prepareWrite(keyspace, table, entry);
     }
     keyspace.noteAccess(entry);
     return entry;
@@ -164,7 +164,7 @@ public final class Database {
 
   private boolean isGone(Segment segment, int slot) {
     if (segment.expiring == 0 || !isExpired(segment.slots[slot])) {
-      return segment.partlyExpiring > 0 && PartExpiry.isGone(keyspace, this, segment, slot);
+      return segment.partlyExpiring > 0 && FieldExpiryPolicy.isGone(keyspace, this, segment, slot);
     }
     if (keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(segment.slots[slot])) {
       expire(segment, slot);

@@ -205,7 +205,7 @@ final class EntryTable {
     }
     account(entry);
     accountExpiry(Entry.expiresAtMs(entry), 1);
-    partlyExpiring += PartExpiry.of(entry) == null ? 0 : 1;
+    partlyExpiring += FieldExpiryPolicy.of(entry) == null ? 0 : 1;
   }
 
   /** Puts another entry of the same key into a slot. */
@@ -239,11 +239,11 @@ final class EntryTable {
 
   /** Counts an entry of the segment out and another, or none, in. */
   private void partsChange(Segment segment, Object from, Object to) {
-    if (PartExpiry.of(from) != null) {
+    if (FieldExpiryPolicy.of(from) != null) {
       segment.partlyExpiring--;
       partlyExpiring--;
     }
-    PartlyExpiring value = PartExpiry.of(to);
+    PartlyExpiring value = FieldExpiryPolicy.of(to);
     if (value != null) {
       segment.partlyExpiring++;
       partlyExpiring++;

@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 
 /** A long string as it was; shares its memory until it is written. */
-final class FrozenPages implements Frozen {
+final class FrozenPages implements FrozenValue {
   private static final int COPIED_BYTES = 64 * 1024;
 
   private final PagedBytes pages;

@@ -22,11 +22,11 @@ public final class Keyspace {
   private final AccessClock accessClock;
   private final LazyFree lazyFree = new LazyFree();
   private long maxStringBytes = RespLimits.AUTHENTICATED.maxBulkBytes();
-  private final SpareArrays arrays = new SpareArrays();
+  private final EntryArrayPool arrays = new EntryArrayPool();
   private final KeyspaceStats stats = new KeyspaceStats();
   private final PackedLimits limits = new PackedLimits();
-  private final Libraries libraries = new Libraries();
-  private final KnownScripts scripts = new KnownScripts();
+  private final FunctionLibraries libraries = new FunctionLibraries();
+  private final ScriptCache scripts = new ScriptCache();
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
 
@@ -45,10 +45,10 @@ public final class Keyspace {
   private int usedDatabases;
 
   /** Null if no keys move between shards. */
-  private MovingKeys moving;
+  private MigratingKeys moving;
 
   /** The same as long as they are another shard's. */
-  private MovingKeys hidden;
+  private MigratingKeys hidden;
 
   private long exchanges;
   private boolean notesAccess = true;
@@ -122,7 +122,7 @@ public final class Keyspace {
   }
 
   /** Says which keys move between shards from now on; null: none do, which costs nothing. */
-  public void moving(MovingKeys now) {
+  public void moving(MigratingKeys now) {
     boolean areCounted =
         now == null ? moving == null : moving != null && moving.slots().equals(now.slots());
     moving = now;
@@ -201,7 +201,7 @@ public final class Keyspace {
 
   /** Whether it makes no difference to anybody if an entry is deleted. */
   boolean isOfNoUse(Object entry) {
-    return hides(entry) && hidden.fate() == MovingKeys.Fate.LEFT;
+    return hides(entry) && hidden.fate() == MigratingKeys.Fate.LEFT;
   }
 
   /**
@@ -256,7 +256,7 @@ public final class Keyspace {
     }
   }
 
-  SpareArrays arrays() {
+  EntryArrayPool arrays() {
     return arrays;
   }
 
@@ -290,7 +290,7 @@ public final class Keyspace {
   }
 
   /** The libraries of functions, which belong to the data. */
-  public Libraries libraries() {
+  public FunctionLibraries libraries() {
     return libraries;
   }
 
@@ -324,7 +324,7 @@ public final class Keyspace {
   /**
    * The scripts that EVALSHA finds: kept with the data, so that who takes these over knows them.
    */
-  public KnownScripts scripts() {
+  public ScriptCache scripts() {
     return scripts;
   }
 

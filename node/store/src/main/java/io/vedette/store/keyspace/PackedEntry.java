@@ -28,7 +28,7 @@ public final class PackedEntry {
 
   /** The same in an array that an evicted entry left, if there is one of that size. */
   static byte[] ofBytes(
-      SpareArrays spare,
+      EntryArrayPool spare,
       byte[] key,
       int keyOffset,
       int keyLength,

@@ -166,7 +166,7 @@ final class Segment {
     if (expiresAtMs >= 0) {
       expiryAdded(expiresAtMs);
     }
-    PartlyExpiring value = PartExpiry.of(entry);
+    PartlyExpiring value = FieldExpiryPolicy.of(entry);
     if (value != null) {
       partlyExpiring++;
       due(value.earliestExpiryMs());

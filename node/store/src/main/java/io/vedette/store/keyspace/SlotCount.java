@@ -6,7 +6,7 @@ package io.vedette.store.keyspace;
  * ended, and stays so.
  */
 final class SlotCount {
-  private final MovingKeys which;
+  private final MigratingKeys which;
   private long keys;
 
   /** Keys whose hashes, without sign, are below this are counted. */
@@ -17,7 +17,7 @@ final class SlotCount {
   /**
    * @param complete whether the table has no entry yet
    */
-  SlotCount(MovingKeys which, boolean complete) {
+  SlotCount(MigratingKeys which, boolean complete) {
     this.which = which;
     this.complete = complete;
   }

@@ -21,7 +21,7 @@ public final class SlotSweep {
   private static final int SEGMENTS_PER_CHECK = 8;
 
   private final Keyspace keyspace;
-  private final MovingKeys which;
+  private final MigratingKeys which;
   private final Listener listener;
   private int database;
   private long prefix;
@@ -36,7 +36,7 @@ public final class SlotSweep {
   /** Begins at the first database. */
   public SlotSweep(Keyspace keyspace, SlotSet slots, Listener listener) {
     this.keyspace = keyspace;
-    this.which = new MovingKeys(slots, MovingKeys.Fate.LEFT);
+    this.which = new MigratingKeys(slots, MigratingKeys.Fate.LEFT);
     this.listener = listener;
     this.exchanges = keyspace.exchanges();
   }

@@ -142,11 +142,11 @@ public final class StringValue implements Value {
 
   /** An array as of a packed value, to be written before the string changes; pages stay. */
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     if (pages != null) {
       return new FrozenPages(pages.retain());
     }
-    return new Frozen() {
+    return new FrozenValue() {
       @Override
       public int rdbType() {
         return RdbFormat.TYPE_STRING;

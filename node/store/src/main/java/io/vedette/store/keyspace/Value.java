@@ -36,5 +36,5 @@ public interface Value {
    * The value as it is now. That of a packed value is to be written before the next change; that of
    * any other stays as it is, and taking it must not take longer if there are many elements.
    */
-  Frozen freeze();
+  FrozenValue freeze();
 }

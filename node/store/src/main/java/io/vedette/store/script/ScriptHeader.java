@@ -1,6 +1,6 @@
 package io.vedette.store.script;
 
-import io.vedette.protocol.config.ConfigWords;
+import io.vedette.protocol.config.ConfigTokenizer;
 import io.vedette.store.command.CommandError;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -60,7 +60,7 @@ public record ScriptHeader(Set<ScriptFlag> flags, byte[] code) {
 
   /** The words of the first line, at least one; an error if quotes in it do not match. */
   static List<String> words(byte[] source, int end, String error) {
-    return ConfigWords.split(new String(source, 0, end, StandardCharsets.ISO_8859_1))
+    return ConfigTokenizer.split(new String(source, 0, end, StandardCharsets.ISO_8859_1))
         .orElseThrow(() -> new CommandError(error));
   }
 }

@@ -4,7 +4,7 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
@@ -34,7 +34,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   /** A part of a large value. */
   private static final int PART_BYTES = 64 * 1024;
 
-  private record Waiting(int database, byte[] key, long expiresAtMs, Frozen value, long bytes) {}
+  private record Waiting(int database, byte[] key, long expiresAtMs, FrozenValue value, long bytes) {}
 
   private final Keyspace keyspace;
   private final RdbWriter out;
@@ -42,7 +42,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   private long waitingBytes;
 
   /** What is written in parts; null between two entries. */
-  private Frozen current;
+  private FrozenValue current;
 
   private int database = -1;
 
@@ -54,7 +54,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   @Override
   public void entry(int inDatabase, Object entry) {
     if (isLarge(entry)) {
-      Frozen value = ((ObjectEntry) entry).value().freeze();
+      FrozenValue value = ((ObjectEntry) entry).value().freeze();
       waiting.add(waiting(inDatabase, entry, value, 0));
       return;
     }
@@ -78,13 +78,13 @@ final class SnapshotEntries implements SnapshotConsumer {
         && object.value().memoryBytes() > MAX_WHOLE_BYTES;
   }
 
-  private static Waiting waiting(int database, Object entry, Frozen value, long bytes) {
+  private static Waiting waiting(int database, Object entry, FrozenValue value, long bytes) {
     byte[] key = Entry.copyKey(entry);
     return new Waiting(database, key, Entry.expiresAtMs(entry), value, bytes);
   }
 
   /** What a small entry holds, where it cannot change before it is written. */
-  private static Frozen preserved(Object entry) {
+  private static FrozenValue preserved(Object entry) {
     if (entry instanceof byte[] packed) {
       if (!PackedEntry.isString(packed)) {
         return Types.value(packed.clone()).freeze();
@@ -154,7 +154,7 @@ final class SnapshotEntries implements SnapshotConsumer {
       }
       return;
     }
-    Frozen value = Types.value(entry).freeze();
+    FrozenValue value = Types.value(entry).freeze();
     out.beginEntry(value.rdbType(), key, keyOffset, keyLength, expiresAtMs);
     boolean more = true;
     while (more) {

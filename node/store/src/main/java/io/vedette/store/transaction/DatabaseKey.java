@@ -1,6 +1,6 @@
 package io.vedette.store.transaction;
 
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 
 /**
  * A key in a numbered database.
@@ -9,11 +9,11 @@ import io.vedette.protocol.resp.Words;
  */
 public record DatabaseKey(int database, String name) implements Comparable<DatabaseKey> {
   public DatabaseKey(int database, byte[] key, int offset, int length) {
-    this(database, Words.text(key, offset, length));
+    this(database, RespArrayBuilder.text(key, offset, length));
   }
 
   public byte[] bytes() {
-    return Words.bytes(name);
+    return RespArrayBuilder.bytes(name);
   }
 
   /** An order keeps hash maps fast when a client chooses keys that collide. */

@@ -1,7 +1,7 @@
 package io.vedette.store.transaction;
 
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 
 /**
  * The content of a key in the form in which it travels between shards.
@@ -18,12 +18,12 @@ public record KeyValue(DatabaseKey key, long expiresAtMs, byte[] payload) {
   }
 
   /** Reads what {@link #addTo} wrote. */
-  public static KeyValue read(int database, Words.Reader words) {
+  public static KeyValue read(int database, RespArrayBuilder.Reader words) {
     return new KeyValue(new DatabaseKey(database, words.text()), words.number(), words.word());
   }
 
   /** Writes the name, the expiry time and the payload. */
-  public Words addTo(Words words) {
+  public RespArrayBuilder addTo(RespArrayBuilder words) {
     return words.add(key.name()).add(expiresAtMs).add(payload);
   }
 
@@ -32,7 +32,7 @@ public record KeyValue(DatabaseKey key, long expiresAtMs, byte[] payload) {
     if (expiresAtMs == ABSENT) {
       return CommandText.of("DEL", key.name());
     }
-    Words restore = new Words().add("RESTORE").add(key.name()).add(expiresAtMs).add(payload);
+    RespArrayBuilder restore = new RespArrayBuilder().add("RESTORE").add(key.name()).add(expiresAtMs).add(payload);
     return restore.add("REPLACE").add("ABSTTL").toBytes();
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.store.transaction;
 
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ public final class LockTable {
   public boolean isLocked(byte[] key, int offset, int length, boolean isWrite) {
     return !byId.isEmpty()
         && (anyExcludes(wholeShard, isWrite, _ -> true)
-            || anyExcludes(byKey.get(Words.text(key, offset, length)), isWrite, _ -> true));
+            || anyExcludes(byKey.get(RespArrayBuilder.text(key, offset, length)), isWrite, _ -> true));
   }
 
   /** Whether any lock conflicts with the scope. */

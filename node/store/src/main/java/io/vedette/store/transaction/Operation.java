@@ -1,6 +1,6 @@
 package io.vedette.store.transaction;
 
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,14 +17,14 @@ public record Operation(boolean isEffect, int database, byte[] commands) {
   public static final int DATABASE_OF_LOCK = -1;
 
   public static byte[] encode(List<Operation> operations) {
-    Words words = new Words();
+    RespArrayBuilder words = new RespArrayBuilder();
     operations.forEach(each -> words.add(each.isEffect).add(each.database).add(each.commands));
     return words.toBytes();
   }
 
   public static List<Operation> decode(byte[] bytes) {
     List<Operation> operations = new ArrayList<>();
-    for (Words.Reader words = Words.Reader.of(bytes); words.hasWord(); ) {
+    for (RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(bytes); words.hasWord(); ) {
       operations.add(new Operation(words.flag(), words.integer(), words.word()));
     }
     return operations;

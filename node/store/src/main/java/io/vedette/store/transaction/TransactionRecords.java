@@ -1,7 +1,7 @@
 package io.vedette.store.transaction;
 
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.Words;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public final class TransactionRecords {
   /** The name of the auxiliary fields of a snapshot that hold records. */
   public static final String FIELD = "vedette-loan";
 
-  private static final byte[] STREAM_PREFIX = Words.bytes(FIELD + ":");
+  private static final byte[] STREAM_PREFIX = RespArrayBuilder.bytes(FIELD + ":");
   private static final String PREPARE = "lent";
   private static final String UNLOCK = "ended";
   private static final String COMMIT = "committed";
@@ -41,18 +41,18 @@ public final class TransactionRecords {
   private TransactionRecords() {}
 
   public static byte[] prepare(Lock lock) {
-    Words words = new Words().add(PREPARE).add(lock.id()).add(lock.coordinator());
+    RespArrayBuilder words = new RespArrayBuilder().add(PREPARE).add(lock.id()).add(lock.coordinator());
     words.add(lock.database());
     lock.scope().keys().forEach(words::add);
     return words.toBytes();
   }
 
   public static byte[] unlock(String id) {
-    return new Words().add(UNLOCK).add(id).toBytes();
+    return new RespArrayBuilder().add(UNLOCK).add(id).toBytes();
   }
 
   public static byte[] commit(CommitRecord record) {
-    Words words = new Words();
+    RespArrayBuilder words = new RespArrayBuilder();
     switch (record) {
       case CommitRecord.Current current -> {
         words.add(COMMIT).add(record.id());
@@ -67,7 +67,7 @@ public final class TransactionRecords {
   }
 
   public static byte[] forget(String id) {
-    return new Words().add(FORGET).add(id).toBytes();
+    return new RespArrayBuilder().add(FORGET).add(id).toBytes();
   }
 
   /** Returns the records that rebuild both tables, for a snapshot. */
@@ -82,7 +82,7 @@ public final class TransactionRecords {
   public static byte[] toCommand(byte[] record) {
     byte[] argument = Arrays.copyOf(STREAM_PREFIX, STREAM_PREFIX.length + record.length);
     System.arraycopy(record, 0, argument, STREAM_PREFIX.length, record.length);
-    return new Words().add("REPLCONF").add("capa").add(argument).toBytes();
+    return new RespArrayBuilder().add("REPLCONF").add("capa").add(argument).toBytes();
   }
 
   /** Applies a {@code REPLCONF} of three words if it carries a record. */
@@ -99,7 +99,7 @@ public final class TransactionRecords {
 
   /** Applies a record. */
   public static void apply(byte[] record, LockTable locks, CommitRecords commits) {
-    Words.Reader words = Words.Reader.of(record);
+    RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(record);
     String type = words.text();
     String id = words.text();
     switch (type) {
@@ -127,7 +127,7 @@ public final class TransactionRecords {
     }
   }
 
-  private static Lock readLock(String id, Words.Reader words) {
+  private static Lock readLock(String id, RespArrayBuilder.Reader words) {
     String coordinator = words.text();
     int database = words.integer();
     Set<String> keys = new LinkedHashSet<>();

@@ -45,7 +45,7 @@ public final class Tls {
   private volatile TlsContexts contexts;
 
   /** Files that were changed in a way that cannot be used; null: none. */
-  private volatile FileStamps unusable;
+  private volatile FileFingerprints unusable;
 
   private final TlsFailures failures = new TlsFailures();
 
@@ -106,14 +106,14 @@ public final class Tls {
 
   private TlsContexts fresh() {
     TlsContexts known = contexts;
-    FileStamps now = known.files().renewed();
+    FileFingerprints now = known.files().renewed();
     if (!now.equals(known.files()) && !now.equals(unusable)) {
       renew(now);
     }
     return contexts;
   }
 
-  private synchronized void renew(FileStamps now) {
+  private synchronized void renew(FileFingerprints now) {
     if (now.equals(contexts.files()) || now.equals(unusable)) {
       return; // Another event loop was quicker.
     }
@@ -173,7 +173,7 @@ public final class Tls {
   }
 
   private ChannelHandler pace(Channel accepted) {
-    return new HandshakePace<>(
+    return new HandshakeThrottle<>(
         () -> handler(accepted, fresh().server()),
         encryption -> encryption.handshakeFuture().isDone());
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param client for those that the process makes; null unless they are to be encrypted
  * @param files that were read, as they were right before
  */
-record TlsContexts(SslContext server, SslContext client, FileStamps files) {
+record TlsContexts(SslContext server, SslContext client, FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
   private static final int SHORTEST_SECONDS = 1;
 
@@ -46,7 +46,7 @@ record TlsContexts(SslContext server, SslContext client, FileStamps files) {
 
   private static final class Loading {
     private final ConfigSet config;
-    private FileStamps files = FileStamps.NONE;
+    private FileFingerprints files = FileFingerprints.NONE;
 
     Loading(ConfigSet config) {
       this.config = config;

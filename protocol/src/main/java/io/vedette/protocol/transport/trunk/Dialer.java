@@ -46,7 +46,7 @@ public final class Dialer {
   }
 
   /** Begins to connect; returns what closes the connection, or gives up. */
-  public Runnable dial(Call call, Caller caller) {
+  public Runnable dial(Call call, OutboundHandler caller) {
     Attempt attempt = new Attempt(call, caller);
     attempt.begin();
     return attempt::hangUp;
@@ -54,14 +54,14 @@ public final class Dialer {
 
   private final class Attempt extends ChannelInitializer<Channel> {
     private final Call call;
-    private final Caller caller;
+    private final OutboundHandler caller;
 
     /** The socket at first; the branch, once there is one. */
     private Channel channel;
 
     private boolean hasFailed;
 
-    Attempt(Call call, Caller caller) {
+    Attempt(Call call, OutboundHandler caller) {
       this.call = call;
       this.caller = caller;
     }
@@ -94,16 +94,16 @@ public final class Dialer {
           .pipeline()
           .addLast(
               call.trunkLogin.isPresent()
-                  ? new TrunkQuestion(call.trunkLogin.get(), this::answered, this::fail)
+                  ? new MuxNegotiation(call.trunkLogin.get(), this::answered, this::fail)
                   : caller);
     }
 
     /** What a trunk reads is not the caller's alone. */
     private PagedBytes incomplete() {
-      return channel instanceof Branch ? null : caller.incomplete();
+      return channel instanceof MuxStream ? null : caller.incomplete();
     }
 
-    private void answered(Optional<TrunkOffer> offer) {
+    private void answered(Optional<MuxOffer> offer) {
       Channel socket = channel;
       if (offer.isEmpty()) {
         socket.pipeline().addLast(caller).fireChannelActive();
@@ -117,14 +117,14 @@ public final class Dialer {
         trunks.put(way, trunk);
         socket.pipeline().addLast(trunk);
       }
-      Branch branch =
-          new Branch(trunk, trunk.nextId++, trunk.socket.localAddress(), socket.remoteAddress());
+      MuxStream branch =
+          new MuxStream(trunk, trunk.nextId++, trunk.socket.localAddress(), socket.remoteAddress());
       if (!isFirst) {
         socket.close();
       }
       channel = branch;
       branch.pipeline().addLast(caller);
-      trunk.send(Frame.OPEN, branch.number(), offer.get().door());
+      trunk.send(MuxFrame.OPEN, branch.number(), offer.get().door());
       trunk.add(branch);
     }
 
@@ -143,7 +143,7 @@ public final class Dialer {
     }
   }
 
-  private final class Dialled extends Trunk {
+  private final class Dialled extends MuxConnection {
     private final Way way;
     private int nextId;
 

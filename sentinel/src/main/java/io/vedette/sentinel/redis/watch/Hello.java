@@ -20,8 +20,8 @@ record Hello(
     if (fields.length != FIELDS) {
       return Optional.empty();
     }
-    Endpoint sentinel = ServerInfo.endpoint(fields[0], fields[1]);
-    Endpoint master = ServerInfo.endpoint(fields[5], fields[6]);
+    Endpoint sentinel = ReplicationStatus.endpoint(fields[0], fields[1]);
+    Endpoint master = ReplicationStatus.endpoint(fields[5], fields[6]);
     try {
       return sentinel == null || master == null
           ? Optional.empty()

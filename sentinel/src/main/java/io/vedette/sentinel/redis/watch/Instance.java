@@ -5,11 +5,11 @@ import io.vedette.protocol.topology.Endpoint;
 /** Another process that is watched: a server or a sentinel. */
 abstract class Instance {
   final Endpoint endpoint;
-  Link link;
+  InstanceLink link;
   private long downSinceMs = -1;
   long helloSentMs;
 
-  Instance(Endpoint endpoint, Link link) {
+  Instance(Endpoint endpoint, InstanceLink link) {
     this.endpoint = endpoint;
     this.link = link;
   }

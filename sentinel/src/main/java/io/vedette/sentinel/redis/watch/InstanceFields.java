@@ -5,12 +5,12 @@ import java.util.Map;
 
 /** What SENTINEL MASTER, REPLICAS and SENTINELS show of one process. */
 final class InstanceFields {
-  private final Vigil vigil;
-  private final Master master;
+  private final MasterMonitor vigil;
+  private final MonitoredMaster master;
   private final long nowMs;
   private final Map<String, String> fields = new LinkedHashMap<>();
 
-  InstanceFields(Vigil vigil, long nowMs) {
+  InstanceFields(MasterMonitor vigil, long nowMs) {
     this.vigil = vigil;
     this.master = vigil.master;
     this.nowMs = nowMs;
@@ -22,15 +22,15 @@ final class InstanceFields {
         "name",
         isMaster
             ? master.name
-            : instance instanceof Peer ? instance.runId() : master.announced(instance));
+            : instance instanceof PeerSentinel ? instance.runId() : master.announced(instance));
     put("ip", master.announced(instance).host());
     put("port", instance.endpoint.port());
     put("runid", instance.runId());
     put("flags", flags(instance));
-    Link link = instance.link;
+    InstanceLink link = instance.link;
     put("link-pending-commands", link.awaited.size());
     put("link-refcount", 1);
-    if (isMaster && vigil.failover.step() != Failover.Step.NONE) {
+    if (isMaster && vigil.failover.step() != RedisFailover.Step.NONE) {
       put("failover-state", vigil.failover.step().text);
     }
     put("last-ping-sent", link.unansweredMs < 0 ? 0 : nowMs - link.unansweredMs);
@@ -43,14 +43,14 @@ final class InstanceFields {
       put("o-down-time", nowMs - master.agreedDownMs);
     }
     put("down-after-milliseconds", master.settings.downAfterMs);
-    if (instance instanceof Server server) {
+    if (instance instanceof RedisInstance server) {
       server(server);
       if (isMaster) {
         master();
       } else {
         replica(server);
       }
-    } else if (instance instanceof Peer peer) {
+    } else if (instance instanceof PeerSentinel peer) {
       put("last-hello-message", nowMs - peer.helloMs);
       put("voted-leader", peer.leader == null ? "?" : peer.leader);
       put("voted-leader-epoch", peer.leaderEpoch);
@@ -62,7 +62,7 @@ final class InstanceFields {
     fields.put(field, value.toString());
   }
 
-  private void server(Server server) {
+  private void server(RedisInstance server) {
     put("info-refresh", server.infoMs < 0 ? 0 : nowMs - server.infoMs);
     put("role-reported", server.info.isMaster() ? "master" : "slave");
     put("role-reported-time", nowMs - server.roleSinceMs);
@@ -84,8 +84,8 @@ final class InstanceFields {
     }
   }
 
-  private void replica(Server server) {
-    ServerInfo info = server.info;
+  private void replica(RedisInstance server) {
+    ReplicationStatus info = server.info;
     put("master-link-down-time", info.linkDownMs());
     put("master-link-status", info.linkUp() ? "ok" : "err");
     put("master-host", info.master() == null ? "?" : info.master().host());
@@ -100,14 +100,14 @@ final class InstanceFields {
     boolean isMaster = instance == master.server;
     add(flags, "s_down", instance.isDown());
     add(flags, "o_down", isMaster && master.agreedDownMs >= 0);
-    add(flags, isMaster ? "master" : instance instanceof Peer ? "sentinel" : "slave", true);
+    add(flags, isMaster ? "master" : instance instanceof PeerSentinel ? "sentinel" : "slave", true);
     add(flags, "disconnected", !instance.link.isOpen() || instance.link.isShutOut());
-    add(flags, "master_down", instance instanceof Peer peer && peer.saysDown);
-    add(flags, "failover_in_progress", isMaster && vigil.failover.step() != Failover.Step.NONE);
+    add(flags, "master_down", instance instanceof PeerSentinel peer && peer.saysDown);
+    add(flags, "failover_in_progress", isMaster && vigil.failover.step() != RedisFailover.Step.NONE);
     add(flags, "promoted", instance == vigil.failover.chosen());
-    if (instance instanceof Server server) {
-      add(flags, "reconf_sent", server.rewiring == Server.Rewiring.SENT);
-      add(flags, "reconf_inprog", server.rewiring == Server.Rewiring.IN_PROGRESS);
+    if (instance instanceof RedisInstance server) {
+      add(flags, "reconf_sent", server.rewiring == RedisInstance.Rewiring.SENT);
+      add(flags, "reconf_inprog", server.rewiring == RedisInstance.Rewiring.IN_PROGRESS);
       add(flags, "master_reboot", isMaster && server.rebootedMs >= 0);
     }
     add(flags, "force_failover", isMaster && vigil.failover.isForced());

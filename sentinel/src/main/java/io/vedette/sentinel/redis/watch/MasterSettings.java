@@ -26,10 +26,10 @@ final class MasterSettings {
   /** What the servers call commands, by their names in capitals. */
   final Map<String, String> renamed = new LinkedHashMap<>();
 
-  MasterSettings(int quorum, Station station) {
+  MasterSettings(int quorum, SentinelContext station) {
     this.quorum = quorum;
-    downAfterMs = station.ms(Period.DEFAULT_DOWN_AFTER);
-    failoverTimeoutMs = station.ms(Period.DEFAULT_FAILOVER_TIMEOUT);
+    downAfterMs = station.ms(SentinelPeriod.DEFAULT_DOWN_AFTER);
+    failoverTimeoutMs = station.ms(SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT);
   }
 
   String commandName(String command) {
@@ -100,8 +100,8 @@ final class MasterSettings {
   /** The options with their values, without the master's name. */
   List<StateLine> lines() {
     List<StateLine> lines = new ArrayList<>();
-    add(lines, "down-after-milliseconds", downAfterMs, Period.DEFAULT_DOWN_AFTER.standardMs);
-    add(lines, "failover-timeout", failoverTimeoutMs, Period.DEFAULT_FAILOVER_TIMEOUT.standardMs);
+    add(lines, "down-after-milliseconds", downAfterMs, SentinelPeriod.DEFAULT_DOWN_AFTER.standardMs);
+    add(lines, "failover-timeout", failoverTimeoutMs, SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT.standardMs);
     add(lines, "parallel-syncs", parallelSyncs, 1);
     add(lines, "master-reboot-down-after-period", rebootDownAfterMs, 0);
     add(lines, NOTIFICATION_SCRIPT, notificationScript);

@@ -10,9 +10,9 @@ final class StateLines {
 
   private StateLines() {}
 
-  static List<StateLine> of(Watch watch) {
+  static List<StateLine> of(RedisSentinelCore watch) {
     StateLines state = new StateLines();
-    Station station = watch.station;
+    SentinelContext station = watch.station;
     state.add("myid", station.id);
     state.lines.addAll(station.settings.lines());
     boolean denies = station.settings.deniesScripts;
@@ -26,7 +26,7 @@ final class StateLines {
     lines.add(new StateLine(List.of(words), false));
   }
 
-  private void add(Master master) {
+  private void add(MonitoredMaster master) {
     String name = master.name;
     Endpoint endpoint = master.announced();
     String port = Integer.toString(endpoint.port());
@@ -38,11 +38,11 @@ final class StateLines {
     }
     add("config-epoch", name, Long.toString(master.configEpoch));
     add("leader-epoch", name, Long.toString(master.leaderEpoch));
-    for (Server server : master.replicas.values()) {
+    for (RedisInstance server : master.replicas.values()) {
       Endpoint replica = master.announced(server);
       add("known-replica", name, replica.host(), Integer.toString(replica.port()));
     }
-    for (Peer peer : master.peers.values()) {
+    for (PeerSentinel peer : master.peers.values()) {
       String peerPort = Integer.toString(peer.endpoint.port());
       add("known-sentinel", name, master.announced(peer).host(), peerPort, peer.runId());
     }

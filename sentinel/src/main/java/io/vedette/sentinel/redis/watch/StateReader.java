@@ -17,7 +17,7 @@ final class StateReader {
     REST;
 
     static Pass of(String option) {
-      return SelfSettings.isOfSentinel(option) ? SELF : option.equals("monitor") ? MASTERS : REST;
+      return LocalSentinelSettings.isOfSentinel(option) ? SELF : option.equals("monitor") ? MASTERS : REST;
     }
   }
 
@@ -36,12 +36,12 @@ final class StateReader {
     }
   }
 
-  private final Watch watch;
+  private final RedisSentinelCore watch;
   private final BiConsumer<Integer, String> refused;
   private final Map<String, Draft> drafts = new LinkedHashMap<>();
   private final Map<String, Integer> lengths = new HashMap<>();
 
-  StateReader(Watch watch, BiConsumer<Integer, String> refused) {
+  StateReader(RedisSentinelCore watch, BiConsumer<Integer, String> refused) {
     this.watch = watch;
     this.refused = refused;
     lengths.put("monitor", 5);
@@ -73,9 +73,9 @@ final class StateReader {
   }
 
   private void read(String option, List<String> line) {
-    SelfSettings self = watch.station.settings;
+    LocalSentinelSettings self = watch.station.settings;
     int length =
-        SelfSettings.isOfSentinel(option)
+        LocalSentinelSettings.isOfSentinel(option)
             ? 2
             : isOfMaster(option)
                 ? 2 + MasterSettings.arguments(option)
@@ -91,7 +91,7 @@ final class StateReader {
       case "myid" -> {}
       case "monitor" -> monitor(line);
       case "current-epoch" -> watch.station.epoch = Long.parseLong(value);
-      case "deny-scripts-reconfig" -> self.deniesScripts = SelfSettings.isYes(value);
+      case "deny-scripts-reconfig" -> self.deniesScripts = LocalSentinelSettings.isYes(value);
       default -> {
         if (self.has(option)) {
           self.set(option, value);
@@ -148,7 +148,7 @@ final class StateReader {
   }
 
   private void begin(String name, Draft draft) {
-    Vigil vigil = watch.monitor(name, draft.endpoint, draft.settings);
+    MasterMonitor vigil = watch.monitor(name, draft.endpoint, draft.settings);
     vigil.master.configEpoch = draft.configEpoch;
     vigil.master.leaderEpoch = draft.leaderEpoch;
     watch.station.epoch = Math.max(watch.station.epoch, draft.configEpoch);

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class WatchApiTest {
   private static final String ID = "a".repeat(40);
 
-  private final Watch watch =
-      new Watch(new Self(ID, 26379, "", LogLevel.NOTICE, "/there"::equals), new Random(1), 0);
+  private final RedisSentinelCore watch =
+      new RedisSentinelCore(new LocalSentinel(ID, 26379, "", LogLevel.NOTICE, "/there"::equals), new Random(1), 0);
 
   private String ask(String command) {
     ReplyBuffer out = new ReplyBuffer();
@@ -62,7 +62,7 @@ class WatchApiTest {
     assertThat(ask(asked + "7 ccc")).isEqualTo("*3 :0 $3 bbb :7");
     assertThat(ask(asked + "6 ccc")).isEqualTo("*3 :0 $3 bbb :7");
     assertThat(ask(asked + "8 ccc")).isEqualTo("*3 :0 $3 ccc :8");
-    assertThat(watch.takeOrders()).hasAtLeastOneElementOfType(Order.Save.class);
+    assertThat(watch.takeOrders()).hasAtLeastOneElementOfType(RedisSentinelEffect.Save.class);
   }
 
   @Test
@@ -86,7 +86,7 @@ class WatchApiTest {
       watch.tick(nowMs);
     }
     return watch.takeOrders().stream()
-        .map(order -> order instanceof Order.Send send ? send.words().getFirst() : "")
+        .map(order -> order instanceof RedisSentinelEffect.Send send ? send.words().getFirst() : "")
         .toList();
   }
 
@@ -109,7 +109,7 @@ class WatchApiTest {
     assertThat(ask("config set loglevel WARNING sentinel-pass no")).isEqualTo("+OK");
     assertThat(ask("config get log* *port")).endsWith("$7 warning $13 announce-port $1 0");
     assertThat(watch.takeOrders())
-        .containsExactly(new Order.Log(LogLevel.WARNING), new Order.Save());
+        .containsExactly(new RedisSentinelEffect.Log(LogLevel.WARNING), new RedisSentinelEffect.Save());
     assertThat(watch.lines()).contains(new StateLine(List.of("sentinel-pass", "no"), false));
   }
 
@@ -127,10 +127,10 @@ class WatchApiTest {
   void aServerThatWantsAPasswordIsGreetedAnew() {
     ask("monitor m 127.0.0.1 6379 1");
     watch.opened(1, "127.0.0.1", 0);
-    watch.replied(1, new Reply('-', "NOAUTH Authentication required.", List.of()), 0);
+    watch.replied(1, new RedisReply('-', "NOAUTH Authentication required.", List.of()), 0);
     assertThat(ask("master m")).contains("master,disconnected");
     watch.tick(1_000);
-    assertThat(watch.takeOrders()).contains(new Order.Renew(1));
+    assertThat(watch.takeOrders()).contains(new RedisSentinelEffect.Renew(1));
   }
 
   @Test
@@ -144,7 +144,7 @@ class WatchApiTest {
         (line, reason) -> {
           throw new AssertionError(reason);
         });
-    assertThat(watch.takeOrders()).contains(new Order.LookUp("redis.test"));
+    assertThat(watch.takeOrders()).contains(new RedisSentinelEffect.LookUp("redis.test"));
     assertThat(ask("set m notification-script /absent")).contains("non existing");
     assertThat(ask("set m notification-script /there")).isEqualTo("+OK");
   }

@@ -26,7 +26,7 @@ public final class BacklogActor {
     return Behaviors.setup(
         _ -> {
           try {
-            StreamFiles files = StreamFiles.open(range);
+            AofBacklogReader files = AofBacklogReader.open(range);
             shard.accept(new BacklogEvent.Covered(range.reader()));
             return reading(range, files, shard);
           } catch (IOException | RuntimeException | Error e) {
@@ -42,7 +42,7 @@ public final class BacklogActor {
   }
 
   private static Behavior<Command> reading(
-      BacklogRange range, StreamFiles files, Consumer<BacklogEvent> shard) {
+      BacklogRange range, AofBacklogReader files, Consumer<BacklogEvent> shard) {
     return Behaviors.receive(Command.class)
         .onMessageEquals(
             Command.PULL,

@@ -4,7 +4,7 @@ import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.Execution;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.keyspace.ValueViews;
 import io.vedette.store.type.string.StringBytes;
@@ -42,11 +42,11 @@ final class DumpCommand {
   }
 
   static byte[] payload(Value value, boolean compresses) {
-    Frozen frozen = value.freeze();
+    FrozenValue frozen = value.freeze();
     return DumpPayload.of(frozen.rdbType(), compresses, out -> writeAll(frozen, out));
   }
 
-  private static void writeAll(Frozen value, RdbWriter out) {
+  private static void writeAll(FrozenValue value, RdbWriter out) {
     boolean more = true;
     while (more) {
       more = value.writeSome(out, Integer.MAX_VALUE);

@@ -1,7 +1,7 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.keyspace.PartlyExpiring;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +146,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     // One that a client of a replica was about to write to may have lost its last time.
     return times.fields() == 0 ? super.freeze() : HashRdb.freeze(table(), times);
   }

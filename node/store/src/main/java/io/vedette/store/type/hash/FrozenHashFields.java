@@ -2,15 +2,15 @@ package io.vedette.store.type.hash;
 
 import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 
 /** A hash of which fields expire at one instant: the earliest time, to which all others relate. */
-final class FrozenHashFields implements Frozen {
+final class FrozenHashFields implements FrozenValue {
   private final long earliestMs;
-  private final Frozen fields;
+  private final FrozenValue fields;
   private boolean begun;
 
-  FrozenHashFields(long earliestMs, Frozen fields) {
+  FrozenHashFields(long earliestMs, FrozenValue fields) {
     this.earliestMs = earliestMs;
     this.fields = fields;
   }

@@ -13,7 +13,7 @@ import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.rdb.packed.Zipmap;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.type.table.FrozenEntries;
 import io.vedette.store.type.table.MemberLayout;
@@ -68,15 +68,15 @@ public final class HashRdb {
   }
 
   /** A large hash as it is now: a count, fields and values. */
-  static Frozen freeze(MemberTable table) {
+  static FrozenValue freeze(MemberTable table) {
     return new FrozenEntries(PAIRS, table.size(), table.freeze()::next, HashRdb::write);
   }
 
   /** The same of a hash of which fields expire. */
-  static Frozen freeze(MemberTable table, FieldTimes times) {
+  static FrozenValue freeze(MemberTable table, FieldTimes times) {
     long earliestMs = times.earliestMs();
     FieldTimes frozenTimes = times.freeze();
-    Frozen fields =
+    FrozenValue fields =
         new FrozenEntries(
             HashFieldsReader.TABLE,
             table.size(),

@@ -3,7 +3,7 @@ package io.vedette.store.type.hash;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
@@ -319,7 +319,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   void digestField(EntryDigest pair, byte[] field, int offset, int length) {}
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     return isPacked() ? new FrozenBytes(HashRdb.LISTPACK, bytes(), from()) : HashRdb.freeze(table);
   }
 

@@ -9,7 +9,7 @@ import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 
 /** The RDB encodings of lists: that which we write, and those of older versions. */
@@ -44,7 +44,7 @@ public final class ListRdb {
   }
 
   /** A packed list: one node. */
-  record FrozenPacked(byte[] bytes, int from) implements Frozen {
+  record FrozenPacked(byte[] bytes, int from) implements FrozenValue {
     @Override
     public int rdbType() {
       return LISTPACKS;
@@ -60,7 +60,7 @@ public final class ListRdb {
   }
 
   /** A large list at one instant: a node for each chunk. */
-  static final class FrozenChunks implements Frozen {
+  static final class FrozenChunks implements FrozenValue {
     private final ListChunk[] chunks;
     private int next;
 

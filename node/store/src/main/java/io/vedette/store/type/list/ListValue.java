@@ -1,7 +1,7 @@
 package io.vedette.store.type.list;
 
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
@@ -356,7 +356,7 @@ public final class ListValue extends PackableValue {
   }
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     return isPacked()
         ? new ListRdb.FrozenPacked(bytes(), from())
         : new ListRdb.FrozenChunks(chunks.freeze());

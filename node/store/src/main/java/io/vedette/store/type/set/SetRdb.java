@@ -7,7 +7,7 @@ import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.type.packed.PackedList;
@@ -37,7 +37,7 @@ public final class SetRdb {
   }
 
   /** A large set as it is now: a count and the members. */
-  static Frozen freeze(MemberTable table) {
+  static FrozenValue freeze(MemberTable table) {
     return new FrozenEntries(
         MEMBERS,
         table.size(),
@@ -46,7 +46,7 @@ public final class SetRdb {
   }
 
   /** A packed set: Redis 7.0 knows no listpacks of sets. */
-  record FrozenList(SetValue set) implements Frozen {
+  record FrozenList(SetValue set) implements FrozenValue {
     @Override
     public int rdbType() {
       return MEMBERS;

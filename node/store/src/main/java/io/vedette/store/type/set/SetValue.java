@@ -2,7 +2,7 @@ package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
@@ -326,7 +326,7 @@ public final class SetValue extends PackableValue {
   }
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     if (!isPacked()) {
       return SetRdb.freeze(table);
     }

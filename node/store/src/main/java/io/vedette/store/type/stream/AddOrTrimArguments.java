@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-import io.vedette.protocol.command.AbsentCommands;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
@@ -129,7 +129,7 @@ final class AddOrTrimArguments {
     int words = x.is(at, "IDMP") ? 3 : x.is(at, "IDMPAUTO") ? 2 : 0;
     if (words > 0 && x.session().kind() != ClientKind.MASTER) {
       throw new CommandError(
-          "ERR IDMP and IDMPAUTO are not supported: " + AbsentCommands.NO_PRODUCERS);
+          "ERR IDMP and IDMPAUTO are not supported: " + UnsupportedCommands.NO_PRODUCERS);
     }
     namesProducer |= words > 0;
     return at + words;

@@ -2,7 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.stream.StreamReader;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 
 /**
  * A stream as it was at one instant, written as its nodes, ids and groups.
@@ -10,7 +10,7 @@ import io.vedette.store.keyspace.Frozen;
  * <p>Format: Redis's RDB type 19, which Redis 7.0 writes: the number of nodes, of each its id in 16
  * bytes and the listpack; the length and the ids; the groups.
  */
-final class FrozenStream implements Frozen {
+final class FrozenStream implements FrozenValue {
   private static final int NOT_BEGUN = -1;
 
   private final StreamNode[] nodes;

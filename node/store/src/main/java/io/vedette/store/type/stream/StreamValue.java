@@ -1,7 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.keyspace.ValueKind;
@@ -88,7 +88,7 @@ public final class StreamValue implements Value {
   }
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     return new FrozenStream(this);
   }
 

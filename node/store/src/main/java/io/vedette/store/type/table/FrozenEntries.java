@@ -1,14 +1,14 @@
 package io.vedette.store.type.table;
 
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
  * A large collection at one instant, as RDB has most of them: a count, and one entry after another.
  */
-public final class FrozenEntries implements Frozen {
+public final class FrozenEntries implements FrozenValue {
   private final int rdbType;
   private final int size;
   private final Supplier<byte[]> entries;

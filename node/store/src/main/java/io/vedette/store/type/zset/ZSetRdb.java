@@ -9,7 +9,7 @@ import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.type.table.FrozenEntries;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class ZSetRdb {
    * A large sorted set as it is now: a count, members and scores, the highest first; so Redis, and
    * older versions of it, append each at an end of their list.
    */
-  static Frozen freeze(int size, ScoreCursor highestFirst) {
+  static FrozenValue freeze(int size, ScoreCursor highestFirst) {
     return new FrozenEntries(BINARY_SCORES, size, highestFirst::next, ZSetRdb::write);
   }
 

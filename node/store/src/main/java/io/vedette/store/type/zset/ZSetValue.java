@@ -1,7 +1,7 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
@@ -382,7 +382,7 @@ public final class ZSetValue extends PackableValue {
   }
 
   @Override
-  public Frozen freeze() {
+  public FrozenValue freeze() {
     return isPacked()
         ? new FrozenBytes(ZSetRdb.LISTPACK, bytes(), from())
         : ZSetRdb.freeze(tree.size(), tree.freeze());

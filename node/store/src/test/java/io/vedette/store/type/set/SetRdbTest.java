@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.OneValueRdb;
 import java.util.HexFormat;
@@ -114,7 +114,7 @@ class SetRdbTest {
       add(set, prefix + i);
     }
     Set<String> before = content(set);
-    Frozen frozen = set.freeze();
+    FrozenValue frozen = set.freeze();
     byte[] rdb =
         OneValueRdb.of(
             frozen.rdbType(),

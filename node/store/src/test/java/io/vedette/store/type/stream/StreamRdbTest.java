@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.keyspace.Frozen;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.type.OneValueRdb;
@@ -74,7 +74,7 @@ class StreamRdbTest {
     return stream;
   }
 
-  static byte[] written(Frozen frozen, int budgetBytes) {
+  static byte[] written(FrozenValue frozen, int budgetBytes) {
     assertThat(frozen.rdbType()).isEqualTo(19);
     return OneValueRdb.of(
         19,
@@ -99,7 +99,7 @@ class StreamRdbTest {
   void writesInPartsWhatItWasWhenItWasFrozen() throws Exception {
     StreamValue stream = stream(6_000, 5_000);
     String then = content(stream);
-    Frozen frozen = stream.freeze();
+    FrozenValue frozen = stream.freeze();
     byte[] rdb =
         OneValueRdb.of(
             19,

@@ -1,0 +1,98 @@
+package io.vedette.bench.load;
+
+import io.vedette.bench.contender.BenchServer;
+import io.vedette.cluster.client.RespClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+
+/** Data whose memory is measured. */
+public enum MemoryDataset {
+  /** Many keys, each a small hash. */
+  SMALL_HASHES("%,d hashes of 5 fields") {
+    @Override
+    void add(LoadPipeline to, int i) throws IOException {
+      to.send(
+          "HSET",
+          "user:" + i,
+          "name",
+          "name-" + i,
+          "age",
+          "42",
+          "city",
+          "Rome",
+          "visits",
+          Integer.toString(i),
+          "mail",
+          i + "@mail");
+    }
+  },
+  LIST("a list of %,d") {
+    @Override
+    void add(LoadPipeline to, int i) throws IOException {
+      to.send("RPUSH", "list", "element:" + i);
+    }
+  },
+  SET("a set of %,d") {
+    @Override
+    void add(LoadPipeline to, int i) throws IOException {
+      to.send("SADD", "set", "member:" + i);
+    }
+  },
+  HASH("a hash of %,d fields") {
+    @Override
+    void add(LoadPipeline to, int i) throws IOException {
+      to.send("HSET", "hash", "field:" + i, "value:" + i);
+    }
+  },
+  SORTED_SET("a sorted set of %,d") {
+    @Override
+    void add(LoadPipeline to, int i) throws IOException {
+      to.send("ZADD", "zset", Integer.toString(i), "member:" + i);
+    }
+  };
+
+  private static final Duration SETTLE = Duration.ofSeconds(3);
+
+  private final String title;
+
+  MemoryDataset(String title) {
+    this.title = title;
+  }
+
+  public String title(int size) {
+    return String.format(Locale.ROOT, title, size);
+  }
+
+  abstract void add(LoadPipeline to, int i) throws IOException;
+
+  /** MiB that so much of it takes of an empty server's memory, garbage not counted. */
+  public double memoryMib(BenchServer server, int size) throws IOException {
+    try (RespClient client = server.connect()) {
+      long before = used(server, client);
+      try (LoadPipeline pipeline = new LoadPipeline(client)) {
+        for (int i = 0; i < size; i++) {
+          add(pipeline, i);
+        }
+      }
+      return (double) (used(server, client) - before) / (1 << 20);
+    }
+  }
+
+  /**
+   * The least that is in use in a while after a collection was asked for, which runs beside. The
+   * replication backlog is no part of the data; Redis has none before a replica comes.
+   */
+  private static long used(BenchServer server, RespClient client) throws IOException {
+    client.require("MEMORY", "PURGE");
+    long least = Long.MAX_VALUE;
+    long until = System.nanoTime() + SETTLE.toNanos();
+    while (System.nanoTime() < until) {
+      long backlog = server.info(client, "repl_backlog_histlen");
+      least = Math.min(least, server.info(client, "allocator_allocated") - backlog);
+      LockSupport.parkNanos(SETTLE.toNanos() / 20);
+    }
+    return least;
+  }
+}

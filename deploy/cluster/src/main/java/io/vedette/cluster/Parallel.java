@@ -1,0 +1,33 @@
+package io.vedette.cluster;
+
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/** Asks many at once. */
+public final class Parallel {
+  private Parallel() {}
+
+  /** The answers in the order of the asked; returns with the last one. */
+  public static <T, R> List<R> each(List<T> asked, Function<T, R> question) {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<R>> answers =
+          asked.stream().map(one -> threads.submit(() -> question.apply(one))).toList();
+      return answers.stream().map(Parallel::answer).toList();
+    }
+  }
+
+  private static <R> R answer(Future<R> future) {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw new ClusterException("cannot query the cluster: " + e.getCause(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClusterException("interrupted", e);
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package io.vedette.cluster;
+
+/** The time between two looks at other processes. */
+public final class PollInterval {
+  private PollInterval() {}
+
+  public static void ms(int ms) {
+    try {
+      Thread.sleep(ms);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClusterException("interrupted", e);
+    }
+  }
+}

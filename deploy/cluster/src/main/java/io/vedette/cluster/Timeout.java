@@ -1,0 +1,32 @@
+package io.vedette.cluster;
+
+import java.time.Duration;
+
+/** How long somebody waits for processes. */
+public final class Timeout {
+  private static final Duration QUIET = Duration.ofSeconds(30);
+  private static final Duration FOREVER = Duration.ofDays(365);
+
+  private final Duration most;
+  private final Duration quiet;
+
+  private Timeout(Duration most, Duration quiet) {
+    this.most = most;
+    this.quiet = quiet;
+  }
+
+  /** Until this time is over, whatever happens meanwhile. */
+  public static Timeout atMost(Duration most) {
+    return new Timeout(most, FOREVER);
+  }
+
+  /** As long as the processes get on: a slow machine takes the time that it takes. */
+  public static Timeout whileMoving() {
+    return new Timeout(FOREVER, QUIET);
+  }
+
+  /** Whether to give up. */
+  public boolean isOver(long waitedMs, long quietMs) {
+    return waitedMs >= most.toMillis() || quietMs >= quiet.toMillis();
+  }
+}

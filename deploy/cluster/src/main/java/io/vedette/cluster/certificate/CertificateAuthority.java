@@ -1,0 +1,165 @@
+package io.vedette.cluster.certificate;
+
+import io.vedette.protocol.certificate.Der;
+import java.io.ByteArrayInputStream;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Signs certificates, all for the same cluster. Keys are of the curve P-256, which every TLS of the
+ * last ten years knows.
+ */
+final class CertificateAuthority {
+  /** A certificate and its key, in the form in which OpenSSL keeps them. */
+  record Signed(String certificate, String key) {}
+
+  private static final String NAME = "Vedette cluster authority";
+  private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
+  private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
+  private static final int SERIAL_BITS = 127;
+
+  /** The last 1 and 2 bits of a byte, for certificates that sign, and for those that prove. */
+  private static final byte[] MAY_SIGN = Der.bits(1, new byte[] {0x06});
+
+  private static final byte[] MAY_PROVE = Der.bits(7, new byte[] {(byte) 0x80});
+
+  private final SecureRandom random = new SecureRandom();
+  private final Instant from = Instant.now().minus(CLOCKS_DIFFER);
+  private final Duration validity;
+  private final KeyPair keys;
+
+  private CertificateAuthority(KeyPair keys, Duration validity) {
+    this.keys = keys;
+    this.validity = validity;
+  }
+
+  /** With a new key. */
+  static CertificateAuthority create(Duration validity) throws GeneralSecurityException {
+    return new CertificateAuthority(newKeys(), validity);
+  }
+
+  /** The one that was created before, by what {@link #own} gave. */
+  static CertificateAuthority of(Signed own, Duration validity) throws GeneralSecurityException {
+    PublicKey known =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(
+                new ByteArrayInputStream(own.certificate.getBytes(StandardCharsets.US_ASCII)))
+            .getPublicKey();
+    byte[] key = Base64.getMimeDecoder().decode(own.key.replaceAll("-----[A-Z ]+-----", ""));
+    PrivateKey signing = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+    return new CertificateAuthority(new KeyPair(known, signing), validity);
+  }
+
+  private static KeyPair newKeys() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    return generator.generateKeyPair();
+  }
+
+  /** Its own certificate, which everybody may have; and its key, which signs others. */
+  Signed own() throws GeneralSecurityException {
+    byte[] isAuthority = extension("2.5.29.19", true, Der.sequence(Der.yes()));
+    return signed(NAME, keys, List.of(isAuthority, extension("2.5.29.15", true, MAY_SIGN)));
+  }
+
+  /**
+   * A certificate for both ends of a connection, with a new key.
+   *
+   * @param addresses names and numbers under which it is reached
+   */
+  Signed sign(String subject, List<String> addresses) throws GeneralSecurityException {
+    List<byte[]> extensions = new ArrayList<>();
+    extensions.add(extension("2.5.29.19", true, Der.sequence()));
+    extensions.add(extension("2.5.29.15", true, MAY_PROVE));
+    extensions.add(
+        extension(
+            "2.5.29.37",
+            false,
+            Der.sequence(Der.name("1.3.6.1.5.5.7.3.1"), Der.name("1.3.6.1.5.5.7.3.2"))));
+    if (!addresses.isEmpty()) {
+      byte[][] names = addresses.stream().map(CertificateAuthority::alternative).toArray(byte[][]::new);
+      extensions.add(extension("2.5.29.17", false, Der.sequence(names)));
+    }
+    return signed(subject, newKeys(), extensions);
+  }
+
+  private static byte[] alternative(String address) {
+    if (address.matches("[0-9.]+|.*:.*")) {
+      try {
+        return Der.of(0x87, InetAddress.getByName(address).getAddress());
+      } catch (UnknownHostException e) {
+        throw new IllegalArgumentException(address + " is not a valid IP address", e);
+      }
+    }
+    return Der.of(0x82, address.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private Signed signed(String subject, KeyPair pair, List<byte[]> own)
+      throws GeneralSecurityException {
+    List<byte[]> extensions = new ArrayList<>(own);
+    extensions.add(extension("2.5.29.14", false, Der.octets(id(pair.getPublic()))));
+    extensions.add(extension("2.5.29.35", false, Der.sequence(Der.of(0x80, id(keys.getPublic())))));
+    byte[] algorithm = Der.sequence(Der.name(ECDSA_WITH_SHA256));
+    byte[] content =
+        Der.sequence(
+            Der.of(0xA0, Der.number(BigInteger.TWO)),
+            Der.number(new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE)),
+            algorithm,
+            distinguished(NAME),
+            Der.sequence(Der.time(from), Der.time(from.plus(validity))),
+            distinguished(subject),
+            pair.getPublic().getEncoded(),
+            Der.of(0xA3, Der.sequence(extensions.toArray(byte[][]::new))));
+    byte[] certificate = Der.sequence(content, algorithm, Der.bits(0, signature(content)));
+    return new Signed(pem("CERTIFICATE", certificate), pem(pair.getPrivate()));
+  }
+
+  private byte[] signature(byte[] content) throws GeneralSecurityException {
+    Signature signature = Signature.getInstance("SHA256withECDSA");
+    signature.initSign(keys.getPrivate());
+    signature.update(content);
+    return signature.sign();
+  }
+
+  private static byte[] id(PublicKey key) throws GeneralSecurityException {
+    return MessageDigest.getInstance("SHA-1").digest(key.getEncoded());
+  }
+
+  private static byte[] extension(String id, boolean isCritical, byte[] value) {
+    return isCritical
+        ? Der.sequence(Der.name(id), Der.yes(), Der.octets(value))
+        : Der.sequence(Der.name(id), Der.octets(value));
+  }
+
+  private static byte[] distinguished(String commonName) {
+    return Der.sequence(Der.set(Der.sequence(Der.name("2.5.4.3"), Der.text(commonName))));
+  }
+
+  private static String pem(PrivateKey key) {
+    return pem("PRIVATE KEY", key.getEncoded());
+  }
+
+  private static String pem(String kind, byte[] der) {
+    String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+    return "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n";
+  }
+}

@@ -1,0 +1,83 @@
+package io.vedette.cluster.certificate;
+
+import io.vedette.cluster.PrivateFile;
+import io.vedette.cluster.certificate.CertificateAuthority.Signed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A folder with an authority, and in it one for each host with all that its processes need to speak
+ * to the others and to nobody else.
+ *
+ * @param installed where a host's folder will lie on that host
+ */
+public record CertificateDirectories(Path folder, Path installed, Duration validity) {
+  private static final String AUTHORITY = "ca.crt";
+  private static final String AUTHORITY_KEY = "ca.key";
+  private static final String SECRET = "control.secret";
+  private static final String CERTIFICATE = "host.crt";
+  private static final String KEY = "host.key";
+  private static final String CONFIGURATION = "closed.conf";
+
+  /**
+   * Makes the folders of these hosts, and first the authority unless there is one.
+   *
+   * @param hosts each a name or address, with further ones behind commas
+   * @return the folders
+   */
+  public List<Path> make(List<String> hosts) throws IOException, GeneralSecurityException {
+    Files.createDirectories(folder);
+    CertificateAuthority authority = authority();
+    if (!Files.exists(folder.resolve(SECRET))) {
+      PrivateFile.writeSecret(folder.resolve(SECRET));
+    }
+    List<Path> made = new ArrayList<>();
+    for (String host : hosts) {
+      List<String> addresses = List.of(host.split(","));
+      Path own = Files.createDirectories(folder.resolve(addresses.getFirst()));
+      Signed signed = authority.sign(addresses.getFirst(), addresses);
+      Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
+      PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());
+      Files.writeString(own.resolve(AUTHORITY), Files.readString(folder.resolve(AUTHORITY)));
+      PrivateFile.write(own.resolve(SECRET), Files.readAllLines(folder.resolve(SECRET)));
+      Files.write(own.resolve(CONFIGURATION), configuration(installed));
+      made.add(own);
+    }
+    return made;
+  }
+
+  private CertificateAuthority authority() throws IOException, GeneralSecurityException {
+    Path certificate = folder.resolve(AUTHORITY);
+    Path key = folder.resolve(AUTHORITY_KEY);
+    if (Files.exists(key)) {
+      return CertificateAuthority.of(
+          new Signed(Files.readString(certificate), Files.readString(key)), validity);
+    }
+    CertificateAuthority authority = CertificateAuthority.create(validity);
+    Signed own = authority.own();
+    PrivateFile.write(key, own.key().lines().toList());
+    Files.writeString(certificate, own.certificate());
+    return authority;
+  }
+
+  /**
+   * What {@code closed.conf} says.
+   *
+   * @param installed where the host has its files
+   */
+  public static List<String> configuration(Path installed) {
+    return List.of(
+        "# Include this file in the configuration of every node, proxy and sentinel on"
+            + " this host.",
+        "control-secret-file " + installed.resolve(SECRET),
+        "tls-cert-file " + installed.resolve(CERTIFICATE),
+        "tls-key-file " + installed.resolve(KEY),
+        "tls-ca-cert-file " + installed.resolve(AUTHORITY),
+        "tls-replication yes");
+  }
+}

@@ -1,0 +1,139 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.process.ClusterProcesses.Found;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProgressDetector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Ends processes of a cluster. Nodes save their data before they leave, which takes the time that
+ * it takes: they are killed only where somebody said so.
+ */
+final class ClusterShutdown {
+  static final Duration GRACE = Duration.ofSeconds(10);
+  private static final Duration KILLED = Duration.ofSeconds(5);
+  private static final int POLL_MS = 50;
+  private static final int TELL_AFTER_MS = 3_000;
+
+  /** What a node logs that goes on, since it could not save. */
+  private static final String REFUSAL = "Errors trying to shut down the server";
+
+  private final Path dir;
+  private final Duration grace;
+  private final boolean force;
+  private final Consumer<String> progress;
+
+  private ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String> progress) {
+    this.dir = dir;
+    this.grace = grace;
+    this.force = force;
+    this.progress = progress;
+  }
+
+  /** Lets nodes save, however long they take; fails if one cannot. */
+  static ClusterShutdown saving(Path dir, Consumer<String> progress) {
+    return new ClusterShutdown(dir, GRACE, false, progress);
+  }
+
+  /** Kills whatever has not gone by itself within this time. */
+  static ClusterShutdown forced(Path dir, Duration grace) {
+    return new ClusterShutdown(dir, grace, true, _ -> {});
+  }
+
+  /** Returns when all have ended. */
+  void end(List<Found> processes) {
+    Map<Found, Long> logBytes =
+        processes.stream().collect(Collectors.toMap(one -> one, this::logBytes));
+    // The proxy first and the sentinels before the nodes, so that nobody sees a fault and acts.
+    for (ProcessRole role : List.of(ProcessRole.PROXY, ProcessRole.SENTINEL, ProcessRole.NODE)) {
+      for (Found one : processes) {
+        if (one.role() == role) {
+          one.id().signal("TERM");
+          one.id().signal("CONT");
+        }
+      }
+    }
+    long startMs = nowMs();
+    ProgressDetector movement = new ProgressDetector(startMs);
+    boolean told = false;
+    while (true) {
+      List<Found> left = processes.stream().filter(one -> one.id().isAlive()).toList();
+      if (left.isEmpty()) {
+        return;
+      }
+      long nowMs = nowMs();
+      if (nowMs - startMs >= grace.toMillis()) {
+        kill(left.stream().filter(one -> force || one.role() != ProcessRole.NODE).toList());
+      }
+      if (!force) {
+        left.forEach(one -> requireSaving(one, logBytes.get(one), movement, nowMs));
+      }
+      if (!told && nowMs - startMs >= TELL_AFTER_MS) {
+        progress.accept("waiting for " + names(left) + " to stop");
+        told = true;
+      }
+      PollInterval.ms(POLL_MS);
+    }
+  }
+
+  private static void kill(List<Found> processes) {
+    processes.forEach(one -> one.id().signal("KILL"));
+    long deadlineMs = nowMs() + KILLED.toMillis();
+    while (processes.stream().anyMatch(one -> one.id().isAlive())) {
+      if (nowMs() > deadlineMs) {
+        throw new ClusterException(
+            "some processes did not exit after SIGKILL: " + names(processes));
+      }
+      PollInterval.ms(POLL_MS);
+    }
+  }
+
+  private void requireSaving(Found node, long logBytesBefore, ProgressDetector movement, long nowMs) {
+    node.id().usedNanos().ifPresent(cpuNs -> movement.used(node.id().pid(), cpuNs, nowMs));
+    String said = Launcher.endOf(log(node), logBytesBefore);
+    movement.said(said.lines().toList(), nowMs);
+    if (said.contains(REFUSAL) || Timeout.whileMoving().isOver(0, movement.quietMs(nowMs))) {
+      throw new ClusterException(
+          node.name()
+              + " (pid "
+              + node.id().pid()
+              + ") did not stop because it could not save its data; last lines of its log ("
+              + log(node)
+              + "):\n"
+              + said
+              + "\nCheck its disk and retry, or run 'vedette down --force' to kill it and lose"
+              + " the unsaved data.");
+    }
+  }
+
+  private Path log(Found process) {
+    return dir.resolve("log").resolve(process.name() + ".log");
+  }
+
+  private long logBytes(Found process) {
+    try {
+      return Files.size(log(process));
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+
+  private static String names(List<Found> processes) {
+    return processes.stream().map(Found::name).collect(Collectors.joining(", "));
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

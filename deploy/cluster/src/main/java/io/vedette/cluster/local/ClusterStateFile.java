@@ -1,0 +1,237 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PrivateFile;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.process.ClusterMember;
+import io.vedette.cluster.process.ClusterProcesses;
+import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a cluster's folder remembers of a running cluster: {@code cluster.state}, one line a fact,
+ * readable by its owner alone, since it holds the password that clients had at the start.
+ */
+public record ClusterStateFile(
+    Path dir, int shards, int replicas, String password, List<Running> processes) {
+  private static final String FILE = "cluster.state";
+
+  /** A started process. */
+  public record Running(ClusterMember member, ProcessId id) {}
+
+  public ClusterStateFile {
+    processes = List.copyOf(processes);
+  }
+
+  /** The proxy's address. */
+  public Address proxy() {
+    return members(ProcessRole.PROXY).getFirst().member().address();
+  }
+
+  /** The addresses of the Sentinel API. */
+  public List<Address> sentinels() {
+    return members(ProcessRole.SENTINEL).stream()
+        .map(running -> running.member().address())
+        .toList();
+  }
+
+  /** How to get in at its servers. */
+  public ClientAccess access() {
+    return members(ProcessRole.NODE).stream()
+        .map(node -> node.member().configFile(dir))
+        .filter(Files::exists)
+        .findFirst()
+        .map(file -> MemberConfiguration.read(file).access(password))
+        .orElse(ClientAccess.password(password));
+  }
+
+  /** The same cluster as others are looked at. */
+  public ClusterInventory roster() {
+    return new ClusterInventory(
+        shards, replicas, processes.stream().map(ClusterStateFile::entry).toList(), access());
+  }
+
+  private static ClusterInventory.Entry entry(Running running) {
+    ClusterMember member = running.member();
+    ProcessId id = running.id();
+    Condition halted = id.isAlive() ? Condition.STOPPED : Condition.ENDED;
+    return new ClusterInventory.Entry(
+        member.role(),
+        member.name(),
+        member.address(),
+        Optional.of(member.httpPort()).filter(port -> port != 0).map(Address::local),
+        id.pid(),
+        id.isHalted() ? halted : Condition.RUNNING);
+  }
+
+  /** All processes of one role. */
+  public List<Running> members(ProcessRole role) {
+    return processes.stream().filter(running -> running.member().role() == role).toList();
+  }
+
+  /**
+   * The processes of these names; fails for a name that there is not.
+   *
+   * @param names empty: all
+   */
+  List<ClusterMember> named(List<String> names) {
+    List<ClusterMember> all = processes.stream().map(Running::member).toList();
+    List<String> known = all.stream().map(ClusterMember::name).toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new ClusterException(
+            "unknown process '" + name + "'; choose from " + String.join(", ", known));
+      }
+    }
+    return all.stream().filter(one -> names.isEmpty() || names.contains(one.name())).toList();
+  }
+
+  /** The process that has a member's place. */
+  ProcessId idOf(ClusterMember member) {
+    return processes.stream()
+        .filter(running -> running.member().equals(member))
+        .findFirst()
+        .orElseThrow()
+        .id();
+  }
+
+  /** The node one of whose copies listens there. */
+  public Optional<Running> nodeAt(Address copy) {
+    // How many shards there are may have changed since the start.
+    return members(ProcessRole.NODE).stream()
+        .filter(
+            node ->
+                copy.port() >= node.member().port()
+                    && copy.port()
+                        < node.member().port() + Math.max(shards, ClusterLayout.COPIES_OF_A_NODE))
+        .max(Comparator.comparingInt(node -> node.member().port()));
+  }
+
+  /** The same cluster with the processes that run now, whoever started them. */
+  ClusterStateFile with(List<ClusterProcesses.Found> found) {
+    ClusterStateFile now = this;
+    for (ClusterProcesses.Found one : found) {
+      for (Running known : processes) {
+        if (known.member().name().equals(one.name()) && !known.id().isAlive()) {
+          now = now.withRestarted(new Running(known.member(), one.id()));
+        }
+      }
+    }
+    return now;
+  }
+
+  /** The same cluster with a process more, which does not run yet. */
+  ClusterStateFile withAdded(ClusterMember member) {
+    List<Running> all = new ArrayList<>(processes);
+    all.add(new Running(member, ProcessId.NONE));
+    return new ClusterStateFile(dir, shards, replicas, password, all);
+  }
+
+  /** The same cluster after a process was started again. */
+  ClusterStateFile withRestarted(Running restarted) {
+    List<Running> all = new ArrayList<>(processes);
+    all.replaceAll(one -> one.member().equals(restarted.member()) ? restarted : one);
+    return new ClusterStateFile(dir, shards, replicas, password, all);
+  }
+
+  /** The same cluster without the process of that name. */
+  ClusterStateFile without(String name) {
+    return new ClusterStateFile(
+        dir,
+        shards,
+        replicas,
+        password,
+        processes.stream().filter(one -> !one.member().name().equals(name)).toList());
+  }
+
+  /** Writes the file; another reader sees the old or the new one whole. */
+  void save() throws IOException {
+    List<String> lines = new ArrayList<>();
+    lines.add("version 1");
+    lines.add("shards " + shards);
+    lines.add("replicas " + replicas);
+    lines.add("password " + password);
+    for (Running running : processes) {
+      ClusterMember member = running.member();
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "process %s %s %d %d %d %d %d",
+              member.role().command(),
+              member.name(),
+              member.port(),
+              member.controlPort(),
+              running.id().pid(),
+              running.id().startTicks(),
+              member.httpPort()));
+    }
+    PrivateFile.write(dir.resolve(FILE), lines);
+  }
+
+  static void delete(Path dir) throws IOException {
+    Files.deleteIfExists(dir.resolve(FILE));
+  }
+
+  /** What the folder remembers; empty where no cluster was started. */
+  public static Optional<ClusterStateFile> load(Path dir) {
+    List<String> lines;
+    try {
+      lines = Files.readAllLines(dir.resolve(FILE));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new ClusterException("cannot read " + dir.resolve(FILE) + ": " + e.getMessage(), e);
+    }
+    try {
+      return Optional.of(parse(dir, lines));
+    } catch (RuntimeException e) {
+      throw new ClusterException(dir.resolve(FILE) + " is damaged: " + e.getMessage(), e);
+    }
+  }
+
+  private static ClusterStateFile parse(Path dir, List<String> lines) {
+    int shards = 0;
+    int replicas = 0;
+    String password = "";
+    List<Running> processes = new ArrayList<>();
+    for (String line : lines) {
+      String[] word = line.split(" ", 2);
+      switch (word[0]) {
+        case "version" -> {
+          if (!word[1].equals("1")) {
+            throw new IllegalArgumentException("unsupported version " + word[1]);
+          }
+        }
+        case "shards" -> shards = Integer.parseInt(word[1]);
+        case "replicas" -> replicas = Integer.parseInt(word[1]);
+        case "password" -> password = word[1];
+        case "process" -> processes.add(parseProcess(word[1].split(" ")));
+        default -> throw new IllegalArgumentException("unknown line '" + line + "'");
+      }
+    }
+    return new ClusterStateFile(dir, shards, replicas, password, processes);
+  }
+
+  private static Running parseProcess(String[] word) {
+    return new Running(
+        new ClusterMember(
+            ProcessRole.of(word[0]),
+            word[1],
+            Integer.parseInt(word[2]),
+            Integer.parseInt(word[3]),
+            word.length > 6 ? Integer.parseInt(word[6]) : 0),
+        new ProcessId(Long.parseLong(word[4]), Long.parseLong(word[5])));
+  }
+}

@@ -1,0 +1,160 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.process.ClusterMember;
+import io.vedette.protocol.config.ConfigTokenizer;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a cluster's folder tells of the cluster that ran there last: its shape and ports, by the
+ * configuration files that {@code up} wrote, and whether its nodes have data.
+ *
+ * @param members by name, as they were laid out
+ * @param hasData whether a node keeps any file of a shard
+ */
+public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, boolean hasData) {
+  private static final String CONFIG = ".conf";
+
+  /** What cannot change while the data stay: the sentinels' journals hold it as well. */
+  public record Shape(int nodes, int shards, int replicas, int sentinels) {
+    @Override
+    public String toString() {
+      return String.format(
+          Locale.ROOT,
+          "--nodes %d --shards %d --replicas %d --sentinels %d",
+          nodes,
+          shards,
+          replicas,
+          sentinels);
+    }
+  }
+
+  public PreviousCluster {
+    members = Map.copyOf(members);
+  }
+
+  /** Where clients found it. */
+  public Optional<Integer> proxyPort() {
+    return Optional.ofNullable(members.get("proxy-1")).map(ClusterMember::port);
+  }
+
+  /**
+   * Refuses a cluster of another shape where nodes have data: neither they nor the sentinels can
+   * spread them anew.
+   */
+  void requireNoData(Shape wanted, Path dir) {
+    if (hasData) {
+      throw new ClusterException(
+          "the data in "
+              + dir
+              + " belongs to a cluster with "
+              + shape
+              + ", not "
+              + wanted
+              + ".\nOmit these options to keep using it, choose another directory with --dir, or"
+              + " delete the data with --delete-data");
+    }
+  }
+
+  /** Reads the folder; empty where no cluster was laid out. */
+  public static Optional<PreviousCluster> in(Path dir) {
+    try {
+      Map<String, Map<String, String>> configurations = configurations(dir.resolve("config"));
+      return of(configurations, hasData(dir.resolve("data")));
+    } catch (IOException e) {
+      throw new ClusterException("cannot read " + dir + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The same from the directives of each file.
+   *
+   * @param configurations by the process's name
+   */
+  static Optional<PreviousCluster> of(
+      Map<String, Map<String, String>> configurations, boolean hasData) {
+    Map<String, ClusterMember> members = new HashMap<>();
+    configurations.forEach(
+        (name, directives) -> member(name, directives).ifPresent(one -> members.put(name, one)));
+    long sentinels =
+        members.values().stream().filter(one -> one.role() == ProcessRole.SENTINEL).count();
+    if (sentinels == 0) {
+      return Optional.empty();
+    }
+    Map<String, String> told = configurations.get("sentinel-1");
+    try {
+      Shape shape =
+          new Shape(
+              Integer.parseInt(told.get("nodes")),
+              Integer.parseInt(told.get("shards")),
+              Integer.parseInt(told.get("replicas")),
+              (int) sentinels);
+      return Optional.of(new PreviousCluster(shape, members, hasData));
+    } catch (NullPointerException | NumberFormatException e) {
+      throw new ClusterException(
+          "config/sentinel-1.conf lacks valid nodes, shards and replicas directives", e);
+    }
+  }
+
+  private static Optional<ClusterMember> member(String name, Map<String, String> directives) {
+    for (ProcessRole role : ProcessRole.values()) {
+      String plain = directives.get(role == ProcessRole.NODE ? "port-base" : "port");
+      String port = "0".equals(plain) ? directives.get("tls-port") : plain;
+      String control = directives.get("control-port");
+      if (name.matches(role.command() + "-\\d+") && port != null && control != null) {
+        return Optional.of(
+            new ClusterMember(
+                role,
+                name,
+                Integer.parseInt(port),
+                Integer.parseInt(control),
+                Integer.parseInt(directives.getOrDefault("http-port", "0"))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The directives of each process, by its name. */
+  private static Map<String, Map<String, String>> configurations(Path folder) throws IOException {
+    Map<String, Map<String, String>> found = new TreeMap<>();
+    if (!Files.isDirectory(folder)) {
+      return found;
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + CONFIG)) {
+      for (Path file : files) {
+        Map<String, String> directives = new HashMap<>();
+        for (String line : Files.readAllLines(file)) {
+          List<String> words = ConfigTokenizer.split(line).orElse(List.of());
+          if (!words.isEmpty()) {
+            directives.put(words.getFirst(), String.join(" ", words.subList(1, words.size())));
+          }
+        }
+        String name = file.getFileName().toString();
+        found.put(name.substring(0, name.length() - CONFIG.length()), directives);
+      }
+    }
+    return found;
+  }
+
+  /** A shard's folder is made with its first file. */
+  private static boolean hasData(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.anyMatch(
+          file -> folder.relativize(file).getNameCount() > 2 && Files.isRegularFile(file));
+    }
+  }
+}

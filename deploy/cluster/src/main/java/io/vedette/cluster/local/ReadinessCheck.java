@@ -1,0 +1,114 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProgressDetector;
+import io.vedette.cluster.view.ClusterView;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Waits until a cluster is ready, and tells why it is not. Blocking; for one thread. */
+final class ReadinessCheck {
+  private static final int POLL_MS = 100;
+  private static final int OBSERVE_EVERY_MS = 1_000;
+  private static final int REPORT_EVERY_MS = 2_000;
+
+  /** The same report is repeated, so that nobody takes a long wait for a standstill. */
+  private static final int REPEAT_EVERY_MS = 10_000;
+
+  private final Path dir;
+  private final ClusterStateFile state;
+  private final Consumer<String> progress;
+  private final long startMs = nowMs();
+  private final ProgressDetector movement = new ProgressDetector(startMs);
+  private long observedMs = startMs;
+  private long reportedMs = startMs;
+  private String reported = "";
+
+  ReadinessCheck(Path dir, ClusterStateFile state, Consumer<String> progress) {
+    this.dir = dir;
+    this.state = state;
+    this.progress = progress;
+  }
+
+  /** Returns when it is ready; fails when a process has ended, or the patience. */
+  void await(Timeout patience) {
+    while (true) {
+      state.processes().forEach(this::requireAlive);
+      List<String> missing = ClusterView.look(state.roster()).missing();
+      if (missing.isEmpty()) {
+        return;
+      }
+      long nowMs = nowMs();
+      observe(missing, nowMs);
+      long quietMs = movement.quietMs(nowMs);
+      if (patience.isOver(nowMs - startMs, quietMs)) {
+        throw new ClusterException(
+            String.format(
+                Locale.ROOT,
+                "not ready after %d s, with no progress for %d s:\n  %s%s",
+                (nowMs - startMs) / 1000,
+                quietMs / 1000,
+                String.join("\n  ", missing),
+                endOfAllLogs()));
+      }
+      report(missing.getFirst(), nowMs);
+      PollInterval.ms(POLL_MS);
+    }
+  }
+
+  private void requireAlive(Running one) {
+    if (!one.id().isAlive()) {
+      Path log = one.member().logFile(dir);
+      throw new ClusterException(
+          String.format(
+              Locale.ROOT,
+              "%s exited; last lines of its log (%s):\n%s",
+              one.member().name(),
+              log,
+              Launcher.endOf(log)));
+    }
+  }
+
+  private void observe(List<String> missing, long nowMs) {
+    movement.said(missing, nowMs);
+    if (nowMs - observedMs < OBSERVE_EVERY_MS) {
+      return;
+    }
+    observedMs = nowMs;
+    for (Running one : state.processes()) {
+      one.id().usedNanos().ifPresent(cpuNs -> movement.used(one.id().pid(), cpuNs, nowMs));
+      movement.said(Launcher.endOf(one.member().logFile(dir)).lines().toList(), nowMs);
+    }
+  }
+
+  private void report(String missing, long nowMs) {
+    long everyMs = missing.equals(reported) ? REPEAT_EVERY_MS : REPORT_EVERY_MS;
+    if (nowMs - reportedMs >= everyMs) {
+      progress.accept("waiting (" + (nowMs - startMs) / 1000 + " s): " + missing);
+      reportedMs = nowMs;
+      reported = missing;
+    }
+  }
+
+  private String endOfAllLogs() {
+    StringBuilder ends = new StringBuilder();
+    for (Running one : state.processes()) {
+      ends.append("\n--- ").append(one.member().logFile(dir)).append('\n');
+      String[] lines = Launcher.endOf(one.member().logFile(dir)).split("\n");
+      for (int i = Math.max(0, lines.length - 3); i < lines.length; i++) {
+        ends.append("  ").append(lines[i]).append('\n');
+      }
+    }
+    return ends.toString();
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

@@ -1,0 +1,52 @@
+package io.vedette.cluster.local;
+
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Has nodes save when they are asked to end. {@code up} configures them so; those that an earlier
+ * release started, which had no such line, are told before they end.
+ */
+final class SaveOnShutdown {
+  static final String DIRECTIVE = "shutdown-on-sigterm";
+  static final String VALUE = "save";
+  private static final String UNSAID = "default";
+  private static final int TIMEOUT_MS = 2000;
+
+  private SaveOnShutdown() {}
+
+  /** Tells every copy that was told nothing; one that does not answer stays as it is. */
+  static void ask(ClusterStateFile state) {
+    List<Address> copies =
+        state.members(ProcessRole.NODE).stream()
+            .filter(node -> node.id().isAlive())
+            .flatMap(node -> copies(node, state.shards()).stream())
+            .toList();
+    ClientAccess access = state.access();
+    Parallel.each(copies, copy -> ask(copy, access));
+  }
+
+  private static List<Address> copies(Running node, int shards) {
+    int first = node.member().port();
+    return IntStream.range(first, first + shards).mapToObj(Address::local).toList();
+  }
+
+  private static boolean ask(Address copy, ClientAccess access) {
+    try (RespClient client = RespClient.connect(copy, TIMEOUT_MS, access)) {
+      List<Reply> told = client.call("CONFIG", "GET", DIRECTIVE).items();
+      return told.size() == 2
+          && told.get(1).is(UNSAID)
+          && client.call("CONFIG", "SET", DIRECTIVE, VALUE).is("OK");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

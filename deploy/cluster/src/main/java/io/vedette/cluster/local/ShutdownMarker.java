@@ -1,0 +1,60 @@
+package io.vedette.cluster.local;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A file that says that a cluster's processes were told to end: one that still saves looks like one
+ * that runs. It is locked as long as somebody waits for them, and stays if that one is interrupted.
+ */
+final class ShutdownMarker implements AutoCloseable {
+  private static final String FILE = "cluster.ending";
+
+  private final Path file;
+
+  /** Null if the file cannot be made. */
+  private FileChannel channel;
+
+  ShutdownMarker(Path dir) {
+    file = dir.resolve(FILE);
+    try {
+      channel =
+          FileChannel.open(
+              file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      // Shared: a forced end does not wait for a patient one.
+      channel.lock(0, Long.MAX_VALUE, true);
+    } catch (IOException _) {
+      // Processes must be ended also where the folder is gone, or its disk full.
+    }
+  }
+
+  /**
+   * Waits for whoever is ending the cluster.
+   *
+   * @param beforeWaiting run if there is a mark
+   * @return whether that was left unfinished
+   */
+  static boolean isAbandoned(Path dir, Runnable beforeWaiting) throws IOException {
+    Path file = dir.resolve(FILE);
+    try (FileChannel mark = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      beforeWaiting.run();
+      mark.lock();
+      return Files.exists(file);
+    } catch (NoSuchFileException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (channel != null) {
+      try (FileChannel _ = channel) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.vedette.cluster.option;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.Launcher;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** {@code --dir}: the cluster that {@code up} makes there. */
+public final class ClusterDirectory {
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description =
+          "Directory of the local cluster (default: .vedette/default in the checkout, or"
+              + " ~/.local/state/vedette/default).")
+  private Path dir;
+
+  public LocalCluster cluster() {
+    return cluster(dir);
+  }
+
+  /**
+   * The cluster of a folder.
+   *
+   * @param dir null: the usual one
+   */
+  public static LocalCluster cluster(Path dir) {
+    return new LocalCluster(dir != null ? dir : standard(), Launcher.ofCheckout());
+  }
+
+  boolean isNamed() {
+    return dir != null;
+  }
+
+  private static Path standard() {
+    Path home = Launcher.checkout();
+    // A package may be replaced by the next one, with all that is in its folder.
+    if (Files.isWritable(home) && !Launcher.isPackage(home)) {
+      return home.resolve(".vedette/default");
+    }
+    String state = System.getenv().getOrDefault("XDG_STATE_HOME", "");
+    // As shells understand it: the JVM's user.home is that of the user's entry in /etc/passwd.
+    String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    if (state.isEmpty() && !Path.of(user).isAbsolute()) {
+      throw new ClusterException("cannot find a home directory; use --dir or set HOME");
+    }
+    Path base = state.isEmpty() ? Path.of(user, ".local", "state") : Path.of(state);
+    return base.resolve("vedette/default");
+  }
+}

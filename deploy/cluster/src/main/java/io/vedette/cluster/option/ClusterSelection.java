@@ -1,0 +1,94 @@
+package io.vedette.cluster.option;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.local.MemberConfiguration;
+import io.vedette.cluster.view.ClusterInventory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Which cluster a command works on: one of a folder here, or any that has sentinels. */
+public final class ClusterSelection {
+  @Mixin private ClusterDirectory folder;
+
+  @Option(
+      names = "--sentinel",
+      paramLabel = "HOST:PORT",
+      split = ",",
+      description =
+          "Connect to a cluster through one or more of its sentinels, instead of using --dir.")
+  private List<String> sentinels;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "Authenticate with the credentials in the configuration file of a cluster"
+              + " process, such as /etc/vedette/sentinel.conf.")
+  private Path configuration;
+
+  @Mixin private ConnectionOptions entrance;
+
+  /** What it is at the moment. */
+  public ClusterInventory roster() {
+    if (configuration != null) {
+      MemberConfiguration member = MemberConfiguration.read(configuration);
+      return ClusterInventory.of(addresses(member), entrance.orElse(member.access()));
+    }
+    if (sentinels != null) {
+      return ClusterInventory.of(addresses(), entrance.access());
+    }
+    ClusterInventory roster = folder.cluster().require().roster();
+    return new ClusterInventory(
+        roster.shards(), roster.replicas(), roster.processes(), entrance.orElse(roster.access()));
+  }
+
+  private List<Address> addresses(MemberConfiguration member) {
+    return sentinels != null
+        ? addresses()
+        : List.of(
+            member
+                .sentinel()
+                .orElseThrow(
+                    () ->
+                        new ClusterException(
+                            configuration
+                                + " is not a sentinel configuration; also specify --sentinel"
+                                + " HOST:PORT")));
+  }
+
+  /** The folder, whether or not a cluster was made there. */
+  public Path dir() {
+    return folder.cluster().dir();
+  }
+
+  /** Whether one was named, rather than left to be the usual one. */
+  public boolean isNamed() {
+    return local().isEmpty() || folder.isNamed();
+  }
+
+  /** The cluster if {@code up} made it. */
+  public Optional<LocalCluster> local() {
+    return sentinels == null && configuration == null
+        ? Optional.of(folder.cluster())
+        : Optional.empty();
+  }
+
+  /** How to get in at a server that is in no cluster. */
+  public ClientAccess access() {
+    return entrance.access();
+  }
+
+  private List<Address> addresses() {
+    try {
+      return sentinels.stream().map(Address::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw new ClusterException("invalid --sentinel: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.vedette.cluster.process;
+
+import java.io.Closeable;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Ports that were chosen for processes which do not listen there yet. Nobody else who asks gets
+ * them, whichever user or folder is theirs: a claim is the UDP port of the same number, which no
+ * process of ours uses and the system frees with its holder.
+ */
+public final class PortReservations implements Closeable {
+  private final Map<Integer, DatagramSocket> held = new HashMap<>();
+
+  /** Whether nobody else has claimed the port; it is claimed then. */
+  boolean claim(int port) {
+    if (held.containsKey(port)) {
+      return true;
+    }
+    try {
+      held.put(
+          port, new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+      return true;
+    } catch (BindException _) {
+      return false;
+    } catch (SocketException _) {
+      // Out of sockets, or not allowed to have any: the port may be free all the same.
+      return true;
+    }
+  }
+
+  /** Gives all of them up. */
+  @Override
+  public void close() {
+    held.values().forEach(DatagramSocket::close);
+    held.clear();
+  }
+}

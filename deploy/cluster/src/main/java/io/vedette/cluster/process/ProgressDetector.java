@@ -1,0 +1,70 @@
+package io.vedette.cluster.process;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tells processes that get on, however slowly, from such that wait for something that does not
+ * come: those that get on use processor time, or say something that was not said before.
+ */
+public final class ProgressDetector {
+  /** Long enough that timers, collector and compiler of an idle JVM do not count. */
+  private static final int WINDOW_MS = 5_000;
+
+  /** What an idle process stays below, and a starting one reaches on a machine that is full. */
+  private static final double BUSY = 0.03;
+
+  /** An idle process with many copies, on a slow machine, may be that busy; it stays below this. */
+  private static final double HARD_AT_WORK = 0.3;
+
+  /** For so long after the last news or hard work, to be busy is enough. */
+  private static final int BENEFIT_OF_DOUBT_MS = 300_000;
+
+  private record Mark(long atMs, long cpuNs) {}
+
+  private final Map<Long, Mark> marks = new HashMap<>();
+  private final Set<String> said = new HashSet<>();
+  private long lastMs;
+  private long lastForCertainMs;
+
+  public ProgressDetector(long nowMs) {
+    moved(nowMs);
+  }
+
+  /** How much processor time a process has used so far. */
+  public void used(long pid, long cpuNs, long nowMs) {
+    Mark mark = marks.putIfAbsent(pid, new Mark(nowMs, cpuNs));
+    if (mark == null || nowMs - mark.atMs() < WINDOW_MS) {
+      return;
+    }
+    double share = (cpuNs - mark.cpuNs()) / (1e6 * (nowMs - mark.atMs()));
+    if (share >= HARD_AT_WORK) {
+      moved(nowMs);
+    } else if (share >= BUSY && nowMs - lastForCertainMs < BENEFIT_OF_DOUBT_MS) {
+      lastMs = nowMs;
+    }
+    marks.put(pid, new Mark(nowMs, cpuNs));
+  }
+
+  /** Lines of logs and reports. One that differs from an earlier one in its figures is no news. */
+  public void said(Collection<String> lines, long nowMs) {
+    for (String line : lines) {
+      if (said.add(line.replaceAll("[0-9]+", "0"))) {
+        moved(nowMs);
+      }
+    }
+  }
+
+  private void moved(long nowMs) {
+    lastMs = nowMs;
+    lastForCertainMs = nowMs;
+  }
+
+  /** For how long nothing has moved. */
+  public long quietMs(long nowMs) {
+    return nowMs - lastMs;
+  }
+}

@@ -1,0 +1,40 @@
+package io.vedette.cluster.view;
+
+import io.vedette.cluster.client.Reply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Finds the pairs of running processes that should hear each other and do not. */
+final class ConnectivityCheck {
+  private ConnectivityCheck() {}
+
+  /**
+   * A line for each pair of which this sentinel is one.
+   *
+   * @param sentinel the name of the sentinel that was asked
+   * @param processes what it says of the processes it knows ({@code SENTINEL TOPOLOGY})
+   * @param running the names of all that should be heard
+   */
+  static List<String> gaps(String sentinel, List<Reply> processes, List<String> running) {
+    Map<String, Map<String, Reply>> known = new HashMap<>();
+    for (Reply process : processes) {
+      Map<String, Reply> fields = process.fields();
+      known.put(fields.get("name").text(), fields);
+    }
+    List<String> gaps = new ArrayList<>();
+    for (String name : running) {
+      Map<String, Reply> fields = known.getOrDefault(name, Map.of());
+      if (!fields.getOrDefault("alive", new Reply.Nil()).equals(new Reply.Number(1))) {
+        gaps.add(sentinel + " receives no heartbeats from " + name);
+      } else if (fields.get("silent-ms") instanceof Reply.Number(long silentMs) && silentMs > 0) {
+        gaps.add(
+            String.format(
+                Locale.ROOT, "%s has not responded to %s for %d ms", name, sentinel, silentMs));
+      }
+    }
+    return gaps;
+  }
+}

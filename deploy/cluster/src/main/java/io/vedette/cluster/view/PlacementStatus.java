@@ -1,0 +1,87 @@
+package io.vedette.cluster.view;
+
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Whether a cluster's copies are where they will stay: sentinels move them one after the other. */
+public final class PlacementStatus {
+  private static final int POLL_MS = 200;
+  private static final int TIMEOUT_MS = 2_000;
+
+  /** Where nothing has changed for so long, the sentinels have a reason to leave it so. */
+  private static final long QUIET_NS = 15_000_000_000L;
+
+  private PlacementStatus() {}
+
+  /** One sentinel is enough. Those of earlier releases know no such thing, and do not do it. */
+  private static void begin(ClusterInventory roster) {
+    for (Address address : roster.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+        sentinel.call("SENTINEL", "SPREAD");
+        return;
+      } catch (IOException e) {
+        continue;
+      }
+    }
+  }
+
+  /** What is still to be expected; empty if nothing is. */
+  static Optional<String> left(ClusterView view) {
+    int wanted = view.roster().replicas();
+    for (ShardView shard : view.shards()) {
+      if (shard.replicas().size() > wanted) {
+        return Optional.of(shard.name() + " has more replicas than configured");
+      }
+    }
+    List<String> nodes =
+        view.roster().members(ProcessRole.NODE).stream()
+            .filter(node -> node.condition() == Condition.RUNNING)
+            .map(Entry::name)
+            .toList();
+    Map<String, Long> counts =
+        view.nodes().values().stream()
+            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    List<Long> copies = nodes.stream().map(node -> counts.getOrDefault(node, 0L)).toList();
+    return copies.isEmpty() || Collections.max(copies) - Collections.min(copies) < 2
+        ? Optional.empty()
+        : Optional.of(
+            "some nodes have " + (Collections.max(copies)) + " shard copies, others fewer");
+  }
+
+  /**
+   * Has copies spread over nodes that have joined. Returns when all are where they shall be, or the
+   * sentinels leave them where they are.
+   */
+  public static void complete(ClusterInventory roster, Consumer<String> progress) {
+    begin(roster);
+    ClusterView view = ClusterView.look(roster);
+    long changedNs = System.nanoTime();
+    Map<?, ?> before = view.nodes();
+    String told = "";
+    while (left(view).isPresent() && System.nanoTime() - changedNs < QUIET_NS) {
+      String now = left(view).get();
+      if (!now.equals(told)) {
+        progress.accept("rebalancing shard copies: " + now);
+        told = now;
+      }
+      PollInterval.ms(POLL_MS);
+      view = ClusterView.look(roster);
+      if (!view.nodes().equals(before)) {
+        before = view.nodes();
+        changedNs = System.nanoTime();
+      }
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package io.vedette.cluster.view;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Has a cluster get another number of shards, and tells how far it is. Blocking; for one thread.
+ */
+public final class ReshardClient {
+  private static final int TIMEOUT_MS = 2_000;
+  private static final int POLL_MS = 200;
+  private static final int TELL_MS = 1_000;
+
+  /** How long the sentinels may take to begin. */
+  private static final int BEGIN_MS = 5_000;
+
+  /**
+   * Slots on their way.
+   *
+   * @param phase {@code planned}, {@code copying}, {@code cleaning} or {@code dropping}
+   * @param trouble why they do not get on; empty if they do
+   */
+  public record Move(
+      String slots,
+      String from,
+      String to,
+      String phase,
+      long keys,
+      long expectedKeys,
+      String trouble) {
+    /** For people. */
+    public String text() {
+      String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
+      if (phase.equals("copying") && expectedKeys > 0) {
+        what += String.format(Locale.ROOT, ", %,d of %,d keys", keys, expectedKeys);
+      } else if (keys > 0) {
+        what += String.format(Locale.ROOT, ", %,d keys", keys);
+      }
+      return trouble.isEmpty() ? what : what + " (" + trouble + ")";
+    }
+  }
+
+  private final ClusterInventory roster;
+  private final Consumer<String> progress;
+
+  public ReshardClient(ClusterInventory roster, Consumer<String> progress) {
+    this.roster = roster;
+    this.progress = progress;
+  }
+
+  /** Slots that are on their way or shall be, in their order. */
+  public List<Move> now() {
+    return moves(topology());
+  }
+
+  private Map<String, Reply> topology() {
+    return ask(sentinel -> sentinel.call("SENTINEL", "TOPOLOGY").fields(), "query slot migrations");
+  }
+
+  private static List<Move> moves(Map<String, Reply> topology) {
+    List<Move> moves = new ArrayList<>();
+    for (Reply told : topology.getOrDefault("moves", new Reply.Nil()).items()) {
+      Map<String, Reply> move = told.fields();
+      moves.add(
+          new Move(
+              move.get("slots").text(),
+              move.get("from").text(),
+              move.get("to").text(),
+              move.get("phase").text(),
+              Long.parseLong(move.get("keys").text()),
+              Long.parseLong(move.get("expected-keys").text()),
+              move.get("trouble").text()));
+    }
+    return moves;
+  }
+
+  /** Has slots spread over so many shards; fails with the reason if they can't. */
+  public void begin(int shards) {
+    check(order(Integer.toString(shards)));
+  }
+
+  /**
+   * Has data and load spread evenly over the shards that there are.
+   *
+   * @return why nothing moves; empty if it begins
+   */
+  public Optional<String> balance() {
+    Reply reply = order("BALANCE");
+    if (reply instanceof Reply.Failure(String message) && message.startsWith("BALANCED ")) {
+      return Optional.of(reason(message));
+    }
+    check(reply);
+    long startMs = nowMs();
+    while (now().isEmpty() && nowMs() - startMs < BEGIN_MS) {
+      PollInterval.ms(POLL_MS);
+    }
+    return Optional.empty();
+  }
+
+  /** Has slots stay where they are. */
+  public void cancel() {
+    check(order("CANCEL"));
+  }
+
+  private Reply order(String what) {
+    return ask(sentinel -> sentinel.call("SENTINEL", "RESHARD", what), "request resharding");
+  }
+
+  private static void check(Reply reply) {
+    if (reply instanceof Reply.Failure(String message)) {
+      throw new ClusterException(reason(message));
+    }
+  }
+
+  private static String reason(String message) {
+    return message.substring(message.indexOf(' ') + 1);
+  }
+
+  /**
+   * Returns when no slots move any more.
+   *
+   * @param shards that there are to be then; 0: as many as may be
+   */
+  public void await(int shards) {
+    long startMs = nowMs();
+    long toldMs = startMs - TELL_MS;
+    String told = "";
+    while (true) {
+      Map<String, Reply> topology = topology();
+      List<Move> moves = moves(topology);
+      long nowMs = nowMs();
+      boolean isBegun =
+          shards == 0
+              || nowMs - startMs >= BEGIN_MS
+              || topology.get("shards").items().size() == shards;
+      if (moves.isEmpty() && isBegun) {
+        return;
+      }
+      String text = text(moves);
+      if (!text.isEmpty() && !text.equals(told) && nowMs - toldMs >= TELL_MS) {
+        progress.accept(text);
+        told = text;
+        toldMs = nowMs;
+      }
+      PollInterval.ms(POLL_MS);
+    }
+  }
+
+  private static String text(List<Move> moves) {
+    List<String> lines = new ArrayList<>();
+    moves.stream().filter(m -> !m.phase().equals("planned")).forEach(m -> lines.add(m.text()));
+    long planned = moves.stream().filter(m -> m.phase().equals("planned")).count();
+    if (planned > 0 && !lines.isEmpty()) {
+      lines.add(planned + " more planned");
+    }
+    return String.join("; ", lines);
+  }
+
+  private interface Question<T> {
+    T ask(RespClient sentinel) throws IOException;
+  }
+
+  private <T> T ask(Question<T> question, String what) {
+    String refusal = "no sentinel is known";
+    for (Address address : roster.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+        return question.ask(sentinel);
+      } catch (IOException e) {
+        refusal = address + ": " + e.getMessage();
+      }
+    }
+    throw new ClusterException("cannot reach a sentinel to " + what + ": " + refusal);
+  }
+
+  private static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

@@ -1,0 +1,130 @@
+package io.vedette.cluster.view;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.NoSentinelReachableException;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Parallel;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.ConnectionFailure;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.view.ClusterInventory.Condition;
+import io.vedette.cluster.view.ClusterInventory.Entry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What one sentinel says of its cluster.
+ *
+ * @param isThere whether somebody could be spoken to, even one who refused
+ * @param refusal why it says nothing; empty: it does
+ * @param shards as {@code SENTINEL TOPOLOGY} lists them, and the processes
+ * @param settings its directives
+ */
+record SentinelReport(
+    Address from,
+    boolean isThere,
+    String refusal,
+    long epoch,
+    List<Reply> shards,
+    List<Reply> processes,
+    Map<String, Reply> settings) {
+  private static final int TIMEOUT_MS = 2000;
+
+  /** Asks it; one that does not answer is an answer too. */
+  static SentinelReport ask(Address sentinel, ClientAccess access) {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
+      Reply answer = client.call("SENTINEL", "TOPOLOGY");
+      if (answer instanceof Reply.Failure(String message)) {
+        return silent(
+            sentinel,
+            true,
+            message.contains("nknown subcommand")
+                ? "this is a Redis sentinel, not a Vedette sentinel: " + message
+                : message);
+      }
+      Map<String, Reply> told = answer.fields();
+      return new SentinelReport(
+          sentinel,
+          true,
+          "",
+          told.get("epoch") instanceof Reply.Number(long value) ? value : 0,
+          told.getOrDefault("shards", new Reply.Nil()).items(),
+          told.getOrDefault("processes", new Reply.Nil()).items(),
+          client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
+    } catch (IOException e) {
+      return silent(sentinel, !ConnectionFailure.isSilence(e), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static SentinelReport silent(Address sentinel, boolean isThere, String refusal) {
+    return new SentinelReport(sentinel, isThere, refusal, 0, List.of(), List.of(), Map.of());
+  }
+
+  boolean isReachable() {
+    return refusal.isEmpty();
+  }
+
+  /** See {@link ClusterInventory#of}. */
+  static ClusterInventory roster(List<Address> sentinels, ClientAccess access) {
+    List<SentinelReport> words = Parallel.each(sentinels, one -> ask(one, access));
+    SentinelReport newest =
+        words.stream()
+            .filter(SentinelReport::isReachable)
+            .max(Comparator.comparingLong(SentinelReport::epoch))
+            .orElseThrow(() -> refused(words));
+    Map<String, Entry> processes = new LinkedHashMap<>();
+    for (SentinelReport word : words) {
+      for (Reply process : word.processes) {
+        Entry entry = entry(process.fields());
+        // A node with a proxy of its own is two of one name.
+        processes.merge(
+            entry.role() + entry.name(), entry, (one, other) -> one.isAlive() ? one : other);
+      }
+    }
+    List<Entry> ordered = new ArrayList<>(processes.values());
+    ordered.sort(Comparator.comparing(Entry::role).thenComparing(Entry::name));
+    return new ClusterInventory(newest.number("shards"), newest.number("replicas"), ordered, access);
+  }
+
+  private static ClusterException refused(List<SentinelReport> words) {
+    String refusals =
+        words.stream()
+            .map(word -> "cannot query the sentinel at " + word.from + ": " + word.refusal)
+            .collect(Collectors.joining("\n"));
+    return words.stream().anyMatch(SentinelReport::isThere)
+        ? new ClusterException(refusals)
+        : new NoSentinelReachableException(refusals);
+  }
+
+  int number(String directive) {
+    Reply value = settings.get(directive);
+    if (value == null) {
+      throw new ClusterException(
+          "the sentinel at " + from + " did not report its '" + directive + "' setting");
+    }
+    return Integer.parseInt(value.text());
+  }
+
+  private static Entry entry(Map<String, Reply> process) {
+    return new Entry(
+        ProcessRole.of(process.get("role").text()),
+        process.get("name").text(),
+        address(process),
+        Optional.empty(),
+        Long.parseLong(process.get("pid").text()),
+        process.get("alive").equals(new Reply.Number(1)) ? Condition.RUNNING : Condition.SILENT);
+  }
+
+  /** Where a process or a copy listens. */
+  static Address address(Map<String, Reply> fields) {
+    return new Address(fields.get("ip").text(), Integer.parseInt(fields.get("port").text()));
+  }
+}

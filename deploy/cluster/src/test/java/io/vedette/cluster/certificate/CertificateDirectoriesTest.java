@@ -1,0 +1,67 @@
+package io.vedette.cluster.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertificateDirectoriesTest {
+  @TempDir private Path folder;
+
+  private X509Certificate certificate(String file) throws Exception {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(
+                new ByteArrayInputStream(Files.readAllBytes(folder.resolve(file))));
+  }
+
+  private void make(int days, String... hosts) throws Exception {
+    new CertificateDirectories(folder, Path.of("/etc/vedette"), Duration.ofDays(days)).make(List.of(hosts));
+  }
+
+  @Test
+  void theAuthoritySignsEveryHost() throws Exception {
+    make(30, "db1,10.0.0.1", "db2");
+    X509Certificate authority = certificate("ca.crt");
+    authority.verify(authority.getPublicKey());
+    assertThat(authority.getBasicConstraints()).isNotNegative();
+    X509Certificate host = certificate("db1/host.crt");
+    host.verify(authority.getPublicKey());
+    host.checkValidity();
+    assertThat(host.getBasicConstraints()).isNegative();
+    assertThat(host.getIssuerX500Principal()).isEqualTo(authority.getSubjectX500Principal());
+    assertThat(host.getSubjectAlternativeNames())
+        .containsExactly(List.of(2, "db1"), List.of(7, "10.0.0.1"));
+    assertThat(host.getExtendedKeyUsage()).hasSize(2);
+  }
+
+  @Test
+  void aHostThatComesLaterIsOfTheSameCluster() throws Exception {
+    make(30, "db1");
+    byte[] authority = Files.readAllBytes(folder.resolve("ca.crt"));
+    make(20_000, "db2");
+    assertThat(folder.resolve("ca.crt")).hasBinaryContent(authority);
+    certificate("db2/host.crt").verify(certificate("ca.crt").getPublicKey());
+    assertThat(folder.resolve("db2/control.secret"))
+        .hasSameTextualContentAs(folder.resolve("db1/control.secret"));
+  }
+
+  @Test
+  void secretsAreTheirOwnersAlone() throws Exception {
+    make(30, "db1");
+    for (String secret :
+        List.of("ca.key", "control.secret", "db1/host.key", "db1/control.secret")) {
+      assertThat(Files.getPosixFilePermissions(folder.resolve(secret)))
+          .as(secret)
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+  }
+}

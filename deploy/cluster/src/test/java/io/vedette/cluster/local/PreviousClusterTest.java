@@ -1,0 +1,63 @@
+package io.vedette.cluster.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.local.PreviousCluster.Shape;
+import io.vedette.cluster.process.ClusterMember;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PreviousClusterTest {
+  private static final Path DIR = Path.of("/cluster");
+
+  private static final Map<String, Map<String, String>> WRITTEN =
+      Map.of(
+          "sentinel-1",
+          Map.of(
+              "port",
+              "26379",
+              "control-port",
+              "13200",
+              "nodes",
+              "2",
+              "shards",
+              "3",
+              "replicas",
+              "1"),
+          "node-1",
+          Map.of("port-base", "13000", "control-port", "13100"),
+          "proxy-1",
+          Map.of("port", "6380", "control-port", "13300"),
+          "notes",
+          Map.of("port", "1"));
+
+  @Test
+  void configurationsTellShapeAndPorts() {
+    PreviousCluster former = PreviousCluster.of(WRITTEN, true).orElseThrow();
+    assertThat(former.shape()).isEqualTo(new Shape(2, 3, 1, 1));
+    assertThat(former.proxyPort()).contains(6380);
+    assertThat(former.members().values())
+        .containsExactlyInAnyOrder(
+            new ClusterMember(ProcessRole.SENTINEL, "sentinel-1", 26379, 13200),
+            new ClusterMember(ProcessRole.NODE, "node-1", 13000, 13100),
+            new ClusterMember(ProcessRole.PROXY, "proxy-1", 6380, 13300));
+    assertThat(PreviousCluster.of(Map.of(), false)).isEqualTo(Optional.empty());
+  }
+
+  @Test
+  void dataForbidAnotherShape() {
+    Shape other = new Shape(2, 1, 1, 1);
+    assertThatThrownBy(
+            () -> PreviousCluster.of(WRITTEN, true).orElseThrow().requireNoData(other, DIR))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContainingAll("--shards 3", "--shards 1", "/cluster", "--delete-data", "--dir");
+    assertThatCode(() -> PreviousCluster.of(WRITTEN, false).orElseThrow().requireNoData(other, DIR))
+        .doesNotThrowAnyException();
+  }
+}

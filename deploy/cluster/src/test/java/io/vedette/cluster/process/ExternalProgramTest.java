@@ -1,0 +1,38 @@
+package io.vedette.cluster.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.cluster.ClusterException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class ExternalProgramTest {
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  @Test
+  void tellsWhatItPrintedAndHowItEnded() {
+    assertThat(ExternalProgram.run(List.of("sh", "-c", "echo out; echo err >&2; exit 3"), LONG))
+        .isEqualTo(new ExternalProgram.Output(3, "out\nerr\n"));
+  }
+
+  @Test
+  @Timeout(120)
+  void neitherSilenceNorEndlessOutputOutlastTheBound() {
+    for (String endless : new String[] {"sleep 60", "yes"}) {
+      assertThatThrownBy(
+              () -> ExternalProgram.run(List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
+          .isInstanceOf(ClusterException.class)
+          .hasMessageContaining("timed out");
+    }
+  }
+
+  @Test
+  void saysWhatCannotBeRun() {
+    assertThatThrownBy(() -> ExternalProgram.run(List.of("/no/such/program"), LONG))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContaining("/no/such/program");
+  }
+}

@@ -1,0 +1,85 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.ReshardClient;
+import java.util.Optional;
+
+/** Carries a drill's fault out on one shard's master, and takes it back. */
+public interface FaultInjector {
+  /** Who is hit, for people. */
+  String victim();
+
+  /** Returns when it is in force: what is sent later, the master does not take. */
+  void strike();
+
+  /** Brings back what was hit. */
+  void heal();
+
+  /** Leaves nothing halted, whatever broke the drill off. */
+  default void release() {}
+
+  /** Who can carry out faults on a cluster. */
+  @FunctionalInterface
+  interface Hand {
+    /**
+     * The one for this fault.
+     *
+     * @param lengthMs how long it lasts, where that has to be said before
+     */
+    FaultInjector blow(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
+  }
+
+  /**
+   * On any cluster.
+   *
+   * @param local the cluster, if it runs on this machine and {@code up} made it
+   */
+  static Hand on(Optional<LocalCluster> local) {
+    return (fault, roster, target, lengthMs) -> of(fault, local, roster, target, lengthMs);
+  }
+
+  private static FaultInjector of(
+      MasterFault fault,
+      Optional<LocalCluster> local,
+      ClusterInventory roster,
+      ShardView target,
+      long lengthMs) {
+    boolean isSignal = fault == MasterFault.KILL_MASTER || fault == MasterFault.PAUSE_MASTER;
+    if (fault == MasterFault.HANDOVER) {
+      return new HandoverFault(roster, target.name());
+    }
+    if (fault == MasterFault.LEAVE) {
+      String node = ClusterView.look(roster).nodes().get(target.master().address());
+      return new LeaveFault(local, roster, node);
+    }
+    if (fault == MasterFault.JOIN) {
+      return new JoinFault(
+          local.orElseThrow(
+              () ->
+                  new ClusterException(
+                      "the 'join' drill starts a node, so it needs a local cluster started"
+                          + " by 'vedette up'")));
+    }
+    if (fault == MasterFault.RESHARD) {
+      return new ReshardFault(new ReshardClient(roster, line -> {}), roster);
+    }
+    if (local.isEmpty() || !isSignal) {
+      return new FaultRequest(fault, target.master().address(), roster.access(), lengthMs);
+    }
+    ClusterStateFile state = local.get().require();
+    Running victim =
+        state
+            .nodeAt(target.master().address())
+            .orElseThrow(
+                () ->
+                    new ClusterException(
+                        "no node of this cluster hosts " + target.master().address()));
+    return new SignalFault(fault, local.get(), victim);
+  }
+}

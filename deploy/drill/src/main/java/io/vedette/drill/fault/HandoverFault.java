@@ -1,0 +1,53 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.view.ClusterInventory;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Has the sentinels appoint another master in place of one that is well. */
+record HandoverFault(ClusterInventory roster, String shard) implements FaultInjector {
+  private static final int TIMEOUT_MS = 2_000;
+  private static final Duration DONE = Duration.ofSeconds(10);
+
+  @Override
+  public String victim() {
+    return "requested through a sentinel";
+  }
+
+  @Override
+  public void strike() {
+    String refusal = "no sentinel is known";
+    for (Address sentinel : roster.sentinels()) {
+      try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, roster.access())) {
+        Reply before = master(client);
+        client.require("SENTINEL", "FAILOVER", shard);
+        if (Await.until(DONE, () -> !master(client).equals(before))) {
+          return;
+        }
+        refusal = sentinel + " did not promote a new master within " + DONE.toSeconds() + " s";
+        break;
+      } catch (IOException e) {
+        refusal = sentinel + ": " + e.getMessage();
+      }
+    }
+    throw new ClusterException("handover failed: " + refusal);
+  }
+
+  private Reply master(RespClient sentinel) {
+    try {
+      return sentinel.require("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
+    } catch (IOException e) {
+      throw new ClusterException("the sentinel stopped responding: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void heal() {
+    // The old master follows the new one by itself.
+  }
+}

@@ -1,0 +1,55 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.view.NodeLeave;
+import java.util.concurrent.CompletableFuture;
+
+/** Starts one node more, which takes over copies while clients write, and leaves at the end. */
+final class JoinFault implements FaultInjector {
+  private final LocalCluster cluster;
+  private CompletableFuture<String> added;
+
+  /**
+   * @param cluster that {@code up} has made here
+   */
+  JoinFault(LocalCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public String victim() {
+    return "one additional node";
+  }
+
+  @Override
+  public void strike() {
+    added =
+        CompletableFuture.supplyAsync(
+            () ->
+                cluster
+                    .join(Timeout.whileMoving(), line -> {})
+                    .processes()
+                    .getLast()
+                    .member()
+                    .name());
+  }
+
+  /** Under load its copies have to get there. */
+  @Override
+  public void heal() {
+    added.join();
+  }
+
+  @Override
+  public void release() {
+    if (added != null) {
+      String node = added.join();
+      NodeLeave leave =
+          new NodeLeave(cluster.require().roster(), Timeout.whileMoving(), line -> {});
+      leave.begin(node);
+      leave.await(node);
+      cluster.remove(node);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.view.NodeLeave;
+import io.vedette.cluster.view.ClusterInventory;
+import java.util.Optional;
+
+/**
+ * Has the master's node leave the database, and come back where {@code up} has made it; elsewhere
+ * whoever looks after it starts it again.
+ */
+final class LeaveFault implements FaultInjector {
+  private final Optional<LocalCluster> local;
+  private final NodeLeave leave;
+  private final String node;
+  private boolean isStruck;
+
+  LeaveFault(Optional<LocalCluster> local, ClusterInventory roster, String node) {
+    this.local = local;
+    this.leave = new NodeLeave(roster, Timeout.whileMoving(), line -> {});
+    this.node = node;
+  }
+
+  @Override
+  public String victim() {
+    return node;
+  }
+
+  @Override
+  public void strike() {
+    leave.begin(node);
+    isStruck = true;
+  }
+
+  @Override
+  public void heal() {
+    leave.await(node);
+    local.ifPresent(cluster -> cluster.restart(cluster.require(), member(cluster).member()));
+    isStruck = false;
+  }
+
+  private Running member(LocalCluster cluster) {
+    return cluster.require().processes().stream()
+        .filter(running -> running.member().name().equals(node))
+        .findFirst()
+        .orElseThrow(() -> new ClusterException(node + " is no longer part of the cluster"));
+  }
+
+  /** Of a drill that broke off before. */
+  @Override
+  public void release() {
+    if (isStruck) {
+      heal();
+    }
+  }
+}

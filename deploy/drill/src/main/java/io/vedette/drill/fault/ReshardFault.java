@@ -1,0 +1,44 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ReshardClient;
+
+/** Has the database get one shard more, and takes that back. */
+final class ReshardFault implements FaultInjector {
+  private final ReshardClient moves;
+  private final int shards;
+  private boolean isStruck;
+
+  ReshardFault(ReshardClient moves, ClusterInventory roster) {
+    this.moves = moves;
+    this.shards = ClusterView.look(roster).shards().size();
+  }
+
+  @Override
+  public String victim() {
+    return shards + " to " + (shards + 1) + " shards";
+  }
+
+  @Override
+  public void strike() {
+    isStruck = true;
+    moves.begin(shards + 1);
+  }
+
+  /** Under load the slots have to get there. */
+  @Override
+  public void heal() {
+    moves.await(shards + 1);
+  }
+
+  @Override
+  public void release() {
+    if (isStruck) {
+      moves.cancel();
+      moves.await(0);
+      moves.begin(shards);
+      moves.await(shards);
+    }
+  }
+}

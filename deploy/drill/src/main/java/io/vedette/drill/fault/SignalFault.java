@@ -1,0 +1,39 @@
+package io.vedette.drill.fault;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.LocalCluster;
+import java.time.Duration;
+
+/** Kills or stops the process that hosts the master. */
+record SignalFault(MasterFault fault, LocalCluster cluster, Running process) implements FaultInjector {
+  private static final Duration IN_FORCE = Duration.ofSeconds(2);
+
+  @Override
+  public String victim() {
+    return process.member().name() + ", pid " + process.id().pid();
+  }
+
+  @Override
+  public void strike() {
+    process.id().signal(fault == MasterFault.KILL_MASTER ? "KILL" : "STOP");
+    if (!Await.until(IN_FORCE, process.id()::isHalted)) {
+      throw new ClusterException(fault.command() + " did not halt process " + process.id().pid());
+    }
+  }
+
+  @Override
+  public void heal() {
+    if (fault == MasterFault.KILL_MASTER) {
+      cluster.restart(cluster.require(), process.member());
+    } else {
+      release();
+    }
+  }
+
+  @Override
+  public void release() {
+    process.id().signal("CONT");
+  }
+}

@@ -1,0 +1,166 @@
+package io.vedette.drill.load;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.drill.load.WriteLog.Page;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A client that stays with one server, whoever is the master, and waits for no answer before it
+ * asks on. A master that stood still finds all that was asked meanwhile, before it may have heard
+ * that there is another one.
+ */
+public final class PinnedClient implements Runnable {
+  /** Asked and not answered yet; more is not asked. */
+  private static final int MOST_PENDING = 10_000;
+
+  private static final int CONNECT_MS = 5_000;
+  private static final long PAUSE_NANOS = 50_000_000;
+
+  /** For the last answers. */
+  private static final long FAREWELL_NANOS = 2_000_000_000;
+
+  /** What was asked: a write, or else a read of a key that others use as well. */
+  private record Asked(Write write, int key, long callNanos) {}
+
+  private final String name;
+  private final Address server;
+  private final ClientAccess access;
+  private final int shard;
+  private final ShardKeys keys;
+  private final List<String> sharedKeys;
+  private final boolean isConfirmed;
+  private final long intervalNanos;
+  private final Page page;
+  private final List<RegisterClient.Operation> reads = new ArrayList<>();
+  private volatile boolean stopped;
+  private Thread reader = Thread.ofPlatform().unstarted(() -> {});
+  private int number;
+
+  /**
+   * @param shard where its own keys are
+   * @param sharedKeys that it reads; none: it writes to keys of its own
+   * @param isConfirmed whether the database acknowledges only what others have
+   * @param intervalNanos from one command to the next
+   */
+  public PinnedClient(
+      String name,
+      Address server,
+      ClientAccess access,
+      int shard,
+      ShardKeys keys,
+      List<String> sharedKeys,
+      boolean isConfirmed,
+      long intervalNanos,
+      Page page) {
+    this.name = name;
+    this.server = server;
+    this.access = access;
+    this.shard = shard;
+    this.keys = keys;
+    this.sharedKeys = sharedKeys;
+    this.isConfirmed = isConfirmed;
+    this.intervalNanos = intervalNanos;
+    this.page = page;
+  }
+
+  /** Lets it end when it has its answers. */
+  public void stop() {
+    stopped = true;
+  }
+
+  /** What it read of the shared keys; to be called when its thread has ended. */
+  List<RegisterClient.Operation> reads() {
+    return reads;
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (!stopped) {
+        connect();
+        // What the last answers say is noted before others look at it.
+        reader.join();
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void connect() throws InterruptedException {
+    BlockingQueue<Asked> pending = new ArrayBlockingQueue<>(MOST_PENDING);
+    try (RespClient client = RespClient.connect(server, CONNECT_MS, access)) {
+      client.setReadTimeoutMs(0);
+      reader = Thread.ofPlatform().daemon().start(() -> read(client, pending));
+      ask(client, pending);
+    } catch (IOException _) {
+      // It has ended, or is about to come back.
+    }
+  }
+
+  private void ask(RespClient client, BlockingQueue<Asked> pending)
+      throws IOException, InterruptedException {
+    while (!stopped && reader.isAlive()) {
+      if (sharedKeys.isEmpty()) {
+        String token = name + "." + number + ";";
+        Write write = new Write(shard, keys.key(shard, name + "." + number), token, now());
+        page.writes.add(write);
+        pending.put(new Asked(write, 0, write.startNanos));
+        client.send("APPEND", write.key, token);
+      } else {
+        int key = number % sharedKeys.size();
+        pending.put(new Asked(null, key, now()));
+        client.send("MULTI");
+        client.send("GET", sharedKeys.get(key));
+        client.send("ROLE");
+        client.send("EXEC");
+      }
+      client.flush();
+      number++;
+      LockSupport.parkNanos(intervalNanos);
+    }
+    long untilNanos = now() + FAREWELL_NANOS;
+    while (!pending.isEmpty() && reader.isAlive() && now() - untilNanos < 0) {
+      LockSupport.parkNanos(intervalNanos);
+    }
+  }
+
+  /** Notes each answer, until the connection ends. */
+  private void read(RespClient client, BlockingQueue<Asked> pending) {
+    try {
+      while (true) {
+        Reply first = client.read();
+        Asked asked = pending.element();
+        if (asked.write() != null) {
+          asked.write().answered(first, now());
+          asked.write().replicated = asked.write().acknowledged() && isConfirmed;
+        } else {
+          client.read();
+          client.read();
+          List<Reply> answers = client.read().items();
+          page.reads++;
+          if (RegisterClient.isOfMaster(answers)) {
+            String value = answers.getFirst().text();
+            reads.add(
+                new RegisterClient.Operation(asked.key(), false, value, asked.callNanos(), now()));
+          }
+        }
+        pending.remove();
+      }
+    } catch (IOException _) {
+      // What has no answer by now is of unknown fate.
+    }
+  }
+
+  private static long now() {
+    return System.nanoTime();
+  }
+}

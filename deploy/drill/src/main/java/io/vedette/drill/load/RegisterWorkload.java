@@ -1,0 +1,106 @@
+package io.vedette.drill.load;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * A few keys that several clients read and write at the same time during a drill, and whether what
+ * they saw can be explained.
+ */
+public final class RegisterWorkload {
+  private static final int KEYS = 4;
+  private static final int CLIENTS = 3;
+  private static final Duration LAST_ANSWER = Duration.ofSeconds(20);
+
+  /**
+   * The result.
+   *
+   * @param operations that were confirmed, or writes of unknown fate
+   * @param contradictions one for each key without an explanation
+   */
+  public record Verdict(int keys, int operations, List<String> contradictions) {
+    public boolean isLinearizable() {
+      return contradictions.isEmpty();
+    }
+
+    public Map<String, Object> figures() {
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("keys", keys);
+      json.put("operations", operations);
+      json.put("contradictions", contradictions);
+      return json;
+    }
+  }
+
+  private final List<RegisterClient> clients = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+
+  /**
+   * Starts the clients.
+   *
+   * @param run sets its keys apart from those of other drills
+   * @param replicas how many the shard has
+   * @param databaseConfirms whether whatever has an answer is confirmed
+   */
+  public RegisterWorkload(
+      Address proxy,
+      ClientAccess access,
+      ShardKeys keys,
+      int shard,
+      String run,
+      int replicas,
+      boolean databaseConfirms) {
+    List<String> names = keys(keys, shard, run);
+    int confirming = databaseConfirms ? 0 : (replicas + 1) / 2;
+    for (int i = 0; i < CLIENTS; i++) {
+      clients.add(new RegisterClient("c" + i, proxy, access, names, confirming));
+    }
+    clients.forEach(client -> threads.add(Thread.ofPlatform().daemon().start(client)));
+  }
+
+  /** The keys. */
+  public static List<String> keys(ShardKeys keys, int shard, String run) {
+    return IntStream.range(0, KEYS).mapToObj(i -> keys.key(shard, run + ":register:" + i)).toList();
+  }
+
+  /**
+   * Ends the clients and judges.
+   *
+   * @param others have ended, and read the same keys
+   */
+  public Verdict end(List<PinnedClient> others) throws InterruptedException {
+    clients.forEach(RegisterClient::stop);
+    for (Thread thread : threads) {
+      thread.join(LAST_ANSWER);
+    }
+    List<LinearizabilityChecker> histories = new ArrayList<>();
+    for (int i = 0; i < KEYS; i++) {
+      histories.add(new LinearizabilityChecker());
+    }
+    for (RegisterClient client : clients) {
+      for (RegisterClient.Operation one : List.copyOf(client.operations())) {
+        LinearizabilityChecker history = histories.get(one.key());
+        if (one.isWrite()) {
+          history.wrote(one.value(), one.callNanos(), one.answerNanos());
+        } else {
+          history.read(one.value(), one.callNanos(), one.answerNanos());
+        }
+      }
+    }
+    for (PinnedClient other : others) {
+      for (RegisterClient.Operation one : other.reads()) {
+        histories.get(one.key()).read(one.value(), one.callNanos(), one.answerNanos());
+      }
+    }
+    return new Verdict(
+        KEYS,
+        histories.stream().mapToInt(LinearizabilityChecker::operations).sum(),
+        histories.stream().flatMap(history -> history.contradiction().stream()).toList());
+  }
+}

@@ -1,0 +1,117 @@
+package io.vedette.drill.power;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.local.ClusterOptions;
+import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ShardView;
+import io.vedette.drill.fault.FaultInjector;
+import io.vedette.drill.fault.MasterFault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A cluster of three hosts whose power can fail. A host is a node, a sentinel, and the disk that
+ * both write to; the proxy stands on a fourth one, which has no disk. What runs on it is lost at
+ * {@link #close}.
+ */
+public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable {
+  private static final int HOSTS = 3;
+  private static final List<ProcessRole> ON_HOSTS = List.of(ProcessRole.SENTINEL, ProcessRole.NODE);
+
+  private final LocalCluster cluster;
+  private final Consumer<String> progress;
+  private final List<LoopDisk> disks = new ArrayList<>();
+  private boolean isClosed;
+
+  private PowerLossCluster(LocalCluster cluster, Consumer<String> progress) {
+    this.cluster = cluster;
+    this.progress = progress;
+  }
+
+  /**
+   * Starts one that keeps its data in append-only files.
+   *
+   * @param folder for it alone; logs stay there
+   */
+  public static PowerLossCluster start(Path folder, Launcher launcher, Consumer<String> progress) {
+    PowerLossCluster powered =
+        new PowerLossCluster(new LocalCluster(folder.resolve("cluster"), launcher), progress);
+    try {
+      powered.start(folder);
+      return powered;
+    } catch (IOException e) {
+      powered.close();
+      throw new ClusterException("cannot prepare " + folder + ": " + e.getMessage(), e);
+    } catch (RuntimeException e) {
+      powered.close();
+      throw e;
+    }
+  }
+
+  private void start(Path folder) throws IOException {
+    for (int host = 1; host <= HOSTS; host++) {
+      LoopDisk disk = LoopDisk.mount(folder.resolve("host-" + host));
+      disks.add(disk);
+      for (ProcessRole role : ON_HOSTS) {
+        String name = role.command() + "-" + host;
+        cluster.keepData(name, Files.createDirectory(disk.root().resolve(name)));
+      }
+    }
+    ClusterOptions usual = ClusterOptions.defaults();
+    cluster.up(
+        new ClusterOptions(
+            HOSTS,
+            usual.shards(),
+            HOSTS - 1,
+            HOSTS,
+            usual.port(),
+            false,
+            List.of(new Setting("appendonly", "yes"))),
+        Timeout.whileMoving(),
+        progress);
+  }
+
+  /** The processes. */
+  public LocalCluster cluster() {
+    return cluster;
+  }
+
+  /** Cuts the power of the master's host, or of everything. */
+  @Override
+  public FaultInjector blow(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
+    ClusterStateFile state = cluster.require();
+    if (fault == MasterFault.TOTAL_POWER_LOSS) {
+      return new PowerLoss("all hosts", cluster, state.processes(), disks, progress);
+    }
+    String node = state.nodeAt(target.master().address()).orElseThrow().member().name();
+    int host = Integer.parseInt(node.substring(node.lastIndexOf('-') + 1));
+    List<Running> processes =
+        state.processes().stream()
+            .filter(one -> ON_HOSTS.contains(one.member().role()))
+            .filter(one -> one.member().name().endsWith("-" + host))
+            .toList();
+    return new PowerLoss(
+        "the host of " + node, cluster, processes, List.of(disks.get(host - 1)), progress);
+  }
+
+  /** Ends all processes and deletes the disks; any thread, and more than once. */
+  @Override
+  public synchronized void close() {
+    if (!isClosed) {
+      isClosed = true;
+      cluster.destroy();
+      disks.forEach(LoopDisk::close);
+    }
+  }
+}

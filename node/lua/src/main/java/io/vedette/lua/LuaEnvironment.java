@@ -1,0 +1,99 @@
+package io.vedette.lua;
+
+import io.vedette.lua.compile.ChunkCompiler;
+import io.vedette.lua.library.StandardLibraries;
+import io.vedette.lua.runtime.JavaFunction;
+import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaFunction;
+import io.vedette.lua.runtime.LuaHost;
+import io.vedette.lua.runtime.LuaNumber;
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
+import io.vedette.lua.runtime.ResourceMeter;
+
+/**
+ * Global variables and the scripts that see them. Confined to one thread at a time.
+ *
+ * <p>A new world has the standard libraries; the host adds its own tables and functions and then
+ * calls {@link #seal}.
+ */
+public final class LuaEnvironment {
+  private final LuaTable globals = new LuaTable();
+  private final LuaTable stringMetatable = new LuaTable();
+  private final ResourceMeter meter;
+
+  public LuaEnvironment(LuaHost host) {
+    meter = new ResourceMeter(host, stringMetatable);
+    globals.set("_G", globals);
+    StandardLibraries.install(globals, stringMetatable, meter, this::compile);
+  }
+
+  public LuaTable globals() {
+    return globals;
+  }
+
+  /**
+   * Makes a function of a script.
+   *
+   * @param chunkName {@code @user_script} is shown in messages as {@code user_script}
+   * @throws LuaError for a syntax error; its value is the message
+   */
+  public LuaFunction compile(byte[] source, String chunkName) {
+    return ChunkCompiler.compile(source, chunkName, globals, meter);
+  }
+
+  /**
+   * Calls a function from the host's side; the result is as the function gives it. What the host's
+   * own functions call back while a script runs they may call directly.
+   *
+   * @throws LuaError that no {@code pcall} in the script caught
+   */
+  public Object call(LuaFunction function, Object... arguments) {
+    ResourceMeter before = meter.start();
+    try {
+      return function.call(arguments);
+    } catch (StackOverflowError _) {
+      throw new LuaError(LuaString.of("stack overflow"));
+    } catch (OutOfMemoryError _) {
+      throw new LuaError(LuaString.of("not enough memory"));
+    } finally {
+      meter.end(before);
+    }
+  }
+
+  /**
+   * Closes the world as Redis does: tables that can be reached from the globals can no longer be
+   * changed by scripts, and access to a global variable that does not exist is an error. The host's
+   * own methods still change everything.
+   */
+  public void seal() {
+    LuaTable metatable = new LuaTable();
+    metatable.set(
+        "__index",
+        new JavaFunction(
+            arguments -> {
+              throw LuaError.here(
+                  "Script attempted to access nonexistent global variable '"
+                      + LuaNumber.text(arguments[1])
+                      + "'");
+            }));
+    globals.setMetatable(metatable);
+    protect(globals);
+    protect(stringMetatable);
+  }
+
+  private static void protect(LuaTable table) {
+    if (table.isReadOnly()) {
+      return;
+    }
+    table.setReadOnly(true);
+    if (table.metatable() != null) {
+      protect(table.metatable());
+    }
+    for (int at = table.next(0); at >= 0; at = table.next(at)) {
+      if (table.valueOf(at) instanceof LuaTable inner) {
+        protect(inner);
+      }
+    }
+  }
+}

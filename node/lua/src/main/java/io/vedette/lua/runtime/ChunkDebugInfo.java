@@ -1,0 +1,71 @@
+package io.vedette.lua.runtime;
+
+import io.vedette.lua.runtime.SourceLocation.Level;
+import java.lang.StackWalker.StackFrame;
+
+/** What errors need to know of a compiled chunk. The chunk's class holds it in a static field. */
+public final class ChunkDebugInfo {
+  /** The name of that field. */
+  public static final String FIELD = "NOTES";
+
+  /** Methods that are bodies of Lua functions: this and the function's number. */
+  public static final String FUNCTION = "f";
+
+  private static final int LONGEST_NAME = 79;
+
+  private static final ClassValue<ChunkDebugInfo> NOTES =
+      new ClassValue<>() {
+        @Override
+        protected ChunkDebugInfo computeValue(Class<?> type) {
+          try {
+            return (ChunkDebugInfo) type.getField(FIELD).get(null);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+          }
+        }
+      };
+
+  private final String source;
+  private final Site[][] sites;
+
+  public ChunkDebugInfo(String source, Site[][] sites) {
+    this.source = source;
+    this.sites = sites;
+  }
+
+  static ChunkDebugInfo of(Class<?> chunk) {
+    return NOTES.get(chunk);
+  }
+
+  /** In C Lua a tail call of a function in Lua takes the caller's place on the stack. */
+  Level levelAt(StackFrame frame, boolean calledLua) {
+    int function = Integer.parseInt(frame.getMethodName().substring(FUNCTION.length()));
+    int number = frame.toStackTraceElement().getLineNumber();
+    Site site = number < 1 ? Site.NONE : sites[function][number - 1];
+    return site.tailCall() && calledLua
+        ? Level.OF_TAIL_CALL
+        : new Level(new SourceLocation(source, site.line()), site);
+  }
+
+  /** How messages name a chunk: a file's name, or the beginning of the text that was compiled. */
+  public static String displayName(String source) {
+    if (source.startsWith("=")) {
+      return source.substring(1, Math.min(source.length(), LONGEST_NAME + 1));
+    }
+    if (source.startsWith("@")) {
+      String name = source.substring(1);
+      int most = LONGEST_NAME - 7;
+      return name.length() > most ? "..." + name.substring(name.length() - most) : name;
+    }
+    int most = LONGEST_NAME - 16;
+    int end = 0;
+    while (end < source.length() && "\n\r\0".indexOf(source.charAt(end)) < 0) {
+      end++;
+    }
+    String line = source.substring(0, end);
+    boolean cut = end < source.length() && source.charAt(end) != 0 || line.length() > most;
+    return "[string \""
+        + (cut ? line.substring(0, Math.min(line.length(), most)) + "..." : line)
+        + "\"]";
+  }
+}

@@ -1,0 +1,36 @@
+package io.vedette.lua.runtime;
+
+import io.vedette.lua.runtime.SourceLocation.Level;
+
+/** The errors of operators, worded as C Lua words them. */
+final class OperatorErrors {
+  private OperatorErrors() {}
+
+  /** {@code attempt to index local 'x' (a nil value)}, if the place knows the operand's name. */
+  static LuaError type(String action, int operand, Object value) {
+    Level level = SourceLocation.level(0);
+    String name = level.site().name(operand);
+    String type = LuaType.of(value);
+    String what = name == null ? "a " + type + " value" : name + " (a " + type + " value)";
+    return text("attempt to " + action + " " + what, level);
+  }
+
+  static LuaError order(Object left, Object right) {
+    String a = LuaType.of(left);
+    String b = LuaType.of(right);
+    // C Lua compares one letter of the names.
+    return text(
+        a.charAt(2) == b.charAt(2)
+            ? "attempt to compare two " + a + " values"
+            : "attempt to compare " + a + " with " + b);
+  }
+
+  /** Only code in Lua has a position: an operator at work inside a Java function has none. */
+  static LuaError text(String text) {
+    return text(text, SourceLocation.level(0));
+  }
+
+  private static LuaError text(String text, Level level) {
+    return new LuaError(LuaString.of(level.where().prefix() + text));
+  }
+}

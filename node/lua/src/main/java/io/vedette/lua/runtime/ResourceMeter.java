@@ -1,0 +1,170 @@
+package io.vedette.lua.runtime;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * What runs in a world of scripts: counts their steps, calls and memory, so that none goes on,
+ * recurses or grows without an end.
+ */
+public final class ResourceMeter {
+  private static final int INTERVAL_STEPS = 100_000;
+  private static final int LOOP_STEPS = 1_000;
+
+  /**
+   * Calls from functions that are not written in Lua. C Lua refuses the 200th, and counts that of
+   * the script itself.
+   */
+  private static final int MOST_NESTED_CALLS = 198;
+
+  private static final ThreadLocal<ResourceMeter> RUNNING = new ThreadLocal<>();
+
+  private final LuaHost host;
+  private final int stackLimitBytes;
+  private final Memory memory;
+  private final LuaTable stringMetatable;
+  private int steps = INTERVAL_STEPS;
+  private int stackBytes;
+  private int nestedCalls;
+  private Coroutine coroutine;
+
+  /** Those that were left in their midst and must not outlive the script. */
+  private final Set<Fiber> left = new HashSet<>();
+
+  public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
+    this.host = host;
+    this.stackLimitBytes = host.stackLimitBytes();
+    this.memory = new Memory(host.memoryLimitBytes());
+    this.stringMetatable = stringMetatable;
+  }
+
+  /** The world of the script that runs on this thread, or null. */
+  public static ResourceMeter running() {
+    return RUNNING.get();
+  }
+
+  /** The host calls a function. Returns what {@link #end} needs. */
+  public ResourceMeter start() {
+    ResourceMeter before = RUNNING.get();
+    if (before != this) {
+      RUNNING.set(this);
+      memory.start();
+      stackBytes = before == null ? 0 : before.stackBytes;
+      nestedCalls = 0;
+      coroutine = null;
+    }
+    return before;
+  }
+
+  public void end(ResourceMeter before) {
+    if (before != this) {
+      RUNNING.set(before);
+      if (!left.isEmpty()) {
+        left.forEach(Fiber::end);
+        left.clear();
+      }
+    }
+  }
+
+  /** A coroutine may have a thread of its own. */
+  void goesOnHere() {
+    RUNNING.set(this);
+  }
+
+  void leaves(Fiber fiber) {
+    left.add(fiber);
+  }
+
+  Memory memory() {
+    return memory;
+  }
+
+  LuaTable stringMetatable() {
+    return stringMetatable;
+  }
+
+  /** A Lua function begins whose frames take about this much of the stack. */
+  public void enter(int frameBytes) {
+    stackBytes += frameBytes;
+    if (stackBytes > stackLimitBytes) {
+      throw OperatorErrors.text("stack overflow");
+    }
+    if (--steps < 0) {
+      interval();
+    }
+  }
+
+  public void leave(int frameBytes) {
+    stackBytes -= frameBytes;
+  }
+
+  /**
+   * A loop has gone round as often as the last call of this allowed; returns how often it may now.
+   */
+  public int loop() {
+    spend(LOOP_STEPS);
+    return LOOP_STEPS;
+  }
+
+  /** Work was done that is worth so many steps. */
+  public void spend(int count) {
+    steps -= count;
+    if (steps < 0) {
+      interval();
+    }
+  }
+
+  private void interval() {
+    steps = INTERVAL_STEPS;
+    memory.check(0);
+    host.onInterval();
+  }
+
+  /** A Java function calls back into Lua. Returns what {@link #endNested} needs. */
+  public long beginNested() {
+    return beginNested(MOST_NESTED_CALLS);
+  }
+
+  /** The same for a coroutine that goes on, which Lua lets in one call deeper. */
+  long beginResumed() {
+    return beginNested(MOST_NESTED_CALLS + 1);
+  }
+
+  private long beginNested(int most) {
+    if (nestedCalls >= most) {
+      throw OperatorErrors.text("C stack overflow");
+    }
+    return (long) nestedCalls++ << 32 | stackBytes;
+  }
+
+  int nestedCalls() {
+    return nestedCalls;
+  }
+
+  /** The coroutine that runs, or null. */
+  public Coroutine coroutine() {
+    return coroutine;
+  }
+
+  /** Another coroutine goes on, with so much of the stack in use. */
+  void setCoroutine(Coroutine coroutine, int stackBytes) {
+    this.coroutine = coroutine;
+    this.stackBytes += stackBytes;
+  }
+
+  /** How much more of the stack is in use than at a call of {@link #beginNested}. */
+  int stackBytesSince(long before) {
+    return stackBytes - (int) before;
+  }
+
+  /** What {@code os.clock} tells. */
+  public double cpuSeconds() {
+    return Memory.cpuNanos() / 1e9;
+  }
+
+  /** Also after an exception, which has passed by the ends of the functions it came through. */
+  public void endNested(long before) {
+    nestedCalls = (int) (before >> 32);
+    stackBytes = (int) before;
+  }
+}

@@ -1,0 +1,70 @@
+package io.vedette.lua.runtime;
+
+import java.lang.StackWalker.Option;
+import java.lang.StackWalker.StackFrame;
+import java.util.Iterator;
+import java.util.Set;
+
+/**
+ * A place in Lua code. Nothing is noted while a script runs: an error looks at the thread's stack,
+ * where the "line numbers" of compiled functions are numbers of {@link Site}s.
+ */
+public record SourceLocation(String source, int line) {
+  private static final SourceLocation JAVA = new SourceLocation("=[C]", -1);
+  private static final StackWalker WALKER =
+      StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_HIDDEN_FRAMES));
+
+  /** A level of the stack as Lua counts them: a call of a function, in Lua or in Java. */
+  public record Level(SourceLocation where, Site site) {
+    static final Level OF_JAVA = new Level(JAVA, Site.NONE);
+    static final Level OF_TAIL_CALL = new Level(new SourceLocation("=(tail call)", -1), Site.NONE);
+  }
+
+  /** The innermost Lua code that runs, seen from a Java function that it called or from itself. */
+  public static SourceLocation nearest() {
+    Level first = level(0);
+    return first.where == JAVA ? level(1).where : first.where;
+  }
+
+  /** A level from the innermost function (0) outwards. */
+  public static Level level(int level) {
+    return WALKER.walk(frames -> find(frames.iterator(), level));
+  }
+
+  private static Level find(Iterator<StackFrame> frames, int wanted) {
+    int level = 0;
+    boolean inJavaCall = false;
+    boolean calledLua = false;
+    while (frames.hasNext()) {
+      StackFrame frame = frames.next();
+      Class<?> type = frame.getDeclaringClass();
+      Level found = null;
+      if (type == LuaFunction.class || type == Calls.CalledValue.class) {
+        continue;
+      }
+      if (!LuaFunction.class.isAssignableFrom(type)) {
+        inJavaCall = false;
+      } else if (Closure.class.isAssignableFrom(type)) {
+        inJavaCall = false;
+        if (frame.getMethodName().startsWith(ChunkDebugInfo.FUNCTION)) {
+          found = ChunkDebugInfo.of(type).levelAt(frame, calledLua);
+          calledLua = true;
+        }
+      } else if (frame.getMethodName().equals("call")) {
+        // One call of a Java function may pass through several of its call methods.
+        found = inJavaCall ? null : Level.OF_JAVA;
+        inJavaCall = true;
+        calledLua = false;
+      }
+      if (found != null && level++ == wanted) {
+        return found;
+      }
+    }
+    return Level.OF_JAVA;
+  }
+
+  /** What stands before an error's text: {@code user_script:1: }, or nothing outside Lua code. */
+  public String prefix() {
+    return line < 0 ? "" : ChunkDebugInfo.displayName(source) + ":" + line + ": ";
+  }
+}

@@ -1,0 +1,83 @@
+package io.vedette.lua.runtime;
+
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A fiber for processes that may not use the JDK's continuations: a thread that works only while
+ * the one that runs it waits, so that no two are ever at the data. It must be {@linkplain #end
+ * ended} if it is not run to its end.
+ */
+final class ThreadFiber {
+  private static final ThreadLocal<ThreadFiber> CURRENT = new ThreadLocal<>();
+
+  /** Leaves the body of a strand that nobody goes on with. */
+  private static final class Ended extends Error {
+    private static final long serialVersionUID = 1L;
+
+    Ended() {
+      super("ended", null, false, false);
+    }
+  }
+
+  private final Runnable body;
+  private final Thread thread = Thread.ofPlatform().daemon().name("lua").unstarted(this::work);
+  private volatile Thread runner;
+  private volatile boolean works;
+  private volatile boolean done;
+  private volatile boolean ended;
+
+  ThreadFiber(Runnable body) {
+    this.body = body;
+  }
+
+  boolean isDone() {
+    return done;
+  }
+
+  /** Runs it until it pauses or ends. */
+  void run() {
+    runner = Thread.currentThread();
+    works = true;
+    if (thread.getState() == Thread.State.NEW) {
+      thread.start();
+    } else {
+      LockSupport.unpark(thread);
+    }
+    while (works) {
+      LockSupport.park(this);
+    }
+  }
+
+  private void work() {
+    CURRENT.set(this);
+    try {
+      body.run();
+    } finally {
+      done = true;
+      giveBack();
+    }
+  }
+
+  private void giveBack() {
+    works = false;
+    LockSupport.unpark(runner);
+  }
+
+  /** Leaves the strand that the calling thread is, until it is run again. */
+  static void pause() {
+    ThreadFiber current = CURRENT.get();
+    current.giveBack();
+    while (!current.works) {
+      if (current.ended) {
+        throw new Ended();
+      }
+      LockSupport.park(current);
+    }
+  }
+
+  /** Gives it up where it stands. */
+  void end() {
+    ended = true;
+    LockSupport.unpark(thread);
+  }
+}

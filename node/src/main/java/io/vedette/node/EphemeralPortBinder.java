@@ -1,0 +1,41 @@
+package io.vedette.node;
+
+import io.vedette.node.engine.socket.ShardPort;
+import io.vedette.node.part.standalone.ServerDirectives;
+import io.vedette.node.process.ServerAddresses;
+import io.vedette.protocol.config.ConfigSet;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+
+/** Opens a server at a port that nobody uses, unless it was told which to take. */
+final class EphemeralPortBinder {
+  /** Somebody else may take a port between the question and its use. */
+  private static final int ATTEMPTS = 20;
+
+  private EphemeralPortBinder() {}
+
+  static void open(ConfigSet config, ShardPort port) throws IOException {
+    if (config.isGiven(ServerDirectives.PORT)) {
+      ServerAddresses.open(config, port);
+      return;
+    }
+    for (int attempt = 1; ; attempt++) {
+      config.put(ServerDirectives.PORT, find(config.get(ServerDirectives.BIND).getFirst()));
+      try {
+        ServerAddresses.open(config, port);
+        return;
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static int find(String host) throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
+      return socket.getLocalPort();
+    }
+  }
+}

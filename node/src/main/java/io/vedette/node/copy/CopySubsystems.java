@@ -1,0 +1,69 @@
+package io.vedette.node.copy;
+
+import io.vedette.node.engine.CommandPipeline;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.part.access.AccessSubsystem;
+import io.vedette.node.part.aof.AofSubsystem;
+import io.vedette.node.part.client.ClientSubsystem;
+import io.vedette.node.part.confirm.ConfirmSubsystem;
+import io.vedette.node.part.keyspace.KeyspaceSubsystem;
+import io.vedette.node.part.loss.LostWritesSubsystem;
+import io.vedette.node.part.memory.MemorySubsystem;
+import io.vedette.node.part.observe.DiagnosticsSubsystem;
+import io.vedette.node.part.pubsub.PubSubSubsystem;
+import io.vedette.node.part.recovery.RecoverySubsystem;
+import io.vedette.node.part.replication.ReplicationSubsystem;
+import io.vedette.node.part.script.ScriptSubsystem;
+import io.vedette.node.part.server.ServerSubsystem;
+import io.vedette.node.part.shutdown.ShutdownSubsystem;
+import io.vedette.node.part.slots.SlotsSubsystem;
+import io.vedette.node.part.snapshot.SnapshotSubsystem;
+import io.vedette.node.part.tracking.TrackingSubsystem;
+import io.vedette.node.part.transaction.TransactionSubsystem;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists the subsystems that have directives or metrics, which are needed before a shard copy
+ * exists. {@link CopyAssembly} creates the subsystems themselves.
+ */
+public final class CopySubsystems {
+  private static final List<SubsystemDescriptor> DATA =
+      List.of(
+          KeyspaceSubsystem.SUBSYSTEM,
+          AccessSubsystem.SUBSYSTEM,
+          ClientSubsystem.SUBSYSTEM,
+          DiagnosticsSubsystem.SUBSYSTEM,
+          ConfirmSubsystem.SUBSYSTEM,
+          ReplicationSubsystem.SUBSYSTEM,
+          SnapshotSubsystem.SUBSYSTEM,
+          AofSubsystem.SUBSYSTEM,
+          LostWritesSubsystem.SUBSYSTEM,
+          RecoverySubsystem.SUBSYSTEM,
+          MemorySubsystem.SUBSYSTEM,
+          PubSubSubsystem.SUBSYSTEM,
+          TrackingSubsystem.SUBSYSTEM,
+          ShutdownSubsystem.SUBSYSTEM);
+
+  private static final List<SubsystemDescriptor> COMMANDS =
+      List.of(CommandPipeline.SUBSYSTEM, ScriptSubsystem.SUBSYSTEM, ServerSubsystem.SUBSYSTEM);
+
+  private static final List<SubsystemDescriptor> CLUSTER =
+      List.of(SlotsSubsystem.SUBSYSTEM, TransactionSubsystem.SUBSYSTEM);
+
+  private CopySubsystems() {}
+
+  /** Those of every copy. */
+  static List<SubsystemDescriptor> all() {
+    return Stream.of(DATA, COMMANDS).flatMap(List::stream).toList();
+  }
+
+  /** What Prometheus gets of every copy's numbers. */
+  public static String metrics() {
+    return Stream.of(DATA, CLUSTER, COMMANDS)
+        .flatMap(List::stream)
+        .map(SubsystemDescriptor::metrics)
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,32 @@
+package io.vedette.node.copy;
+
+import io.vedette.protocol.config.Directive;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * What Redis offers and a copy does not, so that it would hurt to pass over: refused where it would
+ * have an effect, accepted where it asks for none. With Redis's defaults.
+ */
+final class UnsupportedDirectives {
+  private static final String CLUSTER =
+      "a standalone server cannot join a cluster; use 'vedette up' to start a cluster,"
+          + " whose proxy works with non-cluster clients";
+  private static final String MODULES = "modules are not supported";
+  private static final String MARK = "socket marks are not supported; leave this directive at 0";
+
+  private UnsupportedDirectives() {}
+
+  static List<Directive<?>> all() {
+    return List.of(
+        unless(Directive.yesNo("cluster-enabled", false).immutable(), on -> on, CLUSTER),
+        unless(Directive.number("socket-mark-id", 0, 0, 0xFFFFFFFFL), mark -> mark != 0, MARK)
+            .immutable(),
+        unless(Directive.texts("loadmodule").onlyInFiles(), _ -> true, MODULES));
+  }
+
+  private static <T> Directive<T> unless(
+      Directive<T> directive, Predicate<T> asksForIt, String reason) {
+    return directive.unless(value -> asksForIt.test(value) ? reason : null);
+  }
+}

@@ -1,0 +1,329 @@
+package io.vedette.node.engine;
+
+import io.vedette.node.engine.blocking.BlockedClient;
+import io.vedette.node.engine.blocking.BlockedClients;
+import io.vedette.node.figures.CopyStats;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ClientUnblocker;
+import io.vedette.store.command.KeyWait;
+import io.vedette.store.command.ReplyMode;
+import io.vedette.store.command.ServerContext;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Keyspace;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Serves clients that wait for keys: executes their commands again when {@link BlockedClients} says
+ * so, and answers them. What such a command changed stands in the replication log behind what woke
+ * it. Confined to the shard's thread.
+ */
+public final class BlockedClientHandler {
+  /** What a waiting client is told when the copy gets another master. */
+  static final String ROLE_CHANGED =
+      "UNBLOCKED force unblock from blocking operation, instance state changed (master ->"
+          + " replica?)";
+
+  /** Runs tasks on the shard's thread later. */
+  @FunctionalInterface
+  public interface Timer {
+    /** Runs a task after so many milliseconds; returns what calls that off. */
+    Runnable after(long delayMs, Runnable task);
+  }
+
+  private final Keyspace keyspace;
+  private final CommandInvoker calls;
+  private final CommandPreconditions gate;
+  private final CopyState copy;
+  private final ServerContext server;
+  private final Clients clients;
+  private final WriteStream stream;
+  private final CopyStats stats;
+  private final HeldReplies held;
+  private final ShardClock clock;
+  private final Timer timer;
+  private final BlockedClients blocked;
+  private final ProxiedBlockedClients proxied;
+  private final TransactionHooks.Admission locks;
+
+  /** Clients that were passed over because a key of their command was locked. */
+  private final Set<BlockedClient> lockedOut = new LinkedHashSet<>();
+
+  private final ReplyBuffer reply = ReplyBuffer.limited();
+  private final Execution execution;
+
+  /** When the timer was last asked to look for those whose time is up; monotonic milliseconds. */
+  private long armedForMs = Long.MAX_VALUE;
+
+  private Runnable disarm = () -> {};
+
+  private boolean serving;
+
+  BlockedClientHandler(
+      ShardCopyContext copy,
+      WriteStream stream,
+      CommandPreconditions gate,
+      CommandInvoker calls,
+      TransactionHooks.Admission locks) {
+    this.keyspace = copy.keyspace();
+    this.calls = calls;
+    this.gate = gate;
+    this.copy = copy.state();
+    this.server = copy.server();
+    this.clients = copy.clients();
+    this.stream = stream;
+    this.stats = copy.stats();
+    this.held = copy.held();
+    this.clock = copy.clock();
+    this.timer = copy.ports().timer();
+    this.locks = locks;
+    this.blocked = new BlockedClients(keyspace);
+    this.execution = new Execution(keyspace, server, reply, transaction -> {});
+    this.execution.events(copy.events());
+    clients.onLeave(blocked::remove);
+    this.proxied = new ProxiedBlockedClients(blocked, copy.pushes(), clients, held);
+  }
+
+  /** Who waits. */
+  public BlockedClients clients() {
+    return blocked;
+  }
+
+  /** Those who wait through proxies. */
+  public ProxiedBlockedClients proxied() {
+    return proxied;
+  }
+
+  /** A command asked to wait that came over the connection of a proxy, which goes on. */
+  void beginFor(
+      Session connection,
+      long id,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      KeyWait wait) {
+    Session session = proxied.begin(connection, id);
+    CommandBatch copy = copy(batch, command, wait.words());
+    BlockedClient client = blocked.add(session, spec, copy, wait, false, clock.monotonicMs());
+    session.interruption(new BlockedInterruption(client));
+    arm();
+  }
+
+  /** A command of a client asked to wait: so do its further ones. */
+  void begin(Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
+    boolean muted = session.replyMode() != ReplyMode.ON;
+    BlockedClient client =
+        blocked.add(
+            session, spec, copy(batch, command, wait.words()), wait, muted, clock.monotonicMs());
+    server.block(session);
+    session.interruption(new BlockedInterruption(client));
+    arm();
+  }
+
+  private static CommandBatch copy(CommandBatch batch, int command, List<byte[]> words) {
+    CommandBatch copy = new CommandBatch();
+    if (words == null) {
+      copy.addCopyOf(batch, command);
+    } else {
+      copy.addCommand(words);
+    }
+    return copy;
+  }
+
+  /** Time passed; {@link #serve} follows. */
+  void tick() {
+    blocked.offers().tick(clock.monotonicMs());
+    retryLockedOut();
+  }
+
+  /** Whether {@link #serve} has something to do. */
+  boolean hasWork() {
+    return blocked.hasReady() && !serving;
+  }
+
+  /** Serves who can be served now; to be called behind each command or transaction. */
+  void serve() {
+    if (copy.holdsCommands() || copy.holdsWrites()) {
+      return;
+    }
+    serving = true;
+    try {
+      blocked.serve(this::attempt);
+    } finally {
+      serving = false;
+    }
+  }
+
+  /** Has the next {@link #serve} try the clients again that a lock kept waiting. */
+  void retryLockedOut() {
+    if (!lockedOut.isEmpty()) {
+      lockedOut.forEach(blocked::lookAtKeysOf);
+      lockedOut.clear();
+    }
+  }
+
+  private boolean attempt(BlockedClient client) {
+    Session session = client.session();
+    if (locks.isLocked(session, client.spec(), client.command(), 0)) {
+      lockedOut.add(client);
+      return false;
+    }
+    long shownByOthers = calls.takeShown();
+    reply.clear();
+    reply.protocol(session.protocol());
+    String refusal = gate.refusal(client.spec(), session, client.command(), 0);
+    boolean changed = false;
+    if (refusal != null) {
+      stats.rejected(client.spec(), refusal);
+      reply.error(refusal);
+    } else {
+      calls.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
+      if (reply.isOverfull()) {
+        calls.fail(execution, 0, ShardCore.TOO_LARGE);
+      }
+      changed = calls.settle(execution);
+      if (execution.waiting() != null) {
+        calls.shown(shownByOthers);
+        return false;
+      }
+    }
+    answer(client, changed, calls.takeShown());
+    calls.shown(shownByOthers);
+    return true;
+  }
+
+  /** Gives a client that does not wait any more its reply. */
+  private void answer(BlockedClient client, boolean wrote, long shown) {
+    Session session = client.session();
+    long waitedMs = clock.monotonicMs() - client.sinceMs();
+    calls.waited(session, client.command(), client.spec(), waitedMs * 1_000_000);
+    int size = client.isMuted() ? 0 : reply.size();
+    ConfirmPolicy awaited = held.awaited(session, wrote, shown, stream.writtenOffset());
+    boolean unconfirmed = awaited != ConfirmPolicy.NO;
+    boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
+    long offset = HeldReplies.offset(wrote, shown, stream.writtenOffset());
+    if ((wrote || unconfirmed) && !copy.mayAcknowledge()) {
+      // The process stood still between execution and reply: nobody may hear of this write.
+      session.socket().abort();
+    } else if (proxied.has(session)) {
+      proxied.answer(session, reply, offset, undurable, awaited);
+    } else if ((undurable || unconfirmed) && size > 0) {
+      ClientInputQueue waiting = clients.of(session);
+      if (waiting != null) {
+        held.hold(waiting, reply.bytes(), size, offset, undurable, awaited);
+      }
+      server.unblock(session, NO_REPLY);
+    } else {
+      server.unblock(session, size == 0 ? NO_REPLY : reply.toByteArray());
+    }
+  }
+
+  private static final byte[] NO_REPLY = {};
+
+  /** Answers those whose time is up. */
+  private void endOverdue() {
+    armedForMs = Long.MAX_VALUE;
+    long nowMs = clock.monotonicMs();
+    for (BlockedClient client = blocked.pollOverdue(nowMs);
+        client != null;
+        client = blocked.pollOverdue(nowMs)) {
+      answerNothing(client);
+    }
+    arm();
+  }
+
+  private void answerNothing(BlockedClient client) {
+    reply.clear();
+    reply.protocol(client.session().protocol());
+    reply.nullArray();
+    answer(client, false, Durability.NOTHING);
+  }
+
+  private void answerError(BlockedClient client, String error) {
+    reply.clear();
+    reply.error(error);
+    stats.failed(client.spec(), error);
+    answer(client, false, Durability.NOTHING);
+  }
+
+  /** There is one timer for all: it is set anew only when somebody must end earlier. */
+  private void arm() {
+    long next = blocked.nextDeadlineMs();
+    if (next < armedForMs) {
+      disarm.run();
+      armedForMs = next;
+      disarm = timer.after(Math.max(0, next - clock.monotonicMs()), () -> fired(next));
+    }
+  }
+
+  private void fired(long armedFor) {
+    if (armedFor == armedForMs) {
+      endOverdue();
+    }
+  }
+
+  /**
+   * The copy follows a master, or another one: nobody may wait here for what it had.
+   *
+   * @param guided whether clients hear by {@link #slotsLeft} where to wait on
+   */
+  public void roleChanged(boolean guided) {
+    for (BlockedClient client : blocked.all()) {
+      Session session = client.session();
+      boolean isOwn = !proxied.has(session);
+      if (guided && isOwn) {
+        continue;
+      }
+      blocked.remove(session);
+      session.closeAfterReply(isOwn);
+      answerError(client, ROLE_CHANGED);
+      if (isOwn) {
+        session.socket().close();
+      }
+    }
+  }
+
+  /**
+   * Keys are another shard's from now on, or another copy's: who waits for them is told where they
+   * are, and proxies ask there by themselves.
+   */
+  public void slotsLeft(SlotGuard guard) {
+    for (BlockedClient client : blocked.all()) {
+      boolean isProxied = proxied.has(client.session());
+      String moved =
+          isProxied
+              ? guard.moved(client.spec(), client.command(), 0)
+              : guard.refusal(client.spec(), client.session(), client.command(), 0);
+      if (moved != null) {
+        blocked.remove(client.session());
+        answerError(client, isProxied ? ProxyCommands.STALE_PROXY + " " + moved : moved);
+      }
+    }
+  }
+
+  private final class BlockedInterruption implements ClientUnblocker {
+    private final BlockedClient client;
+
+    BlockedInterruption(BlockedClient client) {
+      this.client = client;
+    }
+
+    @Override
+    public void timeOut() {
+      blocked.remove(client.session());
+      answerNothing(client);
+    }
+
+    @Override
+    public void fail(String error) {
+      blocked.remove(client.session());
+      answerError(client, error);
+    }
+  }
+}

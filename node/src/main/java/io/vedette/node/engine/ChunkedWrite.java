@@ -1,0 +1,33 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.protocol.resp.ReplyVisitor;
+
+/** Appends one write to the stream that comes in pieces, with long values in it. */
+public final class ChunkedWrite implements ReplyVisitor {
+  private final WriteStream stream;
+  private final int database;
+  private boolean begun;
+
+  public ChunkedWrite(WriteStream stream, int database) {
+    this.stream = stream;
+    this.database = database;
+  }
+
+  @Override
+  public void bytes(byte[] bytes, int offset, int length) {
+    if (!begun) {
+      stream.append(database, bytes, offset, length);
+      begun = true;
+    } else if (stream.isMaster()) {
+      stream.log().appendMore(bytes, offset, length);
+    }
+  }
+
+  @Override
+  public void pages(PagedBytes pages, int from, int length) {
+    if (stream.isMaster()) {
+      stream.log().appendMore(pages);
+    }
+  }
+}

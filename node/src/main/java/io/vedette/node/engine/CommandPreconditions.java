@@ -1,0 +1,218 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.access.DenialLog;
+import io.vedette.protocol.access.Denial;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.login.AccessGuard;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.SubscriberRules;
+import io.vedette.store.command.Transaction;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/**
+ * What must hold before a command is executed or queued, checked in Redis's order: it exists, its
+ * arity fits, DEBUG is allowed, the client has authenticated, a transaction may hold it, the copy
+ * accepts writes, its data may be served, it is loaded.
+ */
+public final class CommandPreconditions {
+  private static final int SHOWN_BYTES = 128;
+  private static final String NOAUTH = "NOAUTH Authentication required.";
+
+  /** What a command that may need memory hears where there is none. */
+  public static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
+
+  private static final String NO_MULTI = "ERR Command not allowed inside a transaction";
+  private static final String LOST_LEAVE =
+      "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
+          + " call. This command is no longer allowed for the following reason: ";
+  private static final String LOADING = "LOADING Redis is loading the dataset in memory";
+
+  /** Whoever watches over a copy shall hear of a disk that fails. */
+  private static final String PING = "ping";
+
+  private static final String PROTECTED =
+      "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you"
+          + " can run it from a local connection, otherwise you need to set this option in the"
+          + " configuration file, and then restart the server.";
+
+  private final Commands commands;
+  private final CopyState copy;
+  private final DebugAccess debugAccess;
+  private final AccessGuard access;
+  private final SlotGuard slots;
+
+  /** Checks commands for one copy. */
+  public CommandPreconditions(
+      Commands commands,
+      CopyState copy,
+      DebugAccess debugAccess,
+      AccessGuard access,
+      SlotGuard slots) {
+    this.commands = commands;
+    this.copy = copy;
+    this.debugAccess = debugAccess;
+    this.access = access;
+    this.slots = slots;
+  }
+
+  /** Whether a command may now add to the replication log. */
+  static boolean mayReplicate(Session session, CommandSpec spec) {
+    Transaction transaction = session.transaction();
+    if (spec == null || transaction == null) {
+      return spec != null && spec.mayReplicate();
+    }
+    return spec.name().equals(Transaction.EXEC) && transaction.mayReplicate();
+  }
+
+  /** The error, code word first, that refuses the command, or null if it may run. */
+  public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    int arguments = batch.argumentCount(command);
+    if (spec == null) {
+      return unknownCommand(batch, command);
+    }
+    if (session.proxy() != null && session.proxy().mustShakeHands(spec)) {
+      return session.proxy().stale();
+    }
+    if (!spec.accepts(arguments)) {
+      return "ERR wrong number of arguments for '" + spec.name() + "' command";
+    }
+    if (arguments > 1 && spec.isContainer()) {
+      return unknownSubcommand(spec, batch, command);
+    }
+    if (commands.handler(spec) == null) {
+      return unknownCommand(batch, command);
+    }
+    if (spec.has(CommandFlag.PROTECTED) && !debugAccess.allows(session)) {
+      return PROTECTED;
+    }
+    if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
+      return NOAUTH;
+    }
+    Transaction transaction = session.transaction();
+    if (transaction != null && spec.has(CommandFlag.NO_MULTI)) {
+      return NO_MULTI;
+    }
+    Denial denial = access.refused(session, spec, batch, command);
+    if (denial != null) {
+      return denial.toClient(session.account().user().name());
+    }
+    if (session.kind() == ClientKind.MASTER) {
+      return null;
+    }
+    // Proxies know whose keys are whose, or else are refused for their old epoch.
+    String moved =
+        slots.isOn() && session.proxy() == null
+            ? slots.refusal(spec, session, batch, command)
+            : null;
+    return moved == null ? refusalByCopy(spec, session, transaction) : moved;
+  }
+
+  /** The error for a queued command that its user may not run any more; null if it may. */
+  String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    Denial denial = access.denial(session, spec, batch, command);
+    if (denial == null) {
+      return null;
+    }
+    access.keep(session, denial, DenialLog.Context.MULTI);
+    return LOST_LEAVE + lost(denial);
+  }
+
+  private static String lost(Denial denial) {
+    return switch (denial.reason()) {
+      case COMMAND -> "no permission to execute the command or subcommand";
+      case KEY -> "no permission to touch the specified keys";
+      case CHANNEL -> "no permission to access one of the channels used as arguments";
+    };
+  }
+
+  private String refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
+    // EXEC does what was queued.
+    Transaction executed =
+        transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
+    if (copy.lacksMemory() && needsMemory(spec, transaction, executed)) {
+      return OOM;
+    }
+    // A proxy sends on what was refused as a whole: a script must not begin and find out then.
+    boolean scriptMayWrite =
+        session.proxy() != null
+            && (executed != null ? executed.runsScript() : spec.runsScript())
+            && !spec.has(CommandFlag.READONLY);
+    boolean writes = spec.isWrite() || scriptMayWrite || executed != null && executed.writes();
+    String diskRefusal = copy.diskRefusal();
+    if (diskRefusal != null && (writes || spec.name().equals(PING))) {
+      return diskRefusal;
+    }
+    if (writes) {
+      String refusal = copy.writeRefusal(session);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (spec.has(CommandFlag.PUBLISHES) || executed != null && executed.publishes()) {
+      String refusal = copy.publishRefusal();
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (session.kind() == ClientKind.PUBSUB) {
+      String refusal = SubscriberRules.refusal(spec, session);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (!spec.has(CommandFlag.STALE) || executed != null && !executed.allHave(CommandFlag.STALE)) {
+      String refusal = copy.readRefusal(session);
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (!copy.isLoading()) {
+      return null;
+    }
+    boolean allowed =
+        spec.has(CommandFlag.LOADING)
+            && (executed == null || executed.allHave(CommandFlag.LOADING));
+    return allowed ? null : LOADING;
+  }
+
+  /** What is queued takes memory whatever it does. */
+  private static boolean needsMemory(
+      CommandSpec spec, Transaction transaction, Transaction executed) {
+    return spec.has(CommandFlag.DENYOOM)
+        || executed != null && executed.anyHas(CommandFlag.DENYOOM)
+        || transaction != null && !TransactionCommands.runsAtOnce(spec);
+  }
+
+  private static String unknownSubcommand(CommandSpec container, CommandBatch batch, int command) {
+    return String.format(
+        Locale.ROOT,
+        "ERR unknown subcommand '%s'. Try %s HELP.",
+        shown(batch, command, 1),
+        container.name().toUpperCase(Locale.ROOT));
+  }
+
+  private static String unknownCommand(CommandBatch batch, int command) {
+    StringBuilder text = new StringBuilder("ERR unknown command '");
+    text.append(shown(batch, command, 0)).append("', with args beginning with: ");
+    int shownBytes = 0;
+    for (int i = 1; i < batch.argumentCount(command) && shownBytes < SHOWN_BYTES; i++) {
+      int from = batch.offset(command, i);
+      int length = Math.min(batch.length(command, i), SHOWN_BYTES - shownBytes);
+      String argument = new String(batch.bytes(), from, length, StandardCharsets.UTF_8);
+      text.append('\'').append(argument).append("' ");
+      shownBytes += length + 3;
+    }
+    return text.toString();
+  }
+
+  private static String shown(CommandBatch batch, int command, int argument) {
+    int length = Math.min(batch.length(command, argument), SHOWN_BYTES);
+    return new String(
+        batch.bytes(), batch.offset(command, argument), length, StandardCharsets.UTF_8);
+  }
+}

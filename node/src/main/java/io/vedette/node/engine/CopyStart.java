@@ -1,8 +1,0 @@
-package io.vedette.node.engine;
-
-/** Has a copy load what its files hold, and then serve. */
-@FunctionalInterface
-public interface CopyStart {
-  /** Called once, when all subsystems are connected. */
-  void begin();
-}

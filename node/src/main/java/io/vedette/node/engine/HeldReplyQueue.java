@@ -1,0 +1,156 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.store.command.OrderedSocket;
+import io.vedette.store.command.Session;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Replies that wait for the same policy, in the order of the writes; for {@link ConfirmPolicy#NO},
+ * only for this copy's disk. As long as what is held for their clients, see {@link
+ * OrderedSocket#MAX_HELD_BYTES}.
+ */
+final class HeldReplyQueue {
+  /** The offset of what is not in the log yet, though the command runs that will write it. */
+  static final long OPEN = Long.MAX_VALUE;
+
+  /** One reply, or what a client is told without having asked. */
+  static final class Held {
+    final ClientInputQueue client;
+    final OrderedSocket.Part reply;
+    final boolean untilDurable;
+    final boolean isPush;
+    private long sinceMs;
+    private long offset;
+
+    Held(ClientInputQueue client, OrderedSocket.Part reply, long offset, boolean untilDurable, long sinceMs) {
+      this.client = client;
+      this.reply = reply;
+      this.offset = offset;
+      this.untilDurable = untilDurable;
+      this.sinceMs = sinceMs;
+      this.isPush = offset == OPEN;
+    }
+  }
+
+  final ConfirmPolicy policy;
+  private final ArrayDeque<Held> waiting = new ArrayDeque<>(0);
+  private long confirmedOffset;
+
+  /** Up to where somebody waits for a confirmation. */
+  private long wantedOffset = Durability.NOTHING;
+
+  /** Entries whose offset is {@link #OPEN}; they are the last ones. */
+  private int open;
+
+  HeldReplyQueue(ConfirmPolicy policy) {
+    this.policy = policy;
+    this.confirmedOffset = policy == ConfirmPolicy.NO ? Long.MAX_VALUE : Durability.NOTHING;
+  }
+
+  void confirmed(long offset) {
+    confirmedOffset = offset;
+  }
+
+  boolean isConfirmed(long offset) {
+    return offset <= confirmedOffset;
+  }
+
+  /** Whether somebody waits for a confirmation. */
+  boolean isAwaited() {
+    return wantedOffset > confirmedOffset;
+  }
+
+  void add(Held held) {
+    waiting.add(held);
+    if (held.offset == OPEN) {
+      open++;
+    } else {
+      wantedOffset = Math.max(wantedOffset, held.offset);
+    }
+  }
+
+  /** What has run so far is in the log; answers whether somebody waited for that. */
+  boolean settle(long writtenOffset) {
+    if (open == 0) {
+      return false;
+    }
+    Iterator<Held> latest = waiting.descendingIterator();
+    while (open > 0) {
+      Held held = latest.next();
+      if (held.offset == OPEN) {
+        held.offset = writtenOffset;
+        open--;
+      }
+    }
+    wantedOffset = Math.max(wantedOffset, writtenOffset);
+    return true;
+  }
+
+  /** Whether the first may leave. */
+  boolean hasSafe(long durableOffset) {
+    Held next = waiting.peek();
+    return next != null
+        && (!next.untilDurable || next.offset <= durableOffset)
+        && isConfirmed(next.offset);
+  }
+
+  /** Whether the first has waited since then, or for longer. */
+  boolean hasWaitedSince(long ms) {
+    Held next = waiting.peek();
+    return next != null && next.sinceMs <= ms;
+  }
+
+  Held poll() {
+    Held first = waiting.poll();
+    if (first.offset == OPEN) {
+      open--;
+    }
+    return first;
+  }
+
+  /** Takes all out. */
+  List<Held> takeAll() {
+    List<Held> all = List.copyOf(waiting);
+    waiting.clear();
+    open = 0;
+    wantedOffset = Durability.NOTHING;
+    return all;
+  }
+
+  /** Takes those out that wait for this copy's disk. */
+  List<Held> takeUndurable() {
+    List<Held> taken = waiting.stream().filter(held -> held.untilDurable).toList();
+    waiting.removeIf(held -> held.untilDurable);
+    return taken;
+  }
+
+  /** Has the replies to some clients wait here no more, but there, for as long as any new one. */
+  void move(HeldReplyQueue to, Predicate<Session> whose, long nowMs) {
+    List<Held> moved = waiting.stream().filter(held -> whose.test(held.client.session())).toList();
+    waiting.removeIf(held -> whose.test(held.client.session()));
+    for (Held held : moved.reversed()) {
+      held.sinceMs = nowMs;
+      if (held.offset != OPEN) {
+        to.waiting.addFirst(held);
+        to.wantedOffset = Math.max(to.wantedOffset, held.offset);
+      }
+    }
+    for (Held held : moved) {
+      if (held.offset == OPEN) {
+        open--;
+        to.add(held);
+      }
+    }
+    if (waiting.isEmpty()) {
+      wantedOffset = Durability.NOTHING;
+    }
+  }
+
+  int size() {
+    return waiting.size();
+  }
+}

@@ -1,0 +1,43 @@
+package io.vedette.node.engine;
+
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.KeyValue;
+import io.vedette.store.type.Types;
+import io.vedette.store.type.dump.DumpCommands;
+import java.nio.charset.StandardCharsets;
+
+/** Says in the stream what a key holds, whatever it held before. */
+public final class KeyRestoreEffect {
+  private static final byte[] RESTORE = ascii("RESTORE");
+  private static final byte[] REPLACE = ascii("REPLACE");
+  private static final byte[] ABSTTL = ascii("ABSTTL");
+
+  private KeyRestoreEffect() {}
+
+  private static byte[] ascii(String word) {
+    return word.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Appends a key with its value and its expiry. */
+  public static void append(WriteStream stream, int database, byte[] key, Object entry) {
+    // 0 stands for no expiry.
+    long untilMs = Math.max(0, Entry.expiresAtMs(entry));
+    stream.appendCommand(database, words(key, untilMs, DumpCommands.payload(entry, Types::value)));
+  }
+
+  /** Returns what a key holds. */
+  public static KeyValue read(Keyspace keyspace, DatabaseKey key) {
+    byte[] name = key.bytes();
+    Object entry = keyspace.database(key.database()).peek(name, 0, name.length);
+    return entry == null
+        ? KeyValue.absent(key)
+        : new KeyValue(
+            key, Math.max(0, Entry.expiresAtMs(entry)), DumpCommands.payload(entry, Types::value));
+  }
+
+  private static byte[][] words(byte[] key, long untilMs, byte[] payload) {
+    return new byte[][] {RESTORE, key, ascii(Long.toString(untilMs)), payload, REPLACE, ABSTTL};
+  }
+}

@@ -1,0 +1,113 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.KeySpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RequestParser;
+import io.vedette.protocol.resp.RespLimits;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.keyspace.Keyspace;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Makes the stream plain to another shard's master that copies some slots from here. Behind a write
+ * that needs keys of other slots as well it says what the keys in these slots hold then. Replicas
+ * execute that, too, and have the same data as before.
+ */
+final class MigrationEffects {
+  private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+
+  private final Keyspace keyspace;
+  private final Commands commands;
+  private final WriteStream stream;
+
+  /** Null while no slots leave. */
+  private SlotStreamFilter slots;
+
+  MigrationEffects(Keyspace keyspace, Commands commands, WriteStream stream) {
+    this.keyspace = keyspace;
+    this.commands = commands;
+    this.stream = stream;
+  }
+
+  /** Says which slots are copied from here; empty: none are. */
+  void are(SlotSet leaving) {
+    slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
+  }
+
+  /** Whether somebody reads the stream who needs explanations. */
+  boolean areRead() {
+    return slots != null && stream.isMaster();
+  }
+
+  /** Explains what a command has written to the stream: its own words, or these effects. */
+  void explain(Execution x, ReplyBuffer effects) {
+    if (effects == null) {
+      explain(x.session().db(), x.batch(), x.commandIndex(), x.spec());
+    } else if (x.spec().keysIn(x.batch(), x.commandIndex(), 0).length > 1
+        && !effects.hasLongParts()) {
+      CommandBatch written = parse(effects);
+      for (int i = 0; i < written.size(); i++) {
+        explain(x.session().db(), written, i, commands.resolve(written, i));
+      }
+    }
+  }
+
+  private static CommandBatch parse(ReplyBuffer effects) {
+    CommandBatch batch = new CommandBatch();
+    batch.append(effects.bytes(), 0, effects.size());
+    try {
+      new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    } catch (ProtocolException e) {
+      throw new IllegalStateException("cannot parse the replicated effects as commands", e);
+    }
+    return batch;
+  }
+
+  /** Explains one command of the stream. */
+  void explain(int database, CommandBatch batch, int command, CommandSpec spec) {
+    if (!spec.isWrite() || slots.share(batch, command, spec) != SlotStreamFilter.Share.MIXED) {
+      return;
+    }
+    for (KeySpec keys : spec.keySpecs()) {
+      if (!keys.flags().contains("RO")) {
+        for (int key : keys.place().in(batch, command, 0)) {
+          if (slots.has(batch, command, key)) {
+            tell(database(database, batch, command, spec), batch, command, key);
+          }
+        }
+      }
+    }
+  }
+
+  /** COPY may write to another database than the one that is selected. */
+  private static int database(int selected, CommandBatch batch, int command, CommandSpec spec) {
+    int database = selected;
+    if (spec.name().equals("copy")) {
+      for (int i = 3; i + 1 < batch.argumentCount(command); i++) {
+        if (new String(batch.copy(command, i, 3), StandardCharsets.US_ASCII)
+            .equalsIgnoreCase("DB")) {
+          i++;
+          int offset = batch.offset(command, i);
+          database = (int) Decimal.parse(batch.bytes(), offset, batch.length(command, i));
+        }
+      }
+    }
+    return database;
+  }
+
+  private void tell(int database, CommandBatch batch, int command, int argument) {
+    byte[] key = batch.copy(command, argument, Integer.MAX_VALUE);
+    Object entry = keyspace.database(database).peek(key, 0, key.length);
+    if (entry == null) {
+      stream.appendCommand(database, DEL, key);
+      return;
+    }
+    KeyRestoreEffect.append(stream, database, key, entry);
+  }
+}

@@ -1,0 +1,28 @@
+package io.vedette.node.engine;
+
+import io.vedette.store.command.ClientSocket;
+
+/** The socket of a session that has no connection, such as that of a script. It discards output. */
+public enum NullSocket implements ClientSocket {
+  INSTANCE;
+
+  @Override
+  public void send(byte[] bytes, int offset, int length) {
+    // The caller reads the replies from their buffer.
+  }
+
+  @Override
+  public boolean isWritable() {
+    return true;
+  }
+
+  @Override
+  public void close() {
+    // There is no connection.
+  }
+
+  @Override
+  public void abort() {
+    // There is no connection.
+  }
+}

@@ -1,0 +1,44 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandSpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A command that changes data ended in its midst, by a fault of the program or for want of memory.
+ * Neither the replicas nor the files know what it did by then: the copy must not go on.
+ */
+public final class PartialWriteError extends Error {
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final PartialWriteError WITHOUT_MEMORY = new PartialWriteError("a command", null);
+
+  private PartialWriteError(String command, Throwable cause) {
+    super(command + " may have been only partially executed", cause);
+  }
+
+  /** The error to throw; a ready-made one if there is no memory even for that. */
+  public static PartialWriteError of(String command, Throwable cause) {
+    try {
+      return new PartialWriteError(command, cause);
+    } catch (OutOfMemoryError e) {
+      return WITHOUT_MEMORY;
+    }
+  }
+
+  /**
+   * What to answer a client whose command failed without an answer of its own.
+   *
+   * @throws PartialWriteError if it may have changed data
+   */
+  static String answerTo(CommandSpec spec, Throwable failure) {
+    if (spec.isWrite()) {
+      throw of(spec.name(), failure);
+    }
+    if (failure instanceof OutOfMemoryError) {
+      return "OOM not enough memory to execute '" + spec.name() + "'";
+    }
+    LOG.error("{} failed", spec.name(), failure);
+    return "ERR '" + spec.name() + "' failed with an internal error; check the server log";
+  }
+}

@@ -1,0 +1,66 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
+
+/**
+ * Which commands must wait until the copy goes on: while it saves in the foreground, hands over, or
+ * a script of another client is paused, during a CLIENT PAUSE, and while their keys are locked.
+ */
+record PostponePolicy(
+    CopyState copy,
+    ClientPause pause,
+    ScriptScheduler turn,
+    CommandPreconditions gate,
+    TransactionHooks.Admission locks) {
+
+  boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
+    if (turn.isPaused()) {
+      return turn.holds(spec);
+    }
+    if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
+      return true;
+    }
+    boolean holdsWrites = copy.holdsWrites() || copy.awaitsSuccessor() && session.proxy() == null;
+    return isHeld(session, spec, copy.holdsCommands(), holdsWrites)
+            && !isForTheMaster(session, spec)
+        // Who is refused in any case need not wait for the end of a pause to hear of it.
+        || isHeld(session, spec, pause.holdsAll(), pause.holdsWrites())
+            && (pause.holdsAll() || !onlyReads(session, spec, batch, command))
+            && gate.refusal(spec, session, batch, command) == null;
+  }
+
+  /** Whether a command that may write calls scripts only which say that they do not. */
+  private boolean onlyReads(Session session, CommandSpec spec, CommandBatch batch, int command) {
+    Transaction executed = session.transaction();
+    if (executed == null || !spec.name().equals(Transaction.EXEC)) {
+      return turn.onlyReads(spec, batch, command);
+    }
+    CommandBatch queued = executed.commands();
+    for (int i = 0; i < queued.size(); i++) {
+      if (executed.spec(i).mayReplicate() && !turn.onlyReads(executed.spec(i), queued, i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * What a replica refuses it refuses at once: a proxy then asks the new master, also where the old
+   * one is about to end.
+   */
+  private boolean isForTheMaster(Session session, CommandSpec spec) {
+    return copy.isReplica()
+        && CommandPreconditions.mayReplicate(session, spec)
+        && copy.writeRefusal(session) != null;
+  }
+
+  /** A replica still says how far it is, or it would be given up. */
+  private static boolean isHeld(Session session, CommandSpec spec, boolean all, boolean writes) {
+    return all && session.kind() != ClientKind.REPLICA
+        || (all || writes) && CommandPreconditions.mayReplicate(session, spec);
+  }
+}

@@ -1,0 +1,162 @@
+package io.vedette.node.engine;
+
+import io.vedette.node.engine.blocking.BlockedClients;
+import io.vedette.node.engine.blocking.ElementOffers;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientSocket;
+import io.vedette.store.command.ClientUnblocker;
+import io.vedette.store.command.Session;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/**
+ * Clients of proxies that wait for keys: each a session of its own beside the connection that the
+ * proxy shares among them. Their replies are push frames, see {@link ProxyCommands}. No limit but
+ * that of the clients of the proxies. Confined to the shard's thread.
+ */
+public final class ProxiedBlockedClients {
+  private final BlockedClients blocked;
+  private final PushMessages pushes;
+  private final Clients clients;
+  private final HeldReplies held;
+  private final Map<Session, Map<Long, Session>> byConnection = new IdentityHashMap<>();
+  private final Map<Session, PushSocket> sockets = new IdentityHashMap<>();
+  private final ReplyBuffer frame = new ReplyBuffer();
+
+  ProxiedBlockedClients(BlockedClients blocked, PushMessages pushes, Clients clients, HeldReplies held) {
+    this.blocked = blocked;
+    this.pushes = pushes;
+    this.clients = clients;
+    this.held = held;
+    clients.onLeave(this::left);
+  }
+
+  /** A session for a command of a proxy's connection that waits under this id. */
+  Session begin(Session connection, long id) {
+    PushSocket socket = new PushSocket(connection, id);
+    Session session =
+        new Session(
+            connection.id(),
+            connection.remoteAddress(),
+            connection.localAddress(),
+            connection.connectedAtMs(),
+            socket);
+    session.select(connection.db());
+    session.protocol(connection.protocol());
+    session.authenticated(true);
+    session.confirmedBy(connection.confirmedBy());
+    sockets.put(session, socket);
+    byConnection.computeIfAbsent(connection, c -> new HashMap<>()).put(id, session);
+    return session;
+  }
+
+  /** Whether a session is one of those begun here. */
+  boolean has(Session session) {
+    return sockets.containsKey(session);
+  }
+
+  /** The proxy's connection over which a session's command came; itself if not begun here. */
+  public Session connectionOf(Session session) {
+    PushSocket socket = sockets.get(session);
+    return socket == null ? session : socket.connection;
+  }
+
+  /** What clients who wait at several shards are told of. */
+  public ElementOffers offers() {
+    return blocked.offers();
+  }
+
+  int size() {
+    return sockets.size();
+  }
+
+  /**
+   * Sends what a session's command replied.
+   *
+   * @param offset up to which all must be safe first, if anything must
+   */
+  void answer(
+      Session session, ReplyBuffer reply, long offset, boolean undurable, ConfirmPolicy awaited) {
+    PushSocket socket = sockets.get(session);
+    frame.clear();
+    frame.pushFrame(3);
+    frame.bulk(ProxyCommands.WAIT_PUSH);
+    frame.integer(socket.id);
+    frame.raw(reply.bytes(), 0, reply.size());
+    forget(socket.connection, socket.id);
+    ClientInputQueue waiting =
+        (undurable || awaited != ConfirmPolicy.NO) && !pushes.isRunning(socket.connection)
+            ? clients.of(socket.connection)
+            : null;
+    if (waiting != null) {
+      held.hold(waiting, frame.bytes(), frame.size(), offset, undurable, awaited);
+    } else {
+      // Behind the replies of its own batch, which are held if need be.
+      pushes.push(socket.connection, frame.bytes(), 0, frame.size());
+    }
+  }
+
+  /** The client is gone: its command waits no more, if it still did. */
+  public void end(Session connection, long id) {
+    Map<Long, Session> ids = byConnection.get(connection);
+    Session session = ids == null ? null : ids.get(id);
+    if (session != null) {
+      blocked.remove(session);
+      forget(connection, id);
+    }
+  }
+
+  /** What ends the waiting of a client before its time; null if it does not wait any more. */
+  public ClientUnblocker interruption(Session connection, long id) {
+    Map<Long, Session> ids = byConnection.get(connection);
+    Session session = ids == null ? null : ids.get(id);
+    return session == null ? null : session.interruption();
+  }
+
+  private void forget(Session connection, long id) {
+    Map<Long, Session> ids = byConnection.get(connection);
+    if (ids != null) {
+      sockets.remove(ids.remove(id));
+      if (ids.isEmpty()) {
+        byConnection.remove(connection);
+      }
+    }
+  }
+
+  private void left(Session connection) {
+    blocked.offers().left(connection);
+    Map<Long, Session> ids = byConnection.remove(connection);
+    if (ids != null) {
+      for (Session session : ids.values()) {
+        blocked.remove(session);
+        sockets.remove(session);
+      }
+    }
+  }
+
+  /** Where the session ends: at the proxy's connection. */
+  private record PushSocket(Session connection, long id) implements ClientSocket {
+    @Override
+    public void send(byte[] bytes, int offset, int length) {
+      throw new IllegalStateException("replies to a proxied client must be sent in a frame");
+    }
+
+    @Override
+    public boolean isWritable() {
+      return connection.socket().isWritable();
+    }
+
+    @Override
+    public void close() {
+      connection.socket().close();
+    }
+
+    @Override
+    public void abort() {
+      connection.socket().abort();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.access.Account;
+import io.vedette.protocol.access.Users;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The users for whom proxies have commands executed, see {@link
+ * io.vedette.protocol.resp.ProxyCommands}. The proxy tells their rights with each command, so that
+ * a change holds here as soon as there. Shard's thread only.
+ */
+public final class ProxiedUsers {
+  /** Users whose rights need not be read again; the one unused for longest is forgotten. */
+  private static final int REMEMBERED = 256;
+
+  private static final String FOR =
+      (ProxyCommands.VEDETTE + "|" + ProxyCommands.FOR).toLowerCase(Locale.ROOT);
+
+  private static final int NAME = 2;
+  private static final int RIGHTS = 3;
+  private static final int COMMAND = 4;
+
+  private final Commands commands;
+  private final Map<String, Account> known =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Account> eldest) {
+          return size() > REMEMBERED;
+        }
+      };
+
+  ProxiedUsers(Commands commands) {
+    this.commands = commands;
+  }
+
+  /**
+   * What is to be executed: the command itself, or the one that it carries, which then stands in
+   * its place and is its user's.
+   */
+  CommandSpec meant(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    if (!areNamedBy(spec) || session.proxy() == null) {
+      return spec;
+    }
+    if (!spec.accepts(batch.argumentCount(command))) {
+      return spec;
+    }
+    String name = text(batch, command, NAME);
+    String rights = text(batch, command, RIGHTS);
+    session.actFor(known.computeIfAbsent(name + ' ' + rights, _ -> Users.with(name, rights)));
+    batch.dropFirst(command, COMMAND);
+    return commands.resolveNamed(batch, command);
+  }
+
+  /** Whether a command names a user and carries his command. */
+  public static boolean areNamedBy(CommandSpec spec) {
+    return spec != null && spec.name().equals(FOR);
+  }
+
+  /** Leaves of such a command what it carries; answers its user. */
+  public static Account takeFrom(CommandBatch batch, int command) {
+    Account account = Users.with(text(batch, command, NAME), text(batch, command, RIGHTS));
+    batch.dropFirst(command, COMMAND);
+    return account;
+  }
+
+  private static String text(CommandBatch batch, int command, int argument) {
+    int from = batch.offset(command, argument);
+    int length = batch.length(command, argument);
+    return new String(batch.bytes(), from, length, StandardCharsets.ISO_8859_1);
+  }
+}

@@ -1,0 +1,96 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/**
+ * What clients are sent without having asked at that moment: messages and events. They are written
+ * at once, but leave together, behind whatever else the shard's thread has to do first: one flush
+ * for a client however many messages there are. Confined to the shard's thread.
+ */
+public final class PushMessages {
+  /** Bytes that a client has not taken from which on each further push looks at its limit. */
+  private static final long WATCHED_BYTES = 64 * 1024;
+
+  private final Clients clients;
+  private final HeldReplies held;
+  private final Executor later;
+  private final ShardClock clock;
+  private final ReplyBuffer own = new ReplyBuffer();
+  private List<Session> unflushed = new ArrayList<>();
+  private Session running;
+
+  /**
+   * @param later runs a task on the shard's thread, after what waits there already
+   */
+  public PushMessages(Clients clients, HeldReplies held, Executor later, ShardClock clock) {
+    this.clients = clients;
+    this.held = held;
+    this.later = later;
+    this.clock = clock;
+  }
+
+  /** Says whose commands are being executed; null: nobody's. */
+  void running(Session session) {
+    running = session;
+  }
+
+  /** Whose commands are being executed, or null. */
+  Session running() {
+    return running;
+  }
+
+  boolean isRunning(Session session) {
+    return session == running;
+  }
+
+  /** Sends bytes to a client; to the one whose command is executed, after the reply. */
+  public void push(Session session, byte[] bytes, int offset, int length) {
+    if (session == running) {
+      own.raw(bytes, offset, length);
+      return;
+    }
+    ClientInputQueue waiting = held.holdsPushes() ? clients.of(session) : null;
+    if (waiting != null) {
+      held.holdPush(waiting, bytes, offset, length);
+    } else {
+      session.socket().sendLater(bytes, offset, length);
+    }
+    if (session.socket().outputBytes() > WATCHED_BYTES) {
+      session.socket().flush();
+      clients.closeIfTooSlow(session, clock.wallMs());
+    }
+    if (!session.hasUnflushedPushes()) {
+      session.unflushedPushes(true);
+      unflushed.add(session);
+      if (unflushed.size() == 1) {
+        later.execute(this::flush);
+      }
+    }
+  }
+
+  /** Appends what the client whose command was executed is to get behind its reply. */
+  void appendOwn(ReplyBuffer reply) {
+    if (!own.isEmpty()) {
+      reply.raw(own.bytes(), 0, own.size());
+      own.clear();
+    }
+  }
+
+  /** Whether replies in one piece are over the client's hard limit. */
+  boolean isTooMuch(Session session, long bytes) {
+    return bytes > WATCHED_BYTES && clients.isOverHardLimit(session, bytes);
+  }
+
+  private void flush() {
+    List<Session> sessions = unflushed;
+    unflushed = new ArrayList<>();
+    for (Session session : sessions) {
+      session.unflushedPushes(false);
+      session.socket().flush();
+    }
+  }
+}

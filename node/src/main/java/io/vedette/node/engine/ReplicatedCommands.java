@@ -1,0 +1,22 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.Session;
+
+/** Executes what a master's stream says. */
+public interface ReplicatedCommands {
+  /** Whether the command is known here. */
+  boolean supports(CommandBatch batch, int command);
+
+  /** Executes a command of the master in a database; nobody is answered. */
+  void execute(CommandBatch batch, int command, int database);
+
+  /** The commands that follow come from this master; null: the link to it has ended. */
+  default void from(Session master) {}
+
+  /** All commands that came together are executed. */
+  default void pause() {}
+
+  /** Takes in what the master tells beside data, by a REPLCONF of three words. */
+  default void replconf(CommandBatch batch, int command) {}
+}

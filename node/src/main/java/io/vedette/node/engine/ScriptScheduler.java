@@ -1,0 +1,144 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
+
+/**
+ * Lets the shard go on while a client's script takes long: the client's commands pause in their
+ * midst now and then, and others are served meanwhile, as far as they need no data. Before {@code
+ * busy-reply-threshold} the others wait, after it they are refused. Shard's thread only.
+ *
+ * <p>While a script is paused the data stand half way through a transaction. So time stands still
+ * for keys, and nothing may be executed, expired, replicated or saved.
+ */
+public final class ScriptScheduler {
+  /** How long a script runs before others are looked after. */
+  private static final long SLICE_NS = 10_000_000;
+
+  private final RunningScripts scripts;
+  private final CommandInvoker calls;
+  private final ShardClock clock;
+  private final BlockedClientHandler.Timer timer;
+  private final Runnable resumeAll;
+  private ShardCore core;
+  private ExecutionContext spare;
+
+  /** Null unless a client's commands are paused. */
+  private PausableTask paused;
+
+  private ClientInputQueue client;
+  private boolean wrote;
+  private long shown;
+  private boolean busy;
+  private long restAtNs;
+
+  /** Whether commands run that can pause. */
+  private boolean running;
+
+  public ScriptScheduler(
+      RunningScripts scripts, CommandInvoker calls, ShardClock clock, ShardPorts ports) {
+    this.scripts = scripts;
+    this.calls = calls;
+    this.clock = clock;
+    this.timer = ports.timer();
+    this.resumeAll = ports.resumeAll();
+    scripts.onInterval(this::restIfDue);
+  }
+
+  void own(ShardCore owner, ExecutionContext other) {
+    core = owner;
+    spare = other;
+  }
+
+  /** Whether a command calls a script or function that says that it writes nothing. */
+  boolean onlyReads(CommandSpec spec, CommandBatch batch, int command) {
+    return spec.runsScript() && scripts.onlyReads(spec, batch, command);
+  }
+
+  /**
+   * Whether the data stand half way through a script. While its client's commands go on they do
+   * not: what that client sent behind the script meets what the script left.
+   */
+  public boolean isPaused() {
+    return paused != null && !running;
+  }
+
+  /** Whether it is this client's script. */
+  public boolean isOf(ClientInputQueue asked) {
+    return paused != null && asked == client;
+  }
+
+  /** Whether a command that may call a script does so, and is not only queued. */
+  boolean isNeeded(Session session, CommandSpec spec) {
+    Transaction transaction = session.transaction();
+    return spec.name().equals(Transaction.EXEC)
+        ? transaction != null && transaction.runsScript()
+        : transaction == null;
+  }
+
+  /** Runs a client's commands, which may pause. */
+  void begin(ClientInputQueue of, Runnable commands) {
+    restAtNs = clock.monotonicNs() + SLICE_NS;
+    running = true;
+    PausableTask rest = PausableTask.run(commands);
+    running = false;
+    if (rest != null) {
+      paused = rest;
+      client = of;
+      stepAside();
+    }
+  }
+
+  private void restIfDue() {
+    if (running && clock.monotonicNs() >= restAtNs) {
+      PausableTask.pause();
+    }
+  }
+
+  private void stepAside() {
+    wrote = calls.takeWrote();
+    shown = calls.takeShown();
+    core.leave();
+    spare = core.exchange(spare);
+    boolean before = busy;
+    // The client may be at another script by now, for whose sake nobody was refused yet.
+    busy = scripts.isBusy();
+    if (busy && !before) {
+      resumeAll.run();
+    }
+    timer.after(0, this::resume);
+  }
+
+  private void resume() {
+    spare = core.exchange(spare);
+    core.enter(client.session());
+    client.session().active(clock.wallMs());
+    calls.wrote(wrote);
+    calls.shown(shown);
+    restAtNs = clock.monotonicNs() + SLICE_NS;
+    running = true;
+    boolean ended = paused.resume();
+    running = false;
+    if (!ended) {
+      stepAside();
+      return;
+    }
+    paused = null;
+    client = null;
+    busy = false;
+    resumeAll.run();
+  }
+
+  /** Whether a command waits while the script is paused. */
+  boolean holds(CommandSpec spec) {
+    return !busy && spec != null && !spec.has(CommandFlag.ALLOW_BUSY);
+  }
+
+  /** Why a command may not run while the script is paused; null if it may. */
+  String refusal(CommandSpec spec, CommandBatch batch, int command) {
+    return scripts.busyRefusal(spec, batch, command);
+  }
+}

@@ -1,0 +1,131 @@
+package io.vedette.node.engine;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What a shard copy does about each message. Routing only: decisions are the core's and the parts'.
+ * Confined to the shard's thread.
+ */
+public final class ShardMessageHandler {
+  private static final int TICKS_A_SECOND = 10;
+
+  private final ShardCopyContext copy;
+  private final CopyHost host;
+  private final ShardCore core;
+  private final ScriptScheduler turn;
+  private final DeferredDuringScript afterScript = new DeferredDuringScript();
+  private final Clients clients;
+  private final WriteStream stream;
+  private final List<Subsystem> parts;
+  private final Map<Class<?>, Subsystem> recipients = new HashMap<>();
+  private final Runnable[] behindEach;
+  private int ticksToCheck = TICKS_A_SECOND;
+
+  /** Starts a copy whose subsystems are installed and connected. */
+  public ShardMessageHandler(
+      ShardCopyContext copy,
+      ShardCore core,
+      ScriptScheduler turn,
+      WriteStream stream,
+      CopyHost host,
+      CopyStartup start) {
+    this.copy = copy;
+    this.host = host;
+    this.core = core;
+    this.turn = turn;
+    this.clients = copy.clients();
+    this.stream = stream;
+    this.parts = copy.parts();
+    parts.forEach(part -> recipients.put(part.getClass(), part));
+    this.behindEach =
+        parts.stream().map(Subsystem::behindEach).filter(Objects::nonNull).toArray(Runnable[]::new);
+    start.begin();
+    endTurn();
+  }
+
+  /** Handles a message. */
+  void on(ShardMessage message) {
+    try {
+      if (waitsForScript(message)) {
+        afterScript.add(message);
+        stream.holdStream(afterScript.isFull());
+      } else {
+        handle(message);
+      }
+      while (!afterScript.isEmpty() && !turn.isPaused()) {
+        ShardMessage next = afterScript.remove();
+        stream.holdStream(afterScript.isFull());
+        handle(next);
+      }
+    } catch (RuntimeException | Error e) {
+      // A copy that stops leaves its port open, and clients that wait for ever.
+      host.fail(e);
+    }
+  }
+
+  private boolean waitsForScript(ShardMessage message) {
+    return turn.isPaused()
+        && switch (message) {
+          case ShardMessage.DataTask _ -> true;
+          case ShardMessage.Ended ended -> turn.isOf(ended.client());
+          case ShardMessage.Disconnected gone -> turn.isOf(gone.client());
+          default -> false;
+        };
+  }
+
+  private void handle(ShardMessage message) {
+    switch (message) {
+      case ShardMessage.Input input -> run(input.client());
+      case ShardMessage.Writable writable -> {
+        run(writable.client());
+        clients.writable(writable.client());
+      }
+      case ShardMessage.Task task -> task.task().run();
+      case ShardMessage.DataTask task -> task.task().run();
+      case ShardMessage.ToPart<?> told -> tell(told);
+      case ShardMessage.Connected connected -> clients.connected(connected.client());
+      case ShardMessage.Ended ended -> run(ended.client().ended());
+      case ShardMessage.Disconnected gone -> run(clients.disconnected(gone.client()));
+      case ShardMessage.Retire retire -> {
+        parts.forEach(Subsystem::retire);
+        retire.then().run();
+      }
+      case ShardMessage.Tick _ -> {
+        core.tick();
+        if (--ticksToCheck <= 0) {
+          ticksToCheck = TICKS_A_SECOND;
+          clients.closeIdleAndSlow(copy.clock().wallMs());
+        }
+        parts.forEach(Subsystem::tick);
+      }
+    }
+    core.serveWoken();
+    endTurn();
+  }
+
+  private void endTurn() {
+    for (Runnable each : behindEach) {
+      each.run();
+    }
+  }
+
+  private <P extends Subsystem> void tell(ShardMessage.ToPart<P> told) {
+    told.what().accept(told.part().cast(recipients.get(told.part())));
+  }
+
+  private void run(ClientInputQueue client) {
+    core.run(client);
+    clients.closeIfTooSlow(client, copy.clock().wallMs());
+    clients.leaveIfDone(client);
+  }
+
+  /** Goes on with the commands of all clients that had to wait. */
+  void resumeStalled() {
+    for (ClientInputQueue client : clients.stalled()) {
+      copy.ports().inbox().tell(new ShardMessage.Input(client));
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.KeyPosition;
+import io.vedette.protocol.command.KeySpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotSet;
+
+/**
+ * A master's stream of writes as somebody reads it who has only some of its slots. Both sides ask
+ * this class: who reads skips what is {@link Share#MIXED}, and the master says behind such a
+ * command what became of the keys. Pure.
+ *
+ * <p>SELECT, MULTI, EXEC, PING and REPLCONF are words of the stream itself, to be understood before
+ * this is asked.
+ */
+public final class SlotStreamFilter {
+  /** How much of a command concerns the slots. */
+  public enum Share {
+    /** Nothing. */
+    NONE,
+    /** All its keys are in these slots: it has the same effect where there are no others. */
+    ALL,
+    /** It does the same to each key, so that it can be executed with some of them. */
+    SOME,
+    /** It needs keys of other slots as well; behind it, the stream says what became of these. */
+    MIXED,
+    /** It has no keys, and concerns whole databases or functions: FLUSHALL, SWAPDB ... */
+    WHOLE
+  }
+
+  private static final int KEEP_BYTES = 64 * 1024;
+
+  private final SlotSet slots;
+  private final CommandBatch cut = new CommandBatch();
+
+  public SlotStreamFilter(SlotSet slots) {
+    this.slots = slots;
+  }
+
+  /**
+   * What is to be executed where only the slots are.
+   *
+   * @param spec what the command is
+   * @return null: nothing; the given batch: the command as it is, {@link Share#WHOLE} ones
+   *     included; another batch, valid until the next call: its only command
+   */
+  public CommandBatch filter(CommandBatch batch, int command, CommandSpec spec) {
+    return switch (share(batch, command, spec)) {
+      case NONE, MIXED -> null;
+      case ALL, WHOLE -> batch;
+      case SOME -> cut(batch, command, spec);
+    };
+  }
+
+  /** How much of a command concerns the slots. */
+  public Share share(CommandBatch batch, int command, CommandSpec spec) {
+    if (!changesKeys(spec)) {
+      return isWhole(spec) ? Share.WHOLE : Share.NONE;
+    }
+    int in = 0;
+    int out = 0;
+    for (KeySpec keys : spec.keySpecs()) {
+      for (int key : keys.place().in(batch, command, 0)) {
+        if (has(batch, command, key)) {
+          in++;
+        } else {
+          out++;
+        }
+      }
+    }
+    if (in == 0) {
+      return Share.NONE;
+    }
+    if (out == 0) {
+      return Share.ALL;
+    }
+    return canBeCut(spec) ? Share.SOME : Share.MIXED;
+  }
+
+  /** Whether an argument is a key of these slots. */
+  boolean has(CommandBatch batch, int command, int key) {
+    return slots.contains(
+        Slots.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key)));
+  }
+
+  /** Whether it concerns whole databases or functions. */
+  public static boolean isWhole(CommandSpec spec) {
+    return spec.isWrite() && spec.keySpecs().isEmpty();
+  }
+
+  /** Messages to subscribers name channels where others have keys. */
+  private static boolean changesKeys(CommandSpec spec) {
+    return spec.mayReplicate() && !spec.keySpecs().isEmpty() && !isMessage(spec);
+  }
+
+  private static boolean isMessage(CommandSpec spec) {
+    return spec.has(CommandFlag.PUBLISHES);
+  }
+
+  /** Those that a proxy cuts as well: DEL, UNLINK, MSET. */
+  private static boolean canBeCut(CommandSpec spec) {
+    return spec.requestPolicy().equals("multi_shard");
+  }
+
+  private CommandBatch cut(CommandBatch batch, int command, CommandSpec spec) {
+    KeyPosition.Range keys = (KeyPosition.Range) spec.keySpecs().getFirst().place();
+    cut.clear(KEEP_BYTES);
+    cut.add(batch.copy(command, 0, Integer.MAX_VALUE));
+    for (int key : keys.in(batch, command, 0)) {
+      if (has(batch, command, key)) {
+        for (int i = key; i < key + keys.step(); i++) {
+          cut.add(batch.copy(command, i, Integer.MAX_VALUE));
+        }
+      }
+    }
+    cut.complete();
+    return cut;
+  }
+}

@@ -1,0 +1,67 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.Session;
+
+/**
+ * Has replies wait until enough copies, or disks, have what they tell of. Asked for each command,
+ * so cheap; shard's thread.
+ */
+public interface WriteConfirmation {
+  /** One process is enough. */
+  WriteConfirmation NONE =
+      new WriteConfirmation() {
+        @Override
+        public boolean isOn() {
+          return false;
+        }
+
+        @Override
+        public ConfirmPolicy ofWrites(Session client) {
+          return ConfirmPolicy.NO;
+        }
+
+        @Override
+        public ConfirmPolicy ofReads(Session client) {
+          return ConfirmPolicy.NO;
+        }
+
+        @Override
+        public ConfirmPolicy ofPushes() {
+          return ConfirmPolicy.NO;
+        }
+
+        @Override
+        public long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+          return Durability.NOTHING;
+        }
+
+        @Override
+        public void request(ConfirmPolicy policy) {
+          // Nobody waits.
+        }
+      };
+
+  /** Whether anybody's replies wait at present; if not, nothing else need be asked. */
+  boolean isOn();
+
+  /** Who must have what a client writes before it hears of it. */
+  ConfirmPolicy ofWrites(Session client);
+
+  /** Who must have what others wrote before this client may see it. */
+  ConfirmPolicy ofReads(Session client);
+
+  /** The same for messages and events. */
+  ConfirmPolicy ofPushes();
+
+  /**
+   * Up to where in the stream stand changes that a command has shown; {@link Durability#NOTHING}:
+   * it has shown none that were made lately.
+   */
+  long shownBy(CommandSpec spec, CommandBatch batch, int command);
+
+  /** Somebody waits for this who did not before. */
+  void request(ConfirmPolicy policy);
+}

@@ -1,0 +1,81 @@
+package io.vedette.node.engine;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+
+/** Puts what an executed command changed into the replication log. */
+final class WritePropagation {
+  private final WriteStream stream;
+  private final Commands commands;
+  private final MigrationEffects leaving;
+  private final ReplyBuffer encoded = new ReplyBuffer();
+
+  WritePropagation(WriteStream stream, Commands commands, MigrationEffects leaving) {
+    this.stream = stream;
+    this.commands = commands;
+    this.leaving = leaving;
+  }
+
+  /** Appends the command's effects or, where it has none of its own, its words. */
+  void append(Execution execution) {
+    Session session = execution.session();
+    if (execution.hasOwnEffects()) {
+      boolean binds = execution.effects().needTransaction() && stream.isMaster();
+      boolean began = binds && stream.log().beginSeveral();
+      append(session.db(), execution.effects().written());
+      if (began) {
+        stream.log().endTransaction();
+      }
+      if (leaving.areRead()) {
+        leaving.explain(execution, execution.effects().written());
+      }
+      execution.effects().clear();
+    } else {
+      CommandBatch batch = execution.batch();
+      int command = execution.commandIndex();
+      int start = batch.rawStart(command);
+      int end = batch.rawEnd(command);
+      String name = commands.originalName(execution.spec());
+      if (end == start || name != null) {
+        encode(batch, command, name);
+        stream.append(session.db(), encoded.bytes(), 0, encoded.size());
+      } else if (batch.hasPages()) {
+        batch.visit(start, end, new ChunkedWrite(stream, session.db()));
+      } else {
+        stream.append(session.db(), batch.bytes(), start, end - start);
+      }
+      if (leaving.areRead()) {
+        leaving.explain(execution, null);
+      }
+    }
+    session.lastWriteOffset(stream.offset());
+  }
+
+  private void append(int database, ReplyBuffer effects) {
+    if (effects.hasLongParts()) {
+      effects.visit(new ChunkedWrite(stream, database));
+    } else if (!effects.isEmpty()) {
+      stream.append(database, effects.bytes(), 0, effects.size());
+    }
+  }
+
+  /**
+   * Inline commands go to the log as arrays, like all others.
+   *
+   * @param name of the command in logs; null: as the client wrote it
+   */
+  private void encode(CommandBatch batch, int command, String name) {
+    encoded.clear();
+    int n = batch.argumentCount(command);
+    encoded.array(n);
+    if (name != null) {
+      encoded.bulk(name);
+    }
+    for (int i = name == null ? 0 : 1; i < n; i++) {
+      encoded.bulk(batch, command, i);
+    }
+  }
+}

@@ -1,0 +1,12 @@
+package io.vedette.node.engine.blocking;
+
+import io.vedette.store.keyspace.HashedBytes;
+
+/** A key in its database, as a key of Java's maps. */
+record BlockingKey(int database, HashedBytes key) implements Comparable<BlockingKey> {
+  @Override
+  public int compareTo(BlockingKey other) {
+    int byKey = key.compareTo(other.key);
+    return byKey != 0 ? byKey : Integer.compare(database, other.database);
+  }
+}

@@ -1,0 +1,129 @@
+package io.vedette.node.engine.blocking;
+
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.type.list.ListValue;
+import io.vedette.store.type.zset.ZSetValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Elements that were offered to clients who wait at several shards. Such a client does not get an
+ * element: it is told of it, and its proxy comes and takes it, unless another shard was faster.
+ * Until the proxy says that this is over, nobody who waits is told of, or given, the same element;
+ * so a write wakes no more clients than it brought elements, however many wait. Who does not wait
+ * may take it all the same.
+ *
+ * <p>A proxy that is silent for {@link #PATIENCE_MS} has its offers pass to others, and gets no new
+ * ones before it is heard. Pure; confined to the shard's thread; times are monotonic milliseconds.
+ */
+public final class ElementOffers {
+  /** How long a proxy may take to use an offer. */
+  public static final long PATIENCE_MS = 500;
+
+  private record Offer(BlockingKey place, long sinceMs) {}
+
+  private final BlockedClients blocked;
+
+  /** By the proxy's connection, then by the id of the wait. */
+  private final Map<Session, Map<Long, Offer>> open = new LinkedHashMap<>();
+
+  private final Map<BlockingKey, Integer> counts = new HashMap<>();
+  private final Set<Session> silent = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  ElementOffers(BlockedClients blocked) {
+    this.blocked = blocked;
+  }
+
+  /** Whether nothing is offered. */
+  public boolean isEmpty() {
+    return open.isEmpty();
+  }
+
+  /** Whether a connection has let offers pass, and was not heard since. */
+  public boolean isSilent(Session connection) {
+    return silent.contains(connection);
+  }
+
+  /**
+   * Whether a key holds an element that nobody was told of.
+   *
+   * @param entry what the key holds, or null
+   */
+  public boolean isLeft(int database, byte[] key, Object entry) {
+    if (counts.isEmpty() || entry == null) {
+      return true;
+    }
+    Integer offered = counts.get(new BlockingKey(database, new HashedBytes(key)));
+    return offered == null || offered < elements(entry);
+  }
+
+  private static long elements(Object entry) {
+    return switch (Entry.type(entry)) {
+      case LIST -> ListValue.KIND.of(entry).elements();
+      case ZSET -> ZSetValue.KIND.of(entry).elements();
+      default -> Long.MAX_VALUE;
+    };
+  }
+
+  /** Offers one element of a key to a wait of a connection; the key's bytes are kept. */
+  public void offer(Session connection, long id, int database, byte[] key, long nowMs) {
+    BlockingKey place = new BlockingKey(database, new HashedBytes(key));
+    open.computeIfAbsent(connection, _ -> new HashMap<>()).put(id, new Offer(place, nowMs));
+    counts.merge(place, 1, Integer::sum);
+  }
+
+  /** The proxy has taken the element, or will not: whoever waits for the key may be next. */
+  public void end(Session connection, long id) {
+    if (silent.remove(connection)) {
+      blocked.lookAtAll();
+    }
+    Map<Long, Offer> ofConnection = open.get(connection);
+    Offer offer = ofConnection == null ? null : ofConnection.remove(id);
+    if (offer != null) {
+      close(offer);
+      if (ofConnection.isEmpty()) {
+        open.remove(connection);
+      }
+    }
+  }
+
+  private void close(Offer offer) {
+    counts.computeIfPresent(offer.place, (_, count) -> count == 1 ? null : count - 1);
+    blocked.lookAt(offer.place);
+  }
+
+  /** A connection is gone. */
+  public void left(Session connection) {
+    silent.remove(connection);
+    Map<Long, Offer> ofConnection = open.remove(connection);
+    if (ofConnection != null) {
+      ofConnection.values().forEach(this::close);
+    }
+  }
+
+  /** Time passed. */
+  public void tick(long nowMs) {
+    if (open.isEmpty()) {
+      return;
+    }
+    List<Session> late = new ArrayList<>();
+    open.forEach(
+        (connection, offers) -> {
+          if (offers.values().stream().anyMatch(each -> nowMs - each.sinceMs >= PATIENCE_MS)) {
+            late.add(connection);
+          }
+        });
+    for (Session connection : late) {
+      left(connection);
+      silent.add(connection);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.vedette.node.log;
+
+import io.vedette.protocol.pages.PagedBytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a transaction writes until it ends, in pieces, since there is no limit to it. Confined to
+ * the shard's thread.
+ */
+public final class BufferedEffects {
+  private static final int PIECE_BYTES = 16 * 1024;
+  private static final int LARGE_PIECE_BYTES = 1024 * 1024;
+
+  /** Effects in a row that belong to one database. */
+  private static final class Run {
+    final int database;
+    long bytes;
+
+    Run(int database) {
+      this.database = database;
+    }
+  }
+
+  private final byte[] first = new byte[PIECE_BYTES];
+  private final List<byte[]> pieces = new ArrayList<>();
+  private final List<Run> runs = new ArrayList<>();
+  private int filled;
+  private int commands;
+
+  BufferedEffects() {
+    pieces.add(first);
+  }
+
+  /** Begins the bytes of a command. */
+  void begin(int database) {
+    commands++;
+    if (runs.isEmpty() || runs.getLast().database != database) {
+      runs.add(new Run(database));
+    }
+  }
+
+  /** More bytes of the command that was begun. */
+  void add(byte[] bytes, int from, int length) {
+    runs.getLast().bytes += length;
+    int copied = 0;
+    while (copied < length) {
+      byte[] piece = pieces.getLast();
+      if (filled == piece.length) {
+        piece = new byte[LARGE_PIECE_BYTES];
+        pieces.add(piece);
+        filled = 0;
+      }
+      int part = Math.min(length - copied, piece.length - filled);
+      System.arraycopy(bytes, from + copied, piece, filled, part);
+      filled += part;
+      copied += part;
+    }
+  }
+
+  /** The same of a long value. */
+  void add(PagedBytes pages) {
+    pages.visit(0, pages.length(), this::add);
+  }
+
+  private void add(ByteBuffer bytes) {
+    byte[] some = new byte[Math.min(bytes.remaining(), LARGE_PIECE_BYTES)];
+    while (bytes.hasRemaining()) {
+      int count = Math.min(bytes.remaining(), some.length);
+      bytes.get(some, 0, count);
+      add(some, 0, count);
+    }
+  }
+
+  /** Counts a command that is not begun by itself. */
+  void countAnother() {
+    commands++;
+  }
+
+  int commands() {
+    return commands;
+  }
+
+  /** How much there was at a moment. */
+  public record Mark(int commands, int runs, long lastRunBytes, int pieces, int filled) {}
+
+  /** Where a transaction begins. */
+  public static final Mark NOTHING = new Mark(0, 0, 0, 1, 0);
+
+  Mark mark() {
+    long lastRunBytes = runs.isEmpty() ? 0 : runs.getLast().bytes;
+    return new Mark(commands, runs.size(), lastRunBytes, pieces.size(), filled);
+  }
+
+  /** Forgets what was added since. */
+  void backTo(Mark mark) {
+    runs.subList(mark.runs, runs.size()).clear();
+    if (!runs.isEmpty()) {
+      runs.getLast().bytes = mark.lastRunBytes;
+    }
+    pieces.subList(mark.pieces, pieces.size()).clear();
+    filled = mark.filled;
+    commands = mark.commands;
+  }
+
+  /** Hands everything to the log, which says the databases between, and forgets it. */
+  void moveTo(ReplicationLog log) {
+    int piece = 0;
+    int at = 0;
+    for (Run run : runs) {
+      log.select(run.database);
+      for (long left = run.bytes; left > 0; ) {
+        if (at == pieces.get(piece).length) {
+          piece++;
+          at = 0;
+        }
+        int part = (int) Math.min(left, pieces.get(piece).length - at);
+        log.appendRaw(pieces.get(piece), at, part);
+        at += part;
+        left -= part;
+      }
+    }
+    clear();
+  }
+
+  void clear() {
+    runs.clear();
+    if (pieces.size() > 1) {
+      pieces.clear();
+      pieces.add(first);
+    }
+    filled = 0;
+    commands = 0;
+  }
+}

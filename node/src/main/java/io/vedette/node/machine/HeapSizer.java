@@ -1,0 +1,181 @@
+package io.vedette.node.machine;
+
+import com.sun.management.GarbageCollectionNotificationInfo;
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import io.vedette.protocol.pages.HeapLimit;
+import io.vedette.protocol.process.PeriodicTask;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import javax.management.Notification;
+import javax.management.NotificationEmitter;
+import javax.management.openmbean.CompositeData;
+
+/**
+ * Keeps the heap near what is alive in it. Left alone, ZGC lets garbage fill most of the heap
+ * first: a server with little data then takes gigabytes, and each command that allocates pays for
+ * memory that the process never touched before. And what a peak left is collected once it is over,
+ * so that the system gets the memory back.
+ *
+ * <p>The goal is the JVM's {@code SoftMaxHeapSize}, which the heap may exceed where it must. Nobody
+ * else sets it, and a process that only hosts a server for its own ends has no such goal.
+ */
+public final class HeapSizer {
+  /** Garbage that may gather however little is alive. With 32 MB ZGC never came to rest. */
+  private static final long ROOM_BYTES = 256L << 20;
+
+  /** What the program is at work with, garbage included, however much lies outside of the heap. */
+  private static final long LEAST_BYTES = 64L << 20;
+
+  /**
+   * Smaller heaps have no goal: to follow the collector takes 50 ms of processor time to begin
+   * with.
+   */
+  private static final long FROM_BYTES = 192L << 20;
+
+  private static final long LOOK_EVERY_NS = 1_000_000_000;
+
+  private static final long ANY = Long.MAX_VALUE / 2;
+
+  private static final String OPTION = "SoftMaxHeapSize";
+
+  /** What the names of ZGC's beans begin with. */
+  private static final String ZGC = "ZGC";
+
+  /** Its collections, which it tells apart from their pauses. */
+  private static final String COLLECTIONS = "Cycles";
+
+  private final IdleGcPolicy garbage = new IdleGcPolicy();
+  private final AtomicLong dataBytes = new AtomicLong();
+  private boolean follows;
+
+  /** In the heap after the last collection; {@link #ANY} until one was looked at. */
+  private long aliveBytes = ANY;
+
+  private long allocatedBytes;
+
+  /** Allocated in a second. It rises at once, and falls by halves: loads have gaps. */
+  private long rateBytes;
+
+  private long pageBytes;
+  private long goalBytes = Runtime.getRuntime().maxMemory();
+
+  private HeapSizer() {}
+
+  /** Looks after the heap of this process from now on. */
+  public static HeapSizer begin() {
+    HeapSizer goal = new HeapSizer();
+    Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
+    HeapLimit.follow(goal::outside);
+    return goal;
+  }
+
+  /** There are so many bytes of data more, or less; from any thread. */
+  public void dataChanged(long moreBytes) {
+    dataBytes.addAndGet(moreBytes);
+  }
+
+  private void lookForEver() {
+    LockSupport.parkNanos(this, LOOK_EVERY_NS);
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    for (; ; LockSupport.parkNanos(this, LOOK_EVERY_NS)) {
+      try {
+        look(threads.getTotalThreadAllocatedBytes());
+      } catch (RuntimeException | Error _) {
+        // No heap needs another look more than a full one.
+        garbage.collected(usedBytes(), dataBytes.get());
+      }
+    }
+  }
+
+  private void look(long allAllocatedBytes) {
+    rateBytes = Math.max(rateBytes / 2, allAllocatedBytes - allocatedBytes);
+    allocatedBytes = allAllocatedBytes;
+    if (!follows && Runtime.getRuntime().totalMemory() >= FROM_BYTES) {
+      follows = true;
+      follow();
+    }
+    long data = dataBytes.get();
+    if (garbage.isDue(rateBytes, usedBytes(), data)) {
+      if (stopsNobody()) {
+        System.gc();
+      }
+      // What was deleted meanwhile may have been taken for alive.
+      garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
+    }
+  }
+
+  /** Any collector but ZGC would keep all clients waiting. */
+  private static boolean stopsNobody() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .allMatch(collector -> collector.getName().startsWith(ZGC));
+  }
+
+  /** Pages count as well: those that nobody gave back are found by a collection. */
+  private synchronized long usedBytes() {
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + pageBytes;
+  }
+
+  private void follow() {
+    for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+      if (collector.getName().endsWith(COLLECTIONS)
+          && collector instanceof NotificationEmitter of) {
+        // The JVM's thread for such news ends for good when a listener throws.
+        of.addNotificationListener(
+            (notification, _) ->
+                new PeriodicTask("sizing the heap", () -> collected(notification)).run(),
+            null,
+            null);
+        aim(0);
+      }
+    }
+  }
+
+  private void collected(Notification notification) {
+    if (notification.getUserData() instanceof CompositeData data) {
+      Map<String, MemoryUsage> pools =
+          GarbageCollectionNotificationInfo.from(data).getGcInfo().getMemoryUsageAfterGc();
+      aim(
+          pools.entrySet().stream()
+              .filter(pool -> pool.getKey().startsWith(ZGC))
+              .mapToLong(pool -> pool.getValue().getUsed())
+              .sum());
+    }
+  }
+
+  private synchronized void aim(long collectedBytes) {
+    aliveBytes = collectedBytes;
+    aim();
+  }
+
+  /** Long values have so much memory of their own; from any thread. */
+  private synchronized void outside(long bytes) {
+    pageBytes = bytes;
+    aim();
+  }
+
+  private void aim() {
+    long wanted = of(aliveBytes, pageBytes, Runtime.getRuntime().maxMemory());
+    if (Math.abs(wanted - goalBytes) > goalBytes / 16) {
+      goalBytes = wanted;
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .setVMOption(OPTION, Long.toString(wanted));
+    }
+  }
+
+  /**
+   * What a heap is to keep to.
+   *
+   * @param aliveBytes in it
+   * @param outsideBytes that the process has taken beside it, for which the heap leaves room
+   * @param limitBytes that it may grow to
+   */
+  static long of(long aliveBytes, long outsideBytes, long limitBytes) {
+    long left = Math.min(limitBytes, Math.max(LEAST_BYTES, limitBytes - outsideBytes));
+    return aliveBytes >= left ? left : Math.min(left, aliveBytes + aliveBytes / 2 + ROOM_BYTES);
+  }
+}

@@ -1,0 +1,50 @@
+package io.vedette.node.machine;
+
+/**
+ * Decides when a heap is worth a collection that nothing else will cause. The collector runs when
+ * memory is asked for: what a start, a peak or a {@code FLUSHALL} left behind would stay with a
+ * process that asks for little. Pure.
+ */
+final class IdleGcPolicy {
+  /** Less is not worth looking at everything that is alive. */
+  static final long LEAST_BYTES = 12L << 20;
+
+  /**
+   * Looks between two collections. Nor is garbage collected that would be there again within as
+   * many: the collector comes by itself to a process that is at work.
+   */
+  static final int PAUSE_LOOKS = 30;
+
+  private int looksToPause;
+
+  /** The data at the last collection. */
+  private long formerDataBytes;
+
+  /** What is in use beside the data, as far as the last collection could not help. */
+  private long keptBytes;
+
+  /**
+   * Looks once more; to be done every second.
+   *
+   * @param rateBytes allocated from one look to the next, of late
+   * @param usedBytes garbage included
+   * @param dataBytes that are known to be alive
+   * @return whether to collect now; {@link #collected} is to follow
+   */
+  boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
+    boolean areMostGone = formerDataBytes - 2 * dataBytes > LEAST_BYTES;
+    looksToPause = areMostGone ? 0 : Math.max(0, looksToPause - 1);
+    keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
+    long garbageBytes = usedBytes - dataBytes - keptBytes;
+    return looksToPause == 0
+        && garbageBytes > rateBytes * PAUSE_LOOKS
+        && garbageBytes > Math.max(LEAST_BYTES, dataBytes / 8);
+  }
+
+  /** A collection has ended with so much in use. */
+  void collected(long usedBytes, long dataBytes) {
+    looksToPause = PAUSE_LOOKS;
+    formerDataBytes = dataBytes;
+    keptBytes = usedBytes - dataBytes;
+  }
+}

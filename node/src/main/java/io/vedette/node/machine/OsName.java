@@ -1,0 +1,16 @@
+package io.vedette.node.machine;
+
+/** The operating system as {@code uname} calls it. */
+public final class OsName {
+  private OsName() {}
+
+  /** Name, release and architecture. */
+  public static String text() {
+    String architecture = System.getProperty("os.arch");
+    return System.getProperty("os.name")
+        + " "
+        + System.getProperty("os.version")
+        + " "
+        + (architecture.equals("amd64") ? "x86_64" : architecture);
+  }
+}

@@ -1,0 +1,182 @@
+package io.vedette.node.metrics;
+
+import io.vedette.node.figures.CommandStats;
+import io.vedette.node.figures.StatsSink;
+import io.vedette.node.figures.KeyCount;
+import io.vedette.node.figures.LatencyHistograms;
+import io.vedette.node.figures.RecentStats;
+import io.vedette.node.figures.ReplicaPosition;
+import io.vedette.node.figures.SlowCommand;
+import io.vedette.protocol.command.CommandSpec;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * All that a copy tells of itself at one moment. Gathered on the copy's thread; whoever gets it
+ * then may read it on any.
+ */
+public final class CopyStatsSnapshot implements StatsSink {
+  /** More slow commands than that are no news. */
+  private static final int SLOW_COMMANDS = 20;
+
+  private final String shard;
+  private final Map<String, Double> numbers = new HashMap<>();
+  private final Map<String, String> texts = new HashMap<>();
+  private final Map<String, Long> errors = new TreeMap<>();
+  private final List<CommandStats> commands = new ArrayList<>();
+  private final List<KeyCount> databases = new ArrayList<>();
+  private final List<ReplicaPosition> replicas = new ArrayList<>();
+  private final FamilyLatencies times = new FamilyLatencies();
+  private final List<SlowCommand> slowCommands = new ArrayList<>();
+  private final Map<RecentStats.Measure, long[]> recent = new EnumMap<>(RecentStats.Measure.class);
+
+  /**
+   * Begins with nothing.
+   *
+   * @param shard whose copy it is; empty for a server alone
+   */
+  public CopyStatsSnapshot(String shard) {
+    this.shard = shard;
+  }
+
+  @Override
+  public CopyStatsSnapshot count(String name, long value) {
+    numbers.put(name, (double) value);
+    return this;
+  }
+
+  @Override
+  public CopyStatsSnapshot measure(String name, double value, int decimals) {
+    numbers.put(name, value);
+    return this;
+  }
+
+  @Override
+  public CopyStatsSnapshot beside(String name, double value) {
+    numbers.put(name, value);
+    return this;
+  }
+
+  @Override
+  public CopyStatsSnapshot text(String name, String value) {
+    texts.put(name, value);
+    return this;
+  }
+
+  @Override
+  public void command(CommandStats use) {
+    commands.add(use);
+    times.took(use.spec(), use.nanos());
+  }
+
+  @Override
+  public void latency(CommandSpec spec, LatencyHistograms calls, Supplier<String> percentiles) {
+    times.count(spec, calls);
+  }
+
+  @Override
+  public void error(String code, long count) {
+    errors.put(code, count);
+  }
+
+  @Override
+  public void database(KeyCount keys) {
+    databases.add(keys);
+  }
+
+  @Override
+  public void replica(int index, ReplicaPosition place) {
+    replicas.add(place);
+  }
+
+  @Override
+  public void slow(Iterable<SlowCommand> latest) {
+    Iterator<SlowCommand> entries = latest.iterator();
+    while (entries.hasNext() && slowCommands.size() < SLOW_COMMANDS) {
+      slowCommands.add(entries.next());
+    }
+  }
+
+  @Override
+  public void recent(RecentStats use) {
+    for (RecentStats.Measure measure : RecentStats.Measure.values()) {
+      recent.put(measure, use.points(measure));
+    }
+  }
+
+  public String shard() {
+    return shard;
+  }
+
+  /** A number by INFO's name; 0 if it is not told at present. */
+  public double number(String name) {
+    return numbers.getOrDefault(name, 0.0);
+  }
+
+  /** Whether that number is told. */
+  public boolean has(String name) {
+    return numbers.containsKey(name);
+  }
+
+  /** A text by INFO's name; empty if it is not told at present. */
+  public String text(String name) {
+    return texts.getOrDefault(name, "");
+  }
+
+  public boolean isMaster() {
+    return text("role").equals("master");
+  }
+
+  /** Why it cannot serve what its role asks of it; empty if it can. */
+  public String trouble() {
+    if (number("loading") != 0) {
+      return "is loading its data";
+    }
+    if (isMaster()) {
+      return number("has_lease") == 0 ? "is a master without a lease" : "";
+    }
+    return text("master_link_status").equals("up")
+        ? ""
+        : "is not a master and has no replication link";
+  }
+
+  /** Commands that were called or refused. */
+  public List<CommandStats> commands() {
+    return commands;
+  }
+
+  /** Numbered databases that have keys. */
+  public List<KeyCount> databases() {
+    return databases;
+  }
+
+  public List<ReplicaPosition> replicas() {
+    return replicas;
+  }
+
+  /** How often each code was answered. */
+  public Map<String, Long> errors() {
+    return errors;
+  }
+
+  /** The last commands that took long, the latest first. */
+  List<SlowCommand> slowCommands() {
+    return slowCommands;
+  }
+
+  /** What clients did in the last minutes; empty if nobody has told. */
+  Map<RecentStats.Measure, long[]> recent() {
+    return recent;
+  }
+
+  /** How long commands took. */
+  FamilyLatencies times() {
+    return times;
+  }
+}

@@ -1,0 +1,165 @@
+package io.vedette.node.metrics;
+
+import io.vedette.node.figures.ProcessInfo;
+import io.vedette.node.machine.OsName;
+import io.vedette.protocol.process.CpuTimes;
+import io.vedette.protocol.service.Supervision;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The facts of this very process, from the JVM and {@code /proc}. Safe for any thread. */
+public final class JvmProcessInfo implements ProcessInfo {
+  private final Identity identity;
+  private final AtomicBoolean collecting = new AtomicBoolean();
+  private final long startupBytes;
+  private volatile long peakBytes;
+
+  /**
+   * Facts of the running process.
+   *
+   * @param transport how sockets are driven
+   * @param configFile the configuration file, empty if there is none
+   * @param supervision which service manager hears of the process
+   */
+  public JvmProcessInfo(String transport, String configFile, Supervision supervision) {
+    String version = JvmProcessInfo.class.getPackage().getImplementationVersion();
+    ProcessHandle process = ProcessHandle.current();
+    identity =
+        new Identity(
+            version == null ? "development" : version,
+            System.getProperty("java.version"),
+            OsName.text(),
+            transport,
+            process.pid(),
+            process.info().startInstant().map(Instant::toEpochMilli).orElse(0L),
+            process.info().command().orElse(""),
+            configFile,
+            supervision.name().toLowerCase(Locale.ROOT));
+    startupBytes = usedMemoryBytes();
+  }
+
+  @Override
+  public Identity identity() {
+    return identity;
+  }
+
+  @Override
+  public long usedMemoryBytes() {
+    Runtime runtime = Runtime.getRuntime();
+    long used = runtime.totalMemory() - runtime.freeMemory();
+    peakBytes = Math.max(peakBytes, used);
+    return used;
+  }
+
+  @Override
+  public long peakMemoryBytes() {
+    usedMemoryBytes();
+    return peakBytes;
+  }
+
+  @Override
+  public long startupMemoryBytes() {
+    return startupBytes;
+  }
+
+  @Override
+  public long committedMemoryBytes() {
+    return Runtime.getRuntime().totalMemory();
+  }
+
+  @Override
+  public long memoryLimitBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
+
+  @Override
+  public String heapReport() {
+    return HeapReport.now();
+  }
+
+  /** Collections wait for the whole heap; whoever asks during one is served by it. */
+  @Override
+  public void collect() {
+    if (collecting.compareAndSet(false, true)) {
+      Thread.ofPlatform()
+          .daemon()
+          .name("vedette-purge")
+          .start(
+              () -> {
+                try {
+                  System.gc();
+                } finally {
+                  collecting.set(false);
+                }
+              });
+    }
+  }
+
+  @Override
+  public long residentBytes() {
+    return bytes(read("/proc/self/status"), "VmRSS");
+  }
+
+  @Override
+  public long systemMemoryBytes() {
+    return bytes(read("/proc/meminfo"), "MemTotal");
+  }
+
+  /**
+   * Memory of the machine that a process could still have: what is free, and what caches give back.
+   *
+   * @return as good as endless where the system does not say
+   */
+  public static long availableMemoryBytes() {
+    long bytes = bytes(read("/proc/meminfo"), "MemAvailable");
+    return bytes == 0 ? Long.MAX_VALUE / 2 : bytes;
+  }
+
+  /**
+   * A figure of the kernel's that it tells in kilobytes; others are in pages, whose size differs
+   * between machines.
+   *
+   * @return 0 if it is not there
+   */
+  static long bytes(String figures, String name) {
+    return figures
+        .lines()
+        .filter(line -> line.startsWith(name + ":"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
+        .findFirst()
+        .orElse(0);
+  }
+
+  @Override
+  public double userCpuSeconds() {
+    return CpuTimes.ofProcess().userSeconds();
+  }
+
+  @Override
+  public double systemCpuSeconds() {
+    return CpuTimes.ofProcess().systemSeconds();
+  }
+
+  @Override
+  public double threadUserCpuSeconds() {
+    return CpuTimes.ofThread().userSeconds();
+  }
+
+  @Override
+  public double threadSystemCpuSeconds() {
+    return CpuTimes.ofThread().systemSeconds();
+  }
+
+  /** A small file of the kernel's; empty where there is none. */
+  private static String read(String path) {
+    try {
+      return Files.readString(Path.of(path)).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.vedette.node.metrics;
+
+import io.vedette.node.figures.RecentStats;
+import io.vedette.node.figures.SlowCommand;
+import io.vedette.protocol.config.ConfigTokenizer;
+import io.vedette.protocol.text.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** How a node is used, as the page for people reads it: JSON that later releases may extend. */
+public final class NodeStatsJson {
+  private NodeStatsJson() {}
+
+  /** Memory, and what clients did in the last minutes. */
+  public static String of(List<CopyStatsSnapshot> copies) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("usedBytes", sum(copies, "used_memory"));
+    json.put("maxBytes", ofProcess(copies, "maxmemory"));
+    json.put("residentBytes", ofProcess(copies, "used_memory_rss"));
+    json.put("machineBytes", ofProcess(copies, "total_system_memory"));
+    json.put("evictedKeys", sum(copies, "evicted_keys"));
+    json.put("everyMs", RecentStats.EVERY_MS);
+    json.put("reads", recent(copies, RecentStats.Measure.READS));
+    json.put("writes", recent(copies, RecentStats.Measure.WRITES));
+    json.put("received", recent(copies, RecentStats.Measure.RECEIVED_BYTES));
+    json.put("sent", recent(copies, RecentStats.Measure.SENT_BYTES));
+    Map<String, Object> byShard = new LinkedHashMap<>();
+    for (CopyStatsSnapshot copy : copies) {
+      byShard.put(
+          copy.shard(),
+          Map.of(
+              "usedBytes",
+              (long) copy.number("used_memory"),
+              "keys",
+              copy.databases().stream().mapToLong(database -> database.keys()).sum(),
+              "clients",
+              (long) copy.number("connected_clients"),
+              "perSecond",
+              (long) copy.number("instantaneous_ops_per_sec"),
+              "lostWrites",
+              (long) copy.number("lost_writes"),
+              "confirmsLess",
+              copy.number("confirm_fallback_active") > 0));
+    }
+    json.put("copies", byShard);
+    return Json.write(json);
+  }
+
+  private static long ofProcess(List<CopyStatsSnapshot> copies, String figure) {
+    return copies.isEmpty() ? 0 : (long) copies.getFirst().number(figure);
+  }
+
+  private static long sum(List<CopyStatsSnapshot> copies, String figure) {
+    return (long) copies.stream().mapToDouble(copy -> copy.number(figure)).sum();
+  }
+
+  private static List<Long> recent(List<CopyStatsSnapshot> copies, RecentStats.Measure measure) {
+    long[] sums = new long[RecentStats.POINTS];
+    for (CopyStatsSnapshot copy : copies) {
+      long[] points = copy.recent().getOrDefault(measure, sums);
+      for (int i = 0; i < sums.length && points != sums; i++) {
+        sums[i] += points[i];
+      }
+    }
+    return Arrays.stream(sums).boxed().toList();
+  }
+
+  /** The latest commands that took long. */
+  public static String slowCommands(List<CopyStatsSnapshot> copies) {
+    List<Object> commands = new ArrayList<>();
+    for (CopyStatsSnapshot copy : copies) {
+      for (SlowCommand entry : copy.slowCommands()) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("shard", copy.shard());
+        json.put("id", entry.id());
+        json.put("atMs", entry.atSeconds() * 1000);
+        json.put("tookMicros", entry.tookMicros());
+        json.put("command", words(entry.arguments()));
+        json.put("client", entry.clientAddress());
+        json.put("clientName", entry.clientName());
+        commands.add(json);
+      }
+    }
+    return Json.write(commands);
+  }
+
+  /** As somebody would type it. */
+  private static String words(byte[][] arguments) {
+    return Arrays.stream(arguments)
+        .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+        .map(ConfigTokenizer::quoteIfNeeded)
+        .collect(Collectors.joining(" "));
+  }
+}

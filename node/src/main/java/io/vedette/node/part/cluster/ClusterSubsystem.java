@@ -1,0 +1,38 @@
+package io.vedette.node.part.cluster;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.part.control.ControlSubsystem;
+import io.vedette.node.part.control.CopyMembership;
+import io.vedette.node.part.pubsub.PubSub;
+import io.vedette.node.part.replication.Replication;
+import io.vedette.node.part.slots.SlotMigrationState;
+import io.vedette.node.part.slots.SlotsSubsystem;
+
+/** The commands of Redis Cluster's clients, while {@code cluster-clients} has them served. */
+public final class ClusterSubsystem implements Subsystem {
+  public ClusterSubsystem(
+      ShardCopyContext copy,
+      CopyMembership membership,
+      Replication replication,
+      ControlSubsystem control,
+      SlotMigrationState slots,
+      PubSub pubSub) {
+    ClusterContext surroundings =
+        new ClusterContext(copy, membership, replication, control.downReports());
+    ClusterCommands commands =
+        new ClusterCommands(copy, membership, slots, control.control(), surroundings);
+    ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
+    control.onSealed(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onSealed);
+    copy.settings().follow(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
+    copy.settings()
+        .follow(
+            SlotsSubsystem.CLUSTER_CLIENTS,
+            isOn ->
+                commands
+                    .handlers()
+                    .forEach(
+                        (name, handler) ->
+                            copy.commands().whileThere(name, isOn ? handler : null)));
+  }
+}

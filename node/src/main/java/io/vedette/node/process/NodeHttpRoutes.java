@@ -1,0 +1,169 @@
+package io.vedette.node.process;
+
+import io.vedette.node.copy.CopySubsystems;
+import io.vedette.node.figures.StatsSink;
+import io.vedette.node.metrics.CopyStatsSnapshot;
+import io.vedette.node.metrics.CopyMetrics;
+import io.vedette.node.metrics.NodeStatsJson;
+import io.vedette.node.part.access.AccessDirectives;
+import io.vedette.node.part.control.NodeIdentity;
+import io.vedette.node.proxy.ProxyPort;
+import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.metrics.MetricSet;
+import io.vedette.protocol.page.DashboardQueries;
+import io.vedette.protocol.page.Dashboard;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.web.WebDirectives;
+import io.vedette.protocol.web.WebHealth;
+import io.vedette.protocol.web.WebPort;
+import io.vedette.protocol.web.WebRoutes;
+import io.vedette.protocol.web.WebUsers;
+import io.vedette.protocol.wire.PeerQueries;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** What a process that hosts copies tells of them over HTTP. Any thread. */
+public final class NodeHttpRoutes {
+  /**
+   * A copy.
+   *
+   * @param thread its own
+   * @param teller tells its figures there
+   */
+  private record Source(Executor thread, Consumer<StatsSink> teller) {}
+
+  private final Map<String, Source> copies = new ConcurrentSkipListMap<>();
+
+  /** Those whose shards are gone, of which nothing is told. */
+  private final Map<String, Source> resting = new ConcurrentHashMap<>();
+
+  private final WebRoutes routes = new WebRoutes();
+
+  /** Empty if there is no port. */
+  private Optional<WebUsers> users = Optional.empty();
+
+  /**
+   * Opens the port if {@code http-port} asks for it.
+   *
+   * @param port 0: plain connections are not taken
+   * @param threads that serve clients
+   * @param proxy inside the process
+   * @param end of the process
+   * @throws IOException if it cannot be had, or if the file of the users cannot be read
+   */
+  static NodeHttpRoutes open(
+      ConfigSet config,
+      List<String> bind,
+      int port,
+      List<Executor> threads,
+      Optional<ProxyPort> proxy,
+      GracefulShutdown end)
+      throws IOException {
+    NodeHttpRoutes web = new NodeHttpRoutes();
+    if (config.get(WebDirectives.PORT) == 0) {
+      return web;
+    }
+    WebUsers users = new WebUsers(AccessDirectives.users(config));
+    web.users = Optional.of(users);
+    web.routes
+        .get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(threads))
+        .get(
+            WebHealth.READY_PATH,
+            WebRoutes.Audience.ALL,
+            WebHealth.ready(end::isInProgress, () -> web.figures().thenApply(NodeHttpRoutes::troubles)))
+        .get(
+            "/metrics",
+            WebRoutes.Audience.READERS,
+            _ ->
+                web.figures()
+                    .thenApply(copies -> CopyMetrics.of(copies, CopySubsystems.metrics()))
+                    .thenCompose(
+                        metrics ->
+                            proxy
+                                .map(inside -> inside.tell(metrics))
+                                .orElse(CompletableFuture.completedFuture(metrics)))
+                    .thenApply(MetricSet::answer));
+    WebPort.open(config, bind, port == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER, users, web.routes);
+    return web;
+  }
+
+  private static List<String> troubles(List<CopyStatsSnapshot> copies) {
+    if (copies.isEmpty()) {
+      return List.of("this node has no shard copy yet");
+    }
+    return copies.stream()
+        .filter(copy -> !copy.trouble().isEmpty())
+        .map(copy -> (copy.shard() + " " + copy.trouble()).strip())
+        .toList();
+  }
+
+  /** Takes part in the page that shows the whole database. */
+  void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries questions) {
+    questions.answer(DashboardQueries.NODE_USE, _ -> figures().thenApply(NodeStatsJson::of));
+    questions.answer(
+        DashboardQueries.NODE_SLOW_COMMANDS, _ -> figures().thenApply(NodeStatsJson::slowCommands));
+    Dashboard.join(routes, node.name(), DashboardQueries.to(sentinels, questions));
+  }
+
+  /** For the thread that tells users. */
+  Optional<WebUsers> users() {
+    return users;
+  }
+
+  /** A user was changed, or deleted. */
+  public void changed(String name, String rules) {
+    users.ifPresent(known -> known.heard(Map.of(name, rules)));
+  }
+
+  /**
+   * A copy has begun.
+   *
+   * @param shard empty for a server alone
+   */
+  public void joined(String shard, Executor thread, Consumer<StatsSink> teller) {
+    copies.put(shard, new Source(thread, teller));
+  }
+
+  /** A copy's shard is gone. */
+  void rests(String shard) {
+    move(shard, copies, resting);
+  }
+
+  /** There is a shard of that name again. */
+  void returned(String shard) {
+    move(shard, resting, copies);
+  }
+
+  private static void move(String shard, Map<String, Source> from, Map<String, Source> to) {
+    Source source = from.remove(shard);
+    if (source != null) {
+      to.put(shard, source);
+    }
+  }
+
+  /** What each copy tells at present. */
+  CompletableFuture<List<CopyStatsSnapshot>> figures() {
+    List<CompletableFuture<CopyStatsSnapshot>> asked = new ArrayList<>();
+    copies.forEach(
+        (shard, copy) ->
+            asked.add(
+                CompletableFuture.supplyAsync(
+                    () -> {
+                      CopyStatsSnapshot figures = new CopyStatsSnapshot(shard);
+                      copy.teller().accept(figures);
+                      return figures;
+                    },
+                    copy.thread())));
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
+  }
+}

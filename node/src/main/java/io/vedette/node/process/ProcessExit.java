@@ -1,0 +1,44 @@
+package io.vedette.node.process;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The end of a process that is there for its copies only: it goes with them. */
+final class ProcessExit implements GracefulShutdown.Exit {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  /** Ready to be written when there is no memory to say anything else. */
+  private static final byte[] LAST_WORDS =
+      "vedette: exiting after a fatal error (out of memory or internal error); check the log\n"
+          .getBytes(StandardCharsets.US_ASCII);
+
+  /** Unlike System.err it needs no buffer. */
+  private static final PrintStream STANDARD_ERROR =
+      new PrintStream(new FileOutputStream(FileDescriptor.err));
+
+  @Override
+  public void leave() {
+    new Thread(() -> System.exit(0), "exit").start();
+  }
+
+  @Override
+  public void fail(String reason) {
+    LOG.error("{}", reason);
+    System.err.println("vedette: " + reason);
+    Runtime.getRuntime().halt(1);
+  }
+
+  @Override
+  public void fail(Throwable cause) {
+    try {
+      STANDARD_ERROR.write(LAST_WORDS, 0, LAST_WORDS.length);
+      LOG.error("Exiting after a fatal error in a shard copy", cause);
+    } finally {
+      Runtime.getRuntime().halt(1);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.vedette.node.process;
+
+import io.vedette.node.machine.OomScore;
+import io.vedette.node.part.standalone.ServerDirectives;
+import io.vedette.protocol.config.ConfigException;
+import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.protocol.logging.ServerLog;
+import io.vedette.protocol.service.Service;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A server's {@link Service}, and what its role means to the log and to the kernel. */
+final class ServerEnvironment {
+  final Service service;
+  private final ConfigSet config;
+  private final OomScore oomScore = new OomScore(Path.of("/proc/self/oom_score_adj"));
+
+  ServerEnvironment(ConfigSet config) {
+    this.config = config;
+    this.service = new Service(config, config.get(ServerDirectives.DIR));
+  }
+
+  /** Tells the log from now on. */
+  void openLog() throws ConfigException {
+    ServerLog.isReplica(config.get(ServerDirectives.REPLICAOF).isPresent());
+    config.onChange(ServerDirectives.REPLICAOF, master -> ServerLog.isReplica(master.isPresent()));
+    service.openLog();
+  }
+
+  /** The server's ports are open. */
+  void began() throws IOException {
+    try {
+      adjustOomScore();
+    } catch (InvalidValueException _) {
+      // The log tells, and nobody is kept from serving by it.
+    }
+    config.onApply(
+        List.of(ServerDirectives.OOM_SCORE_ADJ, ServerDirectives.OOM_SCORE_ADJ_VALUES),
+        this::adjustOomScore);
+    config.onChange(ServerDirectives.REPLICAOF, _ -> roleChanged());
+    service.began();
+  }
+
+  private void roleChanged() {
+    try {
+      adjustOomScore();
+    } catch (InvalidValueException _) {
+      // The log tells.
+    }
+  }
+
+  private synchronized void adjustOomScore() throws InvalidValueException {
+    try {
+      oomScore.adjust(
+          config.get(ServerDirectives.OOM_SCORE_ADJ),
+          config.get(ServerDirectives.OOM_SCORE_ADJ_VALUES),
+          config.get(ServerDirectives.REPLICAOF).isPresent());
+    } catch (IOException e) {
+      log().warn("Could not set oom_score_adj: {}", e.getMessage());
+      throw new InvalidValueException("Failed to set current oom_score_adj. Check server logs.");
+    }
+  }
+
+  private static Logger log() {
+    return LoggerFactory.getLogger("Server");
+  }
+}

@@ -1,0 +1,225 @@
+package io.vedette.node.process;
+
+import io.vedette.node.copy.CopyAdapters;
+import io.vedette.node.copy.CopyAssembly;
+import io.vedette.node.copy.CopyEnvironment;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardMessageHandler;
+import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ShardRunner;
+import io.vedette.node.engine.loop.EventLoops;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.engine.socket.ShardPort;
+import io.vedette.node.figures.ProcessInfo;
+import io.vedette.node.metrics.JvmProcessInfo;
+import io.vedette.node.part.access.AccessDirectives;
+import io.vedette.node.part.client.ClientDirectives;
+import io.vedette.node.part.control.CopyMembership;
+import io.vedette.node.part.keyspace.CopyKeyspace;
+import io.vedette.node.part.memory.MemorySubsystem;
+import io.vedette.node.part.memory.MemoryShare;
+import io.vedette.node.part.replication.MasterLink;
+import io.vedette.node.part.server.InfoCommand;
+import io.vedette.node.part.shutdown.ProcessCommands;
+import io.vedette.node.part.shutdown.ShutdownRequest;
+import io.vedette.node.part.snapshot.TemporaryFiles;
+import io.vedette.node.part.standalone.ServerDirectives;
+import io.vedette.protocol.access.UserReplication;
+import io.vedette.protocol.access.Users;
+import io.vedette.protocol.config.ConfigFile;
+import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.login.Authenticator;
+import io.vedette.protocol.login.AuthRateLimiter;
+import io.vedette.protocol.service.ServiceDirectives;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/** Starts one shard copy: its parts, its actor and its port, all on one event loop. */
+public final class ShardCopyLauncher {
+  /**
+   * The process that copies live in.
+   *
+   * @param file that it was configured by
+   * @param memory for all copies together
+   * @param end what ends it
+   * @param web its HTTP port
+   */
+  public record Host(
+      EventLoops loops,
+      ConfigSet config,
+      Optional<ConfigFile> file,
+      MemoryShare memory,
+      GracefulShutdown end,
+      NodeHttpRoutes web) {
+    public Host(
+        EventLoops loops,
+        ConfigSet config,
+        Optional<ConfigFile> file,
+        GracefulShutdown end,
+        NodeHttpRoutes web) {
+      this(loops, config, file, MemorySubsystem.ofThisProcess(), end, web);
+    }
+  }
+
+  /** Has a copy's port listen. */
+  @FunctionalInterface
+  public interface Opening {
+    /**
+     * Called once.
+     *
+     * @param copy whose port it is; what it is told here it knows before any client comes
+     * @throws IOException if an address cannot be had; the message is for the operator
+     */
+    void open(ShardPort port, ShardRunner copy) throws IOException;
+  }
+
+  private final Host host;
+  private final int loop;
+  private final CopyDescriptor place;
+  private final Optional<CopyMembership> membership;
+  private final Runnable serves;
+  private final PortSettings connections = new PortSettings();
+  private final Users users;
+
+  private ShardCopyLauncher(Host host, int loop, int port, Optional<CopyMembership> membership, Runnable serves)
+      throws IOException {
+    this.host = host;
+    this.loop = loop;
+    this.place = new CopyDescriptor(folder(host.config(), membership), port, membership.isPresent());
+    this.membership = membership;
+    this.serves = serves;
+    this.users = AccessDirectives.users(host.config());
+  }
+
+  /** The folder of the copy's files, without what a crash left in it. */
+  private static Path folder(ConfigSet config, Optional<CopyMembership> membership) throws IOException {
+    Path folder =
+        membership.isEmpty()
+            ? config.get(ServerDirectives.DIR)
+            : Files.createDirectories(
+                Path.of(config.get(NodeDirectives.DIR)).resolve(membership.get().shard()));
+    TemporaryFiles.removeLeftovers(folder);
+    return folder;
+  }
+
+  /**
+   * Starts a copy; it serves before it is an actor, see {@link io.vedette.node.engine.ShardActor}.
+   *
+   * @param loop index of its event loop
+   * @param port that it listens on, as it tells masters
+   * @param membership present where sentinels decide its role
+   * @param serves told when the copy has loaded what its files hold; on its thread
+   * @param actorWanted called when something begins that waits for the copy to be an actor
+   * @throws IOException if the port cannot be bound, the folder of its files cannot be made, or
+   *     {@code aclfile} is no such file
+   */
+  public static ShardRunner start(
+      Host host,
+      int loop,
+      Opening opening,
+      int port,
+      Optional<CopyMembership> membership,
+      Runnable serves,
+      Runnable actorWanted)
+      throws IOException {
+    ShardCopyLauncher copy = new ShardCopyLauncher(host, loop, port, membership, serves);
+    EventLoops loops = host.loops();
+    ShardRunner shard =
+        new ShardRunner(loops.loop(loop), copy::assemble, host.end()::fail, actorWanted);
+    ShardPort listener =
+        new ShardPort(
+            copy.connections,
+            loops.transport(),
+            loops.loop(loop),
+            loops.doors(loop),
+            shard,
+            host.config().get(ClientDirectives.TCP_BACKLOG));
+    opening.open(listener, shard);
+    host.end().retires(shard, listener);
+    return shard;
+  }
+
+  /** Builds and starts the copy, on its own thread. */
+  private ShardMessageHandler assemble(ShardPorts ports) {
+    ConfigSet config = host.config();
+    CopySettings settings = new CopySettings(config, host.loops().executor(loop));
+    ShardCopyContext copy =
+        new ShardCopyContext(
+            settings,
+            ShardClock.SYSTEM,
+            new SecureRandom(),
+            ports,
+            CopyKeyspace.empty(config),
+            new Authenticator(users, new AuthRateLimiter()));
+    CopyEnvironment environment =
+        new CopyEnvironment(
+            place,
+            new Process(),
+            connections,
+            new MasterLink.Sockets(
+                host.loops().dialer(loop), host.loops().doors(loop)::takesTrunks),
+            new UserReplication(users, this::changed),
+            host.memory(),
+            facts(),
+            new Shutdowns(host.end(), ports),
+            host.file(),
+            membership);
+    CopyAssembly assembly = new CopyAssembly(copy, environment, CopyAdapters.REAL);
+    host.web()
+        .joined(
+            membership.map(CopyMembership::shard).orElse(""),
+            settings.thread(),
+            figures -> InfoCommand.tellAll(copy, figures));
+    return assembly.start();
+  }
+
+  /** A user was changed, or deleted, at this copy. */
+  private void changed(String name, String rules) {
+    membership.ifPresentOrElse(
+        cluster -> cluster.users().say(name, rules), () -> host.web().changed(name, rules));
+  }
+
+  private ProcessInfo facts() {
+    return new JvmProcessInfo(
+        host.loops().transport().label(),
+        host.file().map(file -> file.path().toString()).orElse(""),
+        host.config().get(ServiceDirectives.SUPERVISED).in(System.getenv()));
+  }
+
+  private final class Process implements CopyHost {
+    @Override
+    public void serves() {
+      serves.run();
+    }
+
+    @Override
+    public void fail(String reason) {
+      host.end().fail(reason);
+    }
+
+    @Override
+    public void fail(Throwable cause) {
+      host.end().fail(cause);
+    }
+  }
+
+  /** Tells of failures on the copy's thread. */
+  private record Shutdowns(GracefulShutdown end, ShardPorts ports) implements ProcessCommands.Shutdowns {
+    @Override
+    public void request(ShutdownRequest request, Runnable failed) {
+      end.request(request, () -> ports.shard().execute(failed));
+    }
+
+    @Override
+    public boolean abort() {
+      return end.abort();
+    }
+  }
+}

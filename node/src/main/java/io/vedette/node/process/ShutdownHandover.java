@@ -1,0 +1,58 @@
+package io.vedette.node.process;
+
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whom a node that is about to end asks to have its masters handed over, and when it need not wait
+ * for that any longer. One sentinel is asked at a time: two would stand for election against each
+ * other. Pure.
+ */
+final class ShutdownHandover {
+  /** How long a sentinel has for it before the next one is asked. */
+  static final int TURN_MS = 2_000;
+
+  private final String node;
+  private final List<Endpoint> sentinels;
+  private final long startMs;
+  private final long timeoutMs;
+
+  /**
+   * @param control the node's own address: a sentinel beside it may be about to end, too
+   * @param timeoutMs how long others may take to be ready for its masters
+   */
+  ShutdownHandover(
+      String node, Endpoint control, List<Endpoint> sentinels, long timeoutMs, long nowMs) {
+    this.node = node;
+    this.sentinels =
+        sentinels.stream()
+            .sorted(Comparator.comparing(one -> one.host().equals(control.host())))
+            .toList();
+    this.startMs = nowMs;
+    this.timeoutMs = timeoutMs;
+  }
+
+  /**
+   * The sentinel to ask now; empty if the node may go.
+   *
+   * @param reached sentinels that can be told something; without a majority of them nobody can
+   *     appoint a master, as when a whole cluster ends
+   */
+  Optional<Endpoint> asks(Topology topology, Set<Endpoint> reached, long nowMs) {
+    List<Endpoint> present = sentinels.stream().filter(reached::contains).toList();
+    long waitedMs = nowMs - startMs;
+    if (!hasMasters(topology) || 2 * present.size() <= sentinels.size() || waitedMs >= timeoutMs) {
+      return Optional.empty();
+    }
+    return Optional.of(present.get((int) (waitedMs / TURN_MS % present.size())));
+  }
+
+  private boolean hasMasters(Topology topology) {
+    return topology.shards().stream()
+        .anyMatch(shard -> shard.master().equals(node) && !shard.replicas().isEmpty());
+  }
+}

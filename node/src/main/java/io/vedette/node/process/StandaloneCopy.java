@@ -1,0 +1,127 @@
+package io.vedette.node.process;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.vedette.node.engine.ShardActor;
+import io.vedette.node.engine.ShardRunner;
+import io.vedette.node.part.standalone.ServerDirectives;
+import io.vedette.protocol.control.BootstrapAdapter;
+import io.vedette.protocol.control.ControlPlane;
+import io.vedette.protocol.control.LoopDispatchers;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A shard copy without a cluster. It serves before there is an actor system, whose start takes
+ * longer than all the rest. Any thread.
+ */
+public final class StandaloneCopy {
+  /** What every such copy wants of Akka. */
+  private static final String AKKA =
+      """
+      akka.logger-startup-timeout = 60s
+      akka.actor.allow-java-serialization = off
+      akka.actor.default-dispatcher.fork-join-executor.parallelism-max = 2
+      akka.actor.internal-dispatcher.fork-join-executor {
+        parallelism-min = 1
+        parallelism-max = 2
+      }
+      akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
+      akka.java-flight-recorder.enabled = off
+      """;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long TERMINATION_SECONDS = 10;
+
+  private final ShardCopyLauncher.Host host;
+  private final String akka;
+  private final CompletableFuture<ShardRunner> copy = new CompletableFuture<>();
+  private final AtomicBoolean decided = new AtomicBoolean();
+  private final CompletableFuture<ActorSystem<Void>> actors = new CompletableFuture<>();
+
+  /**
+   * Starts it; returns when its port is open.
+   *
+   * @param akka settings of this process for the actor system
+   * @param serves told when the copy has loaded what its files hold; on its thread
+   * @throws Exception if the port, or a file, is refused; the message is for the operator
+   */
+  public StandaloneCopy(ShardCopyLauncher.Host host, String akka, ShardCopyLauncher.Opening opening, Runnable serves)
+      throws Exception {
+    this.host = host;
+    this.akka = akka;
+    try {
+      copy.complete(
+          ShardCopyLauncher.start(
+              host,
+              0,
+              opening,
+              ServerDirectives.announcedPort(host.config()),
+              Optional.empty(),
+              serves,
+              this::beActor));
+    } catch (Exception e) {
+      copy.completeExceptionally(e);
+      throw e;
+    }
+  }
+
+  /** Has the copy become an actor, unless it is one or ends; does not wait. */
+  public void beActor() {
+    if (decided.compareAndSet(false, true)) {
+      Thread.ofPlatform().daemon().name("vedette-actors").start(this::startActors);
+    }
+  }
+
+  private void startActors() {
+    if (copy.handle((_, failure) -> failure != null).join()) {
+      // Who started the copy knows.
+      return;
+    }
+    try {
+      LoopDispatchers dispatchers = new LoopDispatchers(host.loops().all());
+      Config config =
+          dispatchers
+              .config()
+              .withFallback(ConfigFactory.parseString(AKKA + akka))
+              .withFallback(ControlPlane.COARSE_TIMERS);
+      actors.complete(
+          ActorSystem.create(
+              Behaviors.setup(
+                  context -> {
+                    ShardActor.begin(context, copy.join(), "shard", LoopDispatchers.name(0));
+                    return Behaviors.empty();
+                  }),
+              ControlPlane.SYSTEM_NAME,
+              BootstrapAdapter.setup(config).and(dispatchers)));
+    } catch (RuntimeException | Error e) {
+      actors.completeExceptionally(e);
+      host.end().fail(e);
+    }
+  }
+
+  /** Returns when there is an actor system, which keeps a process alive. */
+  void awaitActors() {
+    actors.join();
+  }
+
+  /** Ends the actor system if there is one. The copy's event loops are the caller's to end. */
+  public void end() {
+    if (decided.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      ActorSystem<Void> system = actors.join();
+      system.terminate();
+      system.getWhenTerminated().toCompletableFuture().get(TERMINATION_SECONDS, TimeUnit.SECONDS);
+    } catch (Exception e) {
+      LOG.warn("The server did not stop in time", e);
+    }
+  }
+}

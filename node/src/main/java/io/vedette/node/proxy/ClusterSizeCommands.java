@@ -1,0 +1,90 @@
+package io.vedette.node.proxy;
+
+import io.vedette.node.proxy.client.LocalCall;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseSize;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * CONFIG of the settings that sentinels see to, see {@link DatabaseSize}. The client waits for the
+ * answer of one; one for an event loop.
+ */
+final class ClusterSizeCommands {
+  private static final String SILENT =
+      "ERR no sentinel is reachable, and the sentinels manage the number of shards and replicas";
+
+  private final ProxyCore core;
+  private final ProxySettings settings;
+  private final Executor loop;
+
+  /**
+   * @param loop that all of this runs on
+   */
+  ClusterSizeCommands(ProxyCore core, ProxySettings settings, Executor loop) {
+    this.core = core;
+    this.settings = settings;
+    this.loop = loop;
+  }
+
+  /** Answers with the values of these settings. */
+  void get(LocalCall call, List<String> names) {
+    int protocol = call.session().protocol();
+    ask(
+        call.session(),
+        DatabaseSize.TELL,
+        "",
+        (told, out) -> {
+          out.protocol(protocol);
+          List<String[]> found =
+              told.lines()
+                  .map(line -> line.split(" ", 2))
+                  .filter(pair -> names.contains(pair[0]))
+                  .toList();
+          out.map(found.size());
+          for (String[] pair : found) {
+            out.bulk(pair[0]);
+            out.bulk(pair[1]);
+          }
+        });
+  }
+
+  /** Changes one. */
+  void set(LocalCall call, String name, String value) {
+    ask(
+        call.session(),
+        DatabaseSize.CHANGE,
+        name + " " + value,
+        (answer, out) -> {
+          if (answer.equals("OK")) {
+            out.ok();
+          } else {
+            out.error(answer);
+          }
+        });
+  }
+
+  private void ask(
+      ProxySession session, String subject, String text, BiConsumer<String, ReplyBuffer> writer) {
+    PendingCommand place = session.begin(Kind.READ, 0);
+    session.waitForAnswers();
+    settings
+        .askSentinel(subject, text)
+        .whenCompleteAsync(
+            (answer, failure) -> {
+              if (failure != null) {
+                core.fail(place, SILENT);
+              } else {
+                ReplyBuffer out = new ReplyBuffer();
+                writer.accept(answer, out);
+                core.answer(place, out.toByteArray());
+              }
+            },
+            loop);
+  }
+}

@@ -1,0 +1,60 @@
+package io.vedette.node.proxy;
+
+import io.vedette.protocol.transport.SocketHandoffChannel;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the clients of an event loop go, since the process ends. Where another one takes over, their
+ * connections go there as they are, each at a moment when nothing is under way on it. Those of whom
+ * the other process cannot know everything (subscribers, encrypted connections ...) are closed, and
+ * so are all if there is no other process, or no such moment.
+ */
+final class HandoffSender {
+  /** How long to wait for that moment: clients may wait for keys, or be amid a transaction. */
+  private static final long MOVE_MS = 5_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(HandoffSender.class);
+
+  private final long idleAtATime;
+  private final long sinceMs;
+  private SocketHandoffChannel way;
+
+  /**
+   * @param idleAtATime how many clients that ask nothing are closed in a tick, since all come back
+   *     at once
+   * @param way to the process that takes over; null if there is none that can take connections
+   */
+  HandoffSender(long idleAtATime, SocketHandoffChannel way, long nowMs) {
+    this.idleAtATime = idleAtATime;
+    this.way = way;
+    this.sinceMs = nowMs;
+  }
+
+  /** To be called every few milliseconds until no client is left. */
+  void tick(Collection<ProxyConnection> clients, long nowMs) {
+    long closed = 0;
+    for (ProxyConnection client : List.copyOf(clients)) {
+      if (way != null && nowMs - sinceMs < MOVE_MS && client.isMovable()) {
+        move(client);
+      } else {
+        closed += client.leave(closed < idleAtATime) ? 1 : 0;
+      }
+    }
+  }
+
+  private void move(ProxyConnection client) {
+    try {
+      client.move(way);
+    } catch (IOException e) {
+      LOG.warn(
+          "Connection handoff to the new proxy process failed; the remaining clients must"
+              + " reconnect: {}",
+          e.getMessage());
+      way = null;
+    }
+  }
+}

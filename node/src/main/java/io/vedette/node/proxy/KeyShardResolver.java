@@ -1,0 +1,185 @@
+package io.vedette.node.proxy;
+
+import io.vedette.node.proxy.await.MultiShardWaits;
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.ShardResolver;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.SlotRouting;
+import io.vedette.node.proxy.gather.Scatter;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Finds the shards of requests by the keys that are in them, as {@link CommandRouter} did when they
+ * came; the answer may be another one since slots have changed hands.
+ */
+final class KeyShardResolver implements ShardResolver {
+  private static final int ANY = SlotRouting.ANY_SHARD;
+
+  /** Index of the command that {@link ProxyCommands#FOR} carries. */
+  private static final int CARRIED = 4;
+
+  private static final String AS =
+      (ProxyCommands.VEDETTE + "|" + ProxyCommands.AS).toLowerCase(Locale.ROOT);
+
+  private final ProxyCore core;
+  private final CommandTable table;
+  private final RouteTable routes;
+  private final Scatter scatter;
+  private final MultiShardWaits pops;
+  private final ProxyConfig config;
+
+  KeyShardResolver(
+      ProxyCore core,
+      CommandTable table,
+      RouteTable routes,
+      Scatter scatter,
+      MultiShardWaits pops,
+      ProxyConfig config) {
+    this.config = config;
+    this.core = core;
+    this.table = table;
+    this.routes = routes;
+    this.scatter = scatter;
+    this.pops = pops;
+  }
+
+  @Override
+  public int shardOf(CommandBatch request) {
+    int last = request.size() - 1;
+    if (isMessage(request)) {
+      return shardOf(request, last, 1);
+    }
+    int shard = ANY;
+    for (int command = 0; command <= last; command++) {
+      int of = shardOf(request, command);
+      if (shard == ANY) {
+        shard = of;
+      } else if (of != ANY && of != shard) {
+        return SlotRouting.CROSS;
+      }
+    }
+    return shard;
+  }
+
+  @Override
+  public List<byte[]> keysOf(CommandBatch request) {
+    List<byte[]> keys = new ArrayList<>();
+    for (int command = 0; command < request.size(); command++) {
+      CommandSpec spec = specOf(request, command);
+      if (spec.isInternal()) {
+        keys.addAll(keysOf(carried(request, command)));
+      } else {
+        for (int key : spec.keysIn(request, command, 0)) {
+          keys.add(request.copy(command, key, Integer.MAX_VALUE));
+        }
+      }
+    }
+    return keys;
+  }
+
+  /** It goes by its channel, unless it is part of a transaction. */
+  @Override
+  public boolean isMessage(CommandBatch request) {
+    CommandSpec last = specOf(request, request.size() - 1);
+    return last != null && last.has(CommandFlag.PUBLISHES);
+  }
+
+  private int shardOf(CommandBatch batch, int command) {
+    CommandSpec spec = specOf(batch, command);
+    if (spec == null || spec.isInternal() && spec.keySpecs().isEmpty()) {
+      return spec != null && spec.runsScript() ? shardOf(carried(batch, command), 0) : ANY;
+    }
+    if (routes.of(spec) == Route.SORT
+        && SortPatterns.refusal(core.routing(), batch, command) != null) {
+      return SlotRouting.CROSS;
+    }
+    int shard = ANY;
+    for (int key : spec.keysIn(batch, command, 0)) {
+      int of = shardOf(batch, command, key);
+      if (shard != ANY && of != shard) {
+        return SlotRouting.CROSS;
+      }
+      shard = of;
+    }
+    return shard;
+  }
+
+  private int shardOf(CommandBatch batch, int command, int argument) {
+    int offset = batch.offset(command, argument);
+    return core.routing().shardOf(batch.bytes(), offset, batch.length(command, argument));
+  }
+
+  private CommandSpec specOf(CommandBatch batch, int command) {
+    byte[] bytes = batch.bytes();
+    CommandSpec spec = table.find(bytes, batch.offset(command, 0), batch.length(command, 0));
+    return spec != null && spec.isContainer() && batch.argumentCount(command) > 1
+        ? spec.subcommand(bytes, batch.offset(command, 1), batch.length(command, 1))
+        : spec;
+  }
+
+  private static CommandBatch carried(CommandBatch batch, int command) {
+    CommandBatch carried = new CommandBatch();
+    for (int i = CARRIED; i < batch.argumentCount(command); i++) {
+      carried.add(batch.copy(command, i, Integer.MAX_VALUE));
+    }
+    carried.complete();
+    return carried;
+  }
+
+  @Override
+  public boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from) {
+    int last = request.size() - 1;
+    CommandSpec spec = specOf(request, last);
+    if (routes.of(spec) == Route.BLOCKING) {
+      return pops.goOn(stray, request, last, spec, from);
+    }
+    if (routes.of(spec) != Route.MANY_KEYS || config.isAtomic()) {
+      CrossShardCommands joint = joint(request, stray.lacked);
+      return joint != null && core.across().goOn(stray, joint, from);
+    }
+    ReplyBuffer preface = new ReplyBuffer();
+    for (int i = 0; i < last; i++) {
+      ProxyCore.append(preface, request, i);
+    }
+    from.release(stray);
+    scatter.spread(stray, from, last == 0 ? null : preface.toByteArray(), request, last, spec);
+    return true;
+  }
+
+  /** A command, or a transaction without its frame; null if it is neither, or can't be parted. */
+  private CrossShardCommands joint(CommandBatch request, List<byte[]> lacked) {
+    // Whose it is was said to the shard where it was.
+    int first = specOf(request, 0).name().equals(AS) ? 1 : 0;
+    boolean isTransaction =
+        request.size() > first + 1 && specOf(request, first).name().equals("multi");
+    int from = isTransaction ? first + 1 : first;
+    int to = isTransaction ? request.size() - 1 : request.size();
+    if (!isTransaction && request.size() > first + 1) {
+      return null;
+    }
+    ReplyBuffer commands = new ReplyBuffer();
+    boolean callsScripts = false;
+    for (int i = from; i < to; i++) {
+      CommandSpec spec = specOf(request, i);
+      if (routes.of(spec) == Route.SORT
+          && SortPatterns.refusal(core.routing(), request, i) != null) {
+        return null;
+      }
+      callsScripts |= spec.runsScript();
+      ProxyCore.append(commands, request, i);
+    }
+    List<byte[]> found = lacked == null ? List.of() : lacked;
+    return new CrossShardCommands(
+        commands.toByteArray(), isTransaction, true, callsScripts, found, null);
+  }
+}

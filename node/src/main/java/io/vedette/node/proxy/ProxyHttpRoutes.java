@@ -1,0 +1,78 @@
+package io.vedette.node.proxy;
+
+import io.vedette.protocol.config.ConfigSet;
+import io.vedette.protocol.metrics.JvmMetrics;
+import io.vedette.protocol.metrics.MetricSet;
+import io.vedette.protocol.page.DashboardQueries;
+import io.vedette.protocol.page.Dashboard;
+import io.vedette.protocol.transport.tls.Tls;
+import io.vedette.protocol.web.WebHealth;
+import io.vedette.protocol.web.WebPort;
+import io.vedette.protocol.web.WebRoutes;
+import io.vedette.protocol.web.WebUsers;
+import io.vedette.protocol.wire.PeerQueries;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** What a proxy process tells of itself over HTTP, if it has a port for that. */
+final class ProxyHttpRoutes {
+  private final ConfigSet values;
+  private final ProxyConfig config;
+  private final ProxyPort proxy;
+  private final WebUsers users;
+  private final WebRoutes routes;
+  private Optional<WebPort> port = Optional.empty();
+
+  ProxyHttpRoutes(ConfigSet values, ProxyConfig config, ProxyPort proxy) {
+    this.values = values;
+    this.config = config;
+    this.proxy = proxy;
+    this.users = WebUsers.withPassword(config.requirePass());
+    this.routes = routes();
+  }
+
+  /**
+   * Opens the port.
+   *
+   * @param beside whether another process listens there, and allows it
+   * @throws IOException if it cannot be had
+   */
+  void listen(boolean beside) throws IOException {
+    Tls.Entry entry = values.get(ProxyDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
+    port = WebPort.open(values, config.bind(), entry, users, routes, beside);
+  }
+
+  private WebRoutes routes() {
+    return new WebRoutes()
+        .get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(proxy.threads()))
+        .get(
+            WebHealth.READY_PATH,
+            WebRoutes.Audience.ALL,
+            WebHealth.ready(
+                proxy::isEnding, () -> CompletableFuture.completedFuture(proxy.troubles())))
+        .get(
+            "/metrics",
+            WebRoutes.Audience.READERS,
+            _ -> proxy.tell(JvmMetrics.tell(new MetricSet())).thenApply(MetricSet::answer));
+  }
+
+  /** Shows people the whole database, of which sentinels tell. */
+  void join(PeerQueries questions) {
+    Dashboard.join(routes, config.name(), DashboardQueries.to(config.sentinels(), questions));
+  }
+
+  /** Who may read. */
+  WebUsers users() {
+    return users;
+  }
+
+  /** Lets another process of the same user listen there. */
+  void share() {
+    port.ifPresent(WebPort::share);
+  }
+
+  void close() {
+    port.ifPresent(WebPort::close);
+  }
+}

@@ -1,0 +1,83 @@
+package io.vedette.node.proxy;
+
+import io.vedette.protocol.process.Systemd;
+import io.vedette.protocol.transport.SocketHandoffChannel;
+import io.vedette.protocol.transport.SocketHandoffChannel.Door;
+import io.vedette.protocol.transport.Transport;
+import io.vedette.protocol.wire.PeerAuthentication;
+import io.vedette.protocol.wire.TakeoverClient;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * A new proxy process takes the place of one that runs, and clients do not notice.
+ *
+ * <pre>
+ *   the new process                                the running one
+ *   starts, and asks for its place                 leaves its control port, and goes on serving
+ *   hears of users, settings and masters,
+ *   and connects to these
+ *   listens on the same ports, where all new
+ *   clients come from now on; says SIGTERM         hands its clients' connections over, and ends
+ * </pre>
+ *
+ * If the new process ends before it listens, the running one takes its control port back.
+ */
+final class ProxyTakeover {
+  /** How long to wait for connections to the masters. */
+  private static final long MASTERS_MS = 20_000;
+
+  private final ProcessHandle former;
+  private final Optional<Door> door;
+
+  private ProxyTakeover(ProcessHandle former, Optional<Door> door) {
+    this.former = former;
+    this.door = door;
+  }
+
+  /**
+   * Asks the running process for its place.
+   *
+   * @return empty if none runs
+   * @throws IOException if it does not agree; the message is for the operator
+   */
+  static Optional<ProxyTakeover> begin(ProxyConfig config, PeerAuthentication admission) throws IOException {
+    Optional<Door> door = SocketHandoffChannel.open(Transport.best());
+    String path = door.map(open -> open.path().toString()).orElse("");
+    Optional<ProcessHandle> former = Optional.empty();
+    try {
+      former = TakeoverClient.replace(config.control(), config.bind(), admission, path);
+    } finally {
+      if (former.isEmpty() && door.isPresent()) {
+        door.get().close();
+      }
+    }
+    return former.map(process -> new ProxyTakeover(process, door));
+  }
+
+  /**
+   * Lets clients come here as soon as they can be served.
+   *
+   * @throws IOException if that does not come to pass: the running process goes on
+   */
+  void complete(ProxyPort port, ProxyHttpRoutes web) throws IOException {
+    if (!port.awaitMasters(MASTERS_MS)) {
+      throw new IOException(
+          "takeover canceled: could not connect to all masters within "
+              + MASTERS_MS / 1000
+              + " s: process "
+              + former.pid()
+              + " keeps running");
+    }
+    port.listenInPlaceOfAnother();
+    web.listen(true);
+    door.ifPresent(open -> HandoffReceiver.expect(open, port));
+    Systemd.takesOver(System.getenv());
+    former.destroy();
+  }
+
+  @Override
+  public String toString() {
+    return "process " + former.pid();
+  }
+}

@@ -1,0 +1,76 @@
+package io.vedette.node.proxy;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.keyspace.HashedBytes;
+import java.util.Arrays;
+
+/**
+ * Tells the other shards of a script that one of them gets by EVAL, so that EVALSHA finds it
+ * whichever keys it names. Each script once, as far as this event loop remembers: not for long,
+ * since shards may forget scripts, too.
+ */
+final class ScriptBroadcast {
+  /** A power of two. What is forgotten is told again, which costs no more than a little time. */
+  private static final int REMEMBERED = 4096;
+
+  static final long REMEMBERED_MS = 1000;
+
+  private final ProxyCore core;
+  private final long[] told = new long[REMEMBERED];
+  private long toldSinceMs;
+
+  ScriptBroadcast(ProxyCore core) {
+    this.core = core;
+  }
+
+  /** All shards are told to forget their scripts. */
+  void forget() {
+    Arrays.fill(told, 0);
+    toldSinceMs = core.nowMs();
+  }
+
+  /**
+   * A script goes to a shard.
+   *
+   * @param spec of the command, which may call a script by its digest instead
+   * @param session the client: its next commands take the same way, and find the script
+   */
+  void spread(CommandBatch batch, int command, CommandSpec spec, int shard, ProxySession session) {
+    if (core.routing().shards() < 2 || !isEval(spec)) {
+      return;
+    }
+    if (core.nowMs() - toldSinceMs >= REMEMBERED_MS) {
+      forget();
+    }
+    int offset = batch.offset(command, 1);
+    int length = batch.length(command, 1);
+    int hash = HashedBytes.hash(batch.bytes(), offset, length);
+    long known = (long) hash << 32 | length;
+    if (told[hash & REMEMBERED - 1] == known) {
+      return;
+    }
+    told[hash & REMEMBERED - 1] = known;
+    ReplyBuffer request = core.request();
+    request.clear();
+    request.array(3);
+    request.bulk(ProxyCommands.VEDETTE);
+    request.bulk(ProxyCommands.SCRIPT);
+    request.bulk(batch.bytes(), offset, length);
+    byte[] bytes = request.toByteArray();
+    for (int i = 0; i < core.routing().shards(); i++) {
+      if (i != shard) {
+        session.sharedLane(core.shard(i)).addInternal(Kind.SCRIPT, bytes);
+      }
+    }
+  }
+
+  private static boolean isEval(CommandSpec spec) {
+    return spec.name().equals("eval") || spec.name().equals("eval_ro");
+  }
+}

@@ -1,0 +1,297 @@
+package io.vedette.node.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vedette.node.proxy.lane.UpstreamHandshake;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.lane.UpstreamSocket;
+import io.vedette.node.proxy.lane.ShardTarget;
+import io.vedette.node.proxy.lane.SocketOwner;
+import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.protocol.transport.PagesBuf;
+import io.vedette.protocol.transport.ReceiveBuffers;
+import io.vedette.protocol.transport.trunk.OutboundHandler;
+import io.vedette.protocol.transport.trunk.Dialer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The socket under a lane of any kind: shakes hands, then cuts what it reads into replies for the
+ * lane.
+ */
+final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implements UpstreamSocket, OutboundHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(UpstreamChannelHandler.class);
+  private static final int INITIAL_BYTES = 16 * 1024;
+  private static final int KEEP_BYTES = 1024 * 1024;
+  private static final int INITIAL_OUT_BYTES = 4096;
+
+  private final ProxyLoop loop;
+  private final SocketOwner lane;
+  private ShardTarget target;
+  private final ReplyScanner scanner = new ReplyScanner();
+  private Runnable hangUp;
+  private Channel channel;
+  private ByteBuf out;
+  private byte[] in = new byte[INITIAL_BYTES];
+
+  /** A long reply whose end has not come, or null. */
+  private PagedBytes arriving;
+
+  private int start;
+  private int limit;
+  private int handshakeReplies;
+
+  /** How many of them, at the end, are the lane's. */
+  private int greetings;
+
+  /** Whether hands were shaken before, and whether that is refused now. */
+  private boolean shakesAgain;
+
+  private boolean refused;
+  private boolean ready;
+  private boolean closed;
+
+  UpstreamChannelHandler(ProxyLoop loop, SocketOwner lane) {
+    this.loop = loop;
+    this.lane = lane;
+    this.target = lane.target();
+  }
+
+  /** Begins to connect; see {@link Dialer.Call#trunkLogin}. */
+  void dial(Dialer dialer, Optional<byte[]> trunkLogin) {
+    int timeoutMs = (int) UpstreamConnection.CONNECT_TIMEOUT_MS;
+    hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", trunkLogin), this);
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    channel = context.channel();
+    if (closed) {
+      channel.close();
+      return;
+    }
+    ReplyBuffer lines = loop.core().request();
+    lines.clear();
+    handshakeReplies =
+        lane.wantsMaster()
+            ? loop.handshake().write(lines, target, lane.protocol())
+            : loop.handshake().login(lines, lane.protocol());
+    greet(lines);
+  }
+
+  @Override
+  public void shakeHands() {
+    ready = false;
+    shakesAgain = true;
+    refused = false;
+    target = lane.target();
+    ReplyBuffer lines = loop.core().request();
+    lines.clear();
+    handshakeReplies = loop.handshake().writeAgain(lines, target);
+    greet(lines);
+  }
+
+  private void greet(ReplyBuffer lines) {
+    greetings = lane.greet(lines);
+    handshakeReplies += greetings;
+    send(lines);
+  }
+
+  private void send(ReplyBuffer lines) {
+    write(lines.bytes(), 0, lines.size());
+    flush();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf bytes = (ByteBuf) message;
+    loop.clock();
+    try {
+      if (arriving != null) {
+        receiveLong(bytes);
+      }
+      int n = bytes.readableBytes();
+      makeRoom(n);
+      bytes.readBytes(in, limit, n);
+      limit += n;
+      takeReplies();
+    } catch (ProtocolException e) {
+      LOG.warn(
+          "Protocol error from {} at {}: {}", target.shard(), target.endpoint(), e.getMessage());
+      channel.close();
+    } finally {
+      bytes.release();
+    }
+  }
+
+  /** The reply of which more bytes are to come, if it is a long string; else null. */
+  @Override
+  public PagedBytes incomplete() {
+    return arriving;
+  }
+
+  private void receiveLong(ByteBuf bytes) throws ProtocolException {
+    PagedBytes reply = arriving;
+    ReceiveBuffers.fill(bytes, reply);
+    lane.onProgress();
+    if (reply.isComplete()) {
+      arriving = null;
+      int more = reply.surplus();
+      makeRoom(more);
+      reply.copyTo(reply.length(), in, limit, more);
+      limit += more;
+      if (!lane.onReply(reply)) {
+        throw new ProtocolException("received a reply with no pending request");
+      }
+      reply.release();
+    }
+  }
+
+  /** Has the rest of an incomplete reply received where it stays, if it is a long string. */
+  private void beginLong() {
+    long length = ready ? ReplyScanner.bulkReplyBytes(in, start, limit) : 0;
+    if (length >= PagedBytes.MIN_BYTES && length <= Integer.MAX_VALUE) {
+      arriving = PagedBytes.expecting((int) length);
+      arriving.fill(in, start, limit - start);
+      scanner.reset();
+      start = 0;
+      limit = 0;
+    }
+  }
+
+  private void takeReplies() throws ProtocolException {
+    if (ready) {
+      lane.onProgress();
+    }
+    while (start < limit && !closed) {
+      int end = scanner.scan(in, start, limit);
+      if (end < 0) {
+        beginLong();
+        return;
+      }
+      int from = start;
+      start = end;
+      if (!ready && in[from] != '>') {
+        onHandshakeReply(from, end);
+      } else if (!lane.onReply(in, from, end)) {
+        throw new ProtocolException("received a reply with no pending request");
+      }
+    }
+    start = 0;
+    limit = 0;
+    if (in.length > KEEP_BYTES) {
+      in = new byte[INITIAL_BYTES];
+    }
+  }
+
+  private void onHandshakeReply(int from, int end) {
+    boolean isOfUse =
+        handshakeReplies > greetings ? in[from] != '-' : lane.onGreeted(in, from, end);
+    if (!isOfUse && shakesAgain && UpstreamHandshake.mayPass(in, from, end)) {
+      refused = true;
+    } else if (!isOfUse) {
+      String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);
+      LOG.info(
+          "{} at {} rejected this proxy's connection: {}",
+          target.shard(),
+          target.endpoint(),
+          error);
+      channel.close();
+      return;
+    }
+    if (--handshakeReplies > 0) {
+      return;
+    }
+    ready = true;
+    if (refused) {
+      lane.onStillRefused(this);
+    } else {
+      lane.onReady(this);
+    }
+  }
+
+  private void makeRoom(int more) {
+    if (in.length - limit >= more) {
+      return;
+    }
+    int held = limit - start;
+    byte[] target = in;
+    if (in.length - held < more) {
+      long doubled = Math.min(Integer.MAX_VALUE - 8L, 2L * in.length);
+      target = new byte[(int) Math.max(Math.addExact(held, more), doubled)];
+    }
+    System.arraycopy(in, start, target, 0, held);
+    in = target;
+    start = 0;
+    limit = held;
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    loop.clock();
+    if (ready) {
+      lane.onSocketLost(this);
+    } else {
+      lane.onConnectFailed(this);
+    }
+  }
+
+  @Override
+  public void failed(String reason) {
+    loop.clock();
+    lane.onConnectFailed(this);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof IOException)) {
+      LOG.warn(
+          "Closing the upstream connection to {} at {} after an error",
+          target.shard(),
+          target.endpoint(),
+          cause);
+    }
+    context.close();
+  }
+
+  @Override
+  public void write(byte[] bytes, int from, int to) {
+    if (out == null) {
+      out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
+    }
+    out.writeBytes(bytes, from, to - from);
+  }
+
+  @Override
+  public void write(PagedBytes pages) {
+    writeOut();
+    PagesBuf.write(channel, pages, 0, pages.length());
+  }
+
+  private void writeOut() {
+    if (out != null) {
+      channel.write(out, channel.voidPromise());
+      out = null;
+    }
+  }
+
+  @Override
+  public void flush() {
+    writeOut();
+    channel.flush();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    hangUp.run();
+  }
+}

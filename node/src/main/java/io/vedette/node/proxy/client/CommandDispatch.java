@@ -1,0 +1,13 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.protocol.resp.CommandBatch;
+
+/** Decides for each command who answers it. */
+public interface CommandDispatch {
+  /**
+   * Starts a command.
+   *
+   * @return false if it has to wait until everything before it is answered
+   */
+  boolean start(ProxySession session, CommandBatch batch, int command);
+}

@@ -1,0 +1,74 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.protocol.login.MaintenanceNotices;
+import io.vedette.protocol.login.MaintenanceNotices.Cause;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import java.util.function.Consumer;
+
+/**
+ * When the clients of an event loop get {@link MaintenanceNotices}: while commands wait for a
+ * master, whether it hands over or has failed, and when a topology appoints one. Pure.
+ */
+public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<ProxyClientInfo> {
+  /** Commands also wait while a lane merely connects. */
+  private static final int UNNOTICED_MS = 10;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final ProxyCore core;
+  private final ProxyCore.Shell shell;
+  private final MaintenanceNotices<ProxyClientInfo> notices = new MaintenanceNotices<>(this);
+  private long noticedFromMs = NEVER;
+
+  LoopMaintenanceNotifier(ProxyCore core, ProxyCore.Shell shell) {
+    this.core = core;
+    this.shell = shell;
+  }
+
+  void onTopology(Topology before, Topology now) {
+    for (Shard shard : now.shards()) {
+      if (before
+          .shard(shard.name())
+          .filter(was -> !was.master().equals(shard.master()) || !was.slots().equals(shard.slots()))
+          .isPresent()) {
+        waiting(shard.name(), now);
+      }
+    }
+  }
+
+  /** Time passed; answers whether it wants to be told again. */
+  boolean tick() {
+    ShardState awaited = core.shards().awaited();
+    noticedFromMs = awaited == null ? NEVER : Math.min(noticedFromMs, core.nowMs() + UNNOTICED_MS);
+    if (core.nowMs() >= noticedFromMs) {
+      waiting(awaited.name(), core.routing().topology());
+    }
+    return notices.tick(core.nowMs());
+  }
+
+  private void waiting(String shard, Topology topology) {
+    notices.waiting(Cause.at(shard, topology), shard, core.nowMs());
+  }
+
+  /** See {@link MaintenanceNotices#close}. */
+  public void close() {
+    notices.close();
+  }
+
+  @Override
+  public void forEachClient(Consumer<ProxyClientInfo> action) {
+    shell.sessions().forEach(session -> action.accept(session.info()));
+  }
+
+  @Override
+  public long idleMs(ProxyClientInfo client) {
+    return core.nowMs() - client.lastActiveMs();
+  }
+
+  @Override
+  public void push(ProxyClientInfo client, byte[] frame) {
+    client.session.push(frame, 0, frame.length);
+  }
+}

@@ -1,0 +1,75 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.SubscriptionWaiter;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.store.channel.ChannelKind;
+import io.vedette.store.channel.ChannelName;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A subscription of a client that some shards have not confirmed yet. Confined to its event loop.
+ */
+final class PendingSubscription implements SubscriptionWaiter {
+  private final LoopSubscribers subscribers;
+  final ProxySession session;
+  final PendingCommand place;
+  final ChannelKind kind;
+  final List<ChannelName> names;
+  final long sinceMs;
+
+  /** Confirmations to come, one for each name and shard. */
+  private int missing;
+
+  private final List<byte[]> early = new ArrayList<>(0);
+  private long earlyBytes;
+
+  PendingSubscription(
+      LoopSubscribers subscribers,
+      ProxySession session,
+      PendingCommand place,
+      ChannelKind kind,
+      List<ChannelName> names,
+      long sinceMs) {
+    this.subscribers = subscribers;
+    this.session = session;
+    this.place = place;
+    this.kind = kind;
+    this.names = names;
+    this.sinceMs = sinceMs;
+  }
+
+  @Override
+  public void awaits() {
+    missing++;
+  }
+
+  @Override
+  public void confirmed() {
+    if (--missing == 0) {
+      subscribers.confirmed(this);
+    }
+  }
+
+  /**
+   * A message came from a shard that has confirmed, when others had not: the client gets it behind
+   * the confirmation.
+   */
+  void keep(byte[] bytes, int from, int to) {
+    early.add(Arrays.copyOfRange(bytes, from, to));
+    earlyBytes += to - from;
+    if (earlyBytes > LoopSubscribers.MAX_UNTAKEN_BYTES) {
+      session.closeNow();
+    }
+  }
+
+  /** What was kept. */
+  List<byte[]> early() {
+    return early;
+  }
+
+  boolean isConfirmed() {
+    return missing == 0;
+  }
+}

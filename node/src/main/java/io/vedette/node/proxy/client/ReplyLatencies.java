@@ -1,0 +1,48 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.metrics.FamilyLatencies;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * How long clients wait for what shards answer: from when a command was read to when its reply was.
+ * Taken of the last command of a batch, once {@value #EVERY} have come, by times that the event
+ * loop has anyway: it stands for all since the one before. Confined to the event loop.
+ */
+public final class ReplyLatencies {
+  static final int EVERY = 16;
+
+  private final Map<String, CommandSpec> specs = new HashMap<>();
+  private final FamilyLatencies times = new FamilyLatencies();
+  private int untold;
+
+  /**
+   * A client's commands are on their way; what may wait for keys is passed over.
+   *
+   * @param last of those that wait for a reply, or null
+   */
+  void began(int commands, PendingCommand last, String command, long nowNs) {
+    untold += commands;
+    if (untold >= EVERY && last != null && !last.answered && !last.mayWait()) {
+      last.timed(command, untold, nowNs);
+      untold = 0;
+    }
+  }
+
+  /** The reply to a command that was timed is there. */
+  void answered(PendingCommand pending, long nowNs) {
+    CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
+    if (spec != null) {
+      times.add(spec, nowNs - pending.begunNs(), pending.standsFor());
+    }
+    pending.timed("", 0, 0);
+  }
+
+  /** Adds all so far. */
+  public void tell(FamilyLatencies to) {
+    to.add(times);
+  }
+}

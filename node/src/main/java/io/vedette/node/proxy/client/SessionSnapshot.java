@@ -1,0 +1,122 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.lane.UnconfirmedWrites;
+import io.vedette.protocol.access.Account;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.message.WireReader;
+import io.vedette.protocol.message.WireWriter;
+import java.util.List;
+
+/**
+ * What a client takes along when the process changes behind its connection. Fields that a later
+ * release adds come last, and readers pass over what they do not know.
+ *
+ * @param user whose rights it has
+ * @param shards to which it wrote what no WAIT has confirmed
+ * @param lost those of them where none can any more, since the master was replaced
+ * @param ageMs since it connected
+ * @param confirmedBy what it chose by CLIENT CONFIRM; null for nothing
+ */
+public record SessionSnapshot(
+    long id,
+    String user,
+    boolean authenticated,
+    int protocol,
+    int db,
+    String name,
+    String libraryName,
+    String libraryVersion,
+    boolean evictable,
+    List<String> shards,
+    List<String> lost,
+    long ageMs,
+    ConfirmPolicy confirmedBy,
+    boolean hearsOfMaintenance) {
+  /** Captures the state that another process needs to continue a session. */
+  public static SessionSnapshot capture(ProxySession session) {
+    ProxyCore core = session.core();
+    ProxyClientInfo info = session.info();
+    UnconfirmedWrites writes = session.written();
+    return new SessionSnapshot(
+        info.id(),
+        info.account().user().name(),
+        info.authenticated(),
+        info.protocol(),
+        session.db(),
+        info.name(),
+        info.libraryName(),
+        info.libraryVersion(),
+        info.isEvictable(),
+        core.shards().all().filter(writes::hasUnconfirmed).map(ShardState::name).toList(),
+        core.shards().all().filter(writes::hasLost).map(ShardState::name).toList(),
+        core.nowMs() - info.connectedAtMs(),
+        info.confirmedBy(),
+        info.hearsOfMaintenance());
+  }
+
+  /** Reads what {@link #toBytes} has written. */
+  public static SessionSnapshot of(byte[] bytes) {
+    WireReader in = new WireReader(bytes);
+    return new SessionSnapshot(
+        in.readLong(),
+        in.readString(),
+        in.readBoolean(),
+        in.readByte(),
+        in.readInt(),
+        in.readString(),
+        in.readString(),
+        in.readString(),
+        in.readBoolean(),
+        in.readList(WireReader::readString),
+        in.readList(WireReader::readString),
+        in.readLong(),
+        in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
+        in.hasMore() && in.readBoolean());
+  }
+
+  /** For another process. */
+  public byte[] toBytes() {
+    WireWriter out = new WireWriter();
+    out.writeLong(id);
+    out.writeString(user);
+    out.writeBoolean(authenticated);
+    out.writeByte(protocol);
+    out.writeLong(db);
+    out.writeString(name);
+    out.writeString(libraryName);
+    out.writeString(libraryVersion);
+    out.writeBoolean(evictable);
+    out.writeList(shards, WireWriter::writeString);
+    out.writeList(lost, WireWriter::writeString);
+    out.writeLong(ageMs);
+    out.writeString(confirmedBy == null ? "" : confirmedBy.word());
+    out.writeBoolean(hearsOfMaintenance);
+    return out.toByteArray();
+  }
+
+  /**
+   * Gives them to a new session.
+   *
+   * @param account of the user
+   */
+  public void unpack(ProxySession session, Account account) {
+    ProxyClientInfo info = session.info();
+    info.account(account);
+    info.authenticated(authenticated);
+    info.protocol(protocol);
+    info.name(name);
+    info.libraryName(libraryName);
+    info.libraryVersion(libraryVersion);
+    info.evictable(evictable);
+    info.confirmedBy(confirmedBy);
+    info.hearsOfMaintenance(hearsOfMaintenance);
+    session.select(db);
+    session
+        .core()
+        .shards()
+        .all()
+        .filter(shard -> shards.contains(shard.name()))
+        .forEach(shard -> session.written().inherit(shard, lost.contains(shard.name())));
+  }
+}

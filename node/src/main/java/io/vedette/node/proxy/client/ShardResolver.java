@@ -1,0 +1,29 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.protocol.resp.CommandBatch;
+import java.util.List;
+
+/** Where requests belong that were accepted before slots changed hands. */
+public interface ShardResolver {
+  /** All keys that the commands name, as often as they do. */
+  List<byte[]> keysOf(CommandBatch request);
+
+  /**
+   * The shard of all keys of a request as a shard gets it, with what the proxy has put before it:
+   * an index, {@link SlotRouting#ANY_SHARD} or {@link SlotRouting#CROSS}.
+   */
+  int shardOf(CommandBatch request);
+
+  /** Whether a request is a message to subscribers. */
+  boolean isMessage(CommandBatch request);
+
+  /**
+   * Gives each shard its keys of a command that waited at one.
+   *
+   * @param stray has the command's place; the lane keeps it no more then
+   * @return false if the command cannot be cut
+   */
+  boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from);
+}

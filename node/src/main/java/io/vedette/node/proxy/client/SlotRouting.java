@@ -1,0 +1,60 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/** Which shard a key belongs to, as an index into the topology's shards. Immutable. */
+public final class SlotRouting {
+  /** Answer for keys of several shards. */
+  public static final int CROSS = -1;
+
+  /** Answer for commands without keys. */
+  public static final int ANY_SHARD = -2;
+
+  private final Topology topology;
+  private final short[] shardOfSlot;
+  private final boolean hasOneShard;
+
+  SlotRouting(Topology topology) {
+    this.topology = topology;
+    this.hasOneShard = topology.shards().size() == 1;
+    this.shardOfSlot = new short[Slots.COUNT];
+    for (int i = 0; i < topology.shards().size(); i++) {
+      Shard shard = topology.shards().get(i);
+      short index = (short) i;
+      shard.slots().forEach(slot -> shardOfSlot[slot] = index);
+    }
+  }
+
+  public Topology topology() {
+    return topology;
+  }
+
+  /** Number of shards; 0 before the first topology. */
+  public int shards() {
+    return topology.shards().size();
+  }
+
+  /**
+   * Which shards have slots by a later time that were another one's at this time.
+   *
+   * @return for each shard of this time the indexes of those that have slots of it
+   */
+  BitSet[] heirs(SlotRouting later) {
+    BitSet[] heirs = new BitSet[shards()];
+    Arrays.setAll(heirs, shard -> new BitSet());
+    for (int slot = 0; slot < Slots.COUNT && heirs.length > 0; slot++) {
+      if (shardOfSlot[slot] != later.shardOfSlot[slot]) {
+        heirs[shardOfSlot[slot]].set(later.shardOfSlot[slot]);
+      }
+    }
+    return heirs;
+  }
+
+  public int shardOf(byte[] bytes, int offset, int length) {
+    return hasOneShard ? 0 : shardOfSlot[Slots.slotOf(bytes, offset, length)];
+  }
+}

@@ -1,0 +1,241 @@
+package io.vedette.node.proxy.client;
+
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The keys that one client watches, and its connections to their shards: a shard watches per
+ * connection, so the client has these for itself until it is done.
+ */
+public final class WatchConnections {
+  private static final byte[] UNWATCH = CommandText.of("UNWATCH");
+  private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private final ProxyCore core;
+  private final ProxySession session;
+  private final Map<ShardState, UpstreamConnection> lanes = new LinkedHashMap<>();
+  private final List<byte[]> keys = new ArrayList<>();
+  private boolean releasing;
+
+  /** Whether the shards may still watch when the lanes are given back. */
+  private boolean isToForget;
+
+  /** Whether keys were watched by a lane that is gone. */
+  private boolean broken;
+
+  WatchConnections(ProxyCore core, ProxySession session) {
+    this.core = core;
+    this.session = session;
+  }
+
+  boolean isEmpty() {
+    return lanes.isEmpty();
+  }
+
+  /** Whether there is nothing that the next EXEC would have to know. */
+  boolean areAtRest() {
+    return lanes.isEmpty() && !releasing && !broken;
+  }
+
+  boolean have(UpstreamConnection lane) {
+    return lanes.containsValue(lane);
+  }
+
+  /** The client's own lane to a shard, or null. */
+  public UpstreamConnection to(ShardState shard) {
+    return lanes.get(shard);
+  }
+
+  /** The only lane; null if there are none or several. */
+  UpstreamConnection only() {
+    return lanes.size() == 1 ? lanes.values().iterator().next() : null;
+  }
+
+  /** Returns the connections on which keys are watched. */
+  public List<UpstreamConnection> lanes() {
+    return List.copyOf(lanes.values());
+  }
+
+  /** What is watched. */
+  public List<byte[]> keys() {
+    return List.copyOf(keys);
+  }
+
+  /** Whether any of the keys may have changed unseen, so that EXEC answers null. */
+  boolean areBroken() {
+    return broken || lanes.values().stream().anyMatch(UpstreamConnection::watchBroken);
+  }
+
+  /** Watches the keys of a WATCH, each at its shard. */
+  void watch(CommandBatch batch, int command) {
+    if (lanes.values().stream().anyMatch(UpstreamConnection::watchBroken)) {
+      // EXEC will answer null, whatever else is watched.
+      ok();
+      return;
+    }
+    Map<Integer, List<byte[]>> wanted = new TreeMap<>();
+    for (int i = 1; i < batch.argumentCount(command); i++) {
+      byte[] key = batch.copy(command, i, Integer.MAX_VALUE);
+      int shard = core.routing().shardOf(key, 0, key.length);
+      wanted.computeIfAbsent(shard, _ -> new ArrayList<>()).add(key);
+    }
+    for (int shard : wanted.keySet()) {
+      if (!take(core.shard(shard))) {
+        return;
+      }
+    }
+    wanted.values().forEach(keys::addAll);
+    session.info().watchedKeys = keys.size();
+    if (wanted.size() == 1) {
+      UpstreamConnection lane = lanes.get(core.shard(wanted.keySet().iterator().next()));
+      ReplyBuffer request = core.request(batch, command);
+      lane.add(session.begin(Kind.WATCH, request.size()), request.bytes(), 0, request.size());
+    } else {
+      watchAtSeveral(wanted);
+    }
+  }
+
+  private boolean take(ShardState shard) {
+    UpstreamConnection lane = lanes.get(shard);
+    if (lane == null) {
+      lane = shard.takeWatchLane(session.protocol(), session.policyAt(shard));
+      if (lane == null) {
+        session.error("ERR max number of clients watching keys on " + shard.name() + " reached");
+        return false;
+      }
+      lanes.put(shard, lane);
+    }
+    core.trackers().lent(session, lane);
+    return true;
+  }
+
+  /** All answer, and the client hears of it once: OK, or what one of them refused. */
+  private void watchAtSeveral(Map<Integer, List<byte[]>> wanted) {
+    PendingCommand place = session.begin(Kind.READ, 0);
+    int[] missing = {wanted.size()};
+    byte[][] answer = {OK};
+    wanted.forEach(
+        (shard, names) -> {
+          byte[][] words = new byte[names.size() + 1][];
+          words[0] = "WATCH".getBytes(StandardCharsets.US_ASCII);
+          for (int i = 0; i < names.size(); i++) {
+            words[i + 1] = names.get(i);
+          }
+          byte[] request = CommandText.ofBytes(words);
+          PendingCommand part = core.pool().take(session, Kind.WATCH);
+          part.db = place.db;
+          part.gather =
+              (_, bytes, from, to) -> {
+                answer[0] = bytes[from] == '-' ? Arrays.copyOfRange(bytes, from, to) : answer[0];
+                if (--missing[0] == 0) {
+                  core.answer(place, answer[0]);
+                }
+              };
+          lanes.get(core.shard(shard)).add(part, request, 0, request.length);
+        });
+  }
+
+  /** UNWATCH: ends watching, and answers OK. */
+  void forget() {
+    UpstreamConnection only = only();
+    if (only != null && !only.watchBroken()) {
+      only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
+    } else {
+      isToForget = !lanes.isEmpty();
+      ok();
+    }
+    release();
+  }
+
+  /** Keys of several shards were looked at by other words than EXEC. */
+  void releaseOfSeveral() {
+    isToForget = !lanes.isEmpty();
+    release();
+  }
+
+  /** The lanes are given back as soon as everything of this client is answered. */
+  void release() {
+    broken = false;
+    session.info().watchedKeys = 0;
+    if (!lanes.isEmpty()) {
+      releasing = true;
+      if (session.hasUnanswered()) {
+        session.waitForAnswers();
+      } else {
+        onAllAnswered();
+      }
+    }
+  }
+
+  /** Nothing of this client is in flight. */
+  void onAllAnswered() {
+    if (!releasing) {
+      return;
+    }
+    List<UpstreamConnection> given = List.copyOf(lanes.values());
+    boolean forgets = isToForget;
+    clear();
+    for (UpstreamConnection lane : given) {
+      core.trackers().returned(session, lane);
+      if (forgets) {
+        lane.addInternalIfConnected(UNWATCH);
+      }
+      lane.shard().giveWatchLane(lane);
+    }
+  }
+
+  private void clear() {
+    lanes.clear();
+    keys.clear();
+    releasing = false;
+    isToForget = false;
+  }
+
+  /** Everything is forgotten. */
+  void reset() {
+    broken = false;
+    drop();
+  }
+
+  /** What is watched is lost, so that EXEC will answer null. */
+  void breakAll() {
+    if (!lanes.isEmpty()) {
+      drop();
+      broken = true;
+    }
+  }
+
+  /** The same if what is to confirm its writes now is not what a lane has them confirmed by. */
+  void breakThoseOfOthers() {
+    if (lanes.values().stream().anyMatch(lane -> lane.policy() != session.policyAt(lane.shard()))) {
+      breakAll();
+    }
+  }
+
+  /** Only closing the connections makes the shards forget what their client has left behind. */
+  void drop() {
+    session.info().watchedKeys = 0;
+    List<UpstreamConnection> dropped = List.copyOf(lanes.values());
+    clear();
+    dropped.forEach(lane -> lane.shard().dropWatchLane(lane));
+  }
+
+  private void ok() {
+    ReplyBuffer reply = core.scratch();
+    reply.clear();
+    reply.ok();
+    session.reply(reply);
+  }
+}

@@ -1,0 +1,126 @@
+package io.vedette.node.proxy.gather;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Has every node of the database do something to its configuration, which all copies of a node
+ * share. One node is asked first: what it refuses, none does.
+ */
+public final class NodeBroadcast {
+  private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  /** Of what the nodes answer, which is OK or an error in either. */
+  private static final int PROTOCOL = 2;
+
+  private record Asked(String node, int shard, Endpoint copy) {
+    String refused(byte[] reply) {
+      String error = new String(reply, 1, reply.length - 3, StandardCharsets.UTF_8);
+      return node + " at " + copy + " (" + error.replaceFirst("^[A-Z]+ ", "") + ")";
+    }
+  }
+
+  private final ProxyCore core;
+  private final PendingCommand place;
+  private final byte[] request;
+  private final List<Asked> nodes;
+  private final Optional<Runnable> keeper;
+  private final List<String> refusals = new ArrayList<>();
+  private int missing;
+
+  private NodeBroadcast(ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> keeper) {
+    this.keeper = keeper;
+    this.core = core;
+    this.place = place;
+    this.request = request;
+    this.nodes = nodes(core);
+  }
+
+  /**
+   * Answers OK once all have, and the client's next commands wait for that.
+   *
+   * @param keeper run when the first node has agreed: tells those that cannot be reached now
+   */
+  public static void ask(
+      ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> keeper) {
+    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, keeper).begin();
+    session.waitForAnswers();
+  }
+
+  /** One copy of each node, that of the first shard's master first. */
+  private static List<Asked> nodes(ProxyCore core) {
+    Map<String, Asked> byName = new LinkedHashMap<>();
+    List<Shard> shards = core.routing().topology().shards();
+    for (int i = 0; i < shards.size(); i++) {
+      List<CopyLocation> copies = new ArrayList<>(List.of(shards.get(i).masterCopy()));
+      copies.addAll(shards.get(i).replicas());
+      for (CopyLocation copy : copies) {
+        byName.putIfAbsent(copy.node(), new Asked(copy.node(), i, copy.endpoint()));
+      }
+    }
+    return List.copyOf(byName.values());
+  }
+
+  private void begin() {
+    Asked first = nodes.getFirst();
+    core.shard(first.shard)
+        .ask(
+            first.copy,
+            PROTOCOL,
+            request,
+            reply -> {
+              if (reply[0] != '-') {
+                keeper.ifPresent(Runnable::run);
+              }
+              if (reply[0] == '-' || nodes.size() == 1) {
+                core.answer(place, reply);
+              } else {
+                askOthers();
+              }
+            });
+  }
+
+  private void askOthers() {
+    missing = nodes.size() - 1;
+    for (Asked node : nodes.subList(1, nodes.size())) {
+      core.shard(node.shard).ask(node.copy, PROTOCOL, request, reply -> onReply(node, reply));
+    }
+  }
+
+  private static boolean isUnreached(byte[] reply) {
+    return new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
+  }
+
+  private void onReply(Asked node, byte[] reply) {
+    if (reply[0] == '-' && !(keeper.isPresent() && isUnreached(reply))) {
+      refusals.add(node.refused(reply));
+    }
+    if (--missing > 0) {
+      return;
+    }
+    if (refusals.isEmpty()) {
+      core.answer(place, OK);
+    } else {
+      core.fail(
+          place,
+          "ERR the command succeeded on "
+              + (nodes.size() - refusals.size())
+              + " of "
+              + nodes.size()
+              + " nodes; it failed on "
+              + String.join(", ", refusals));
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.vedette.node.proxy;
+
+import static io.vedette.node.proxy.ProxyHarness.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
+class ScriptBroadcastTest {
+  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness.FakeClient client = proxy.client();
+
+  @BeforeEach
+  void twoShards() {
+    proxy.topology(topology(2, 1, 1));
+  }
+
+  @Test
+  void theOtherShardLearnsAScriptOnce() {
+    client.send("EVAL s 1 foo", "EVAL s 1 foo", "EVALSHA d 1 bar");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("EVAL s 1 foo, EVAL s 1 foo");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s, EVALSHA d 1 bar");
+    proxy.link(1).reply(":1", ":1");
+    proxy.link(0).reply("+OK", ":2");
+    assertThat(client.replies()).isEqualTo(":1|:1|:2");
+  }
+
+  /** Each RESP version has a connection of its own: on another one the script may come too late. */
+  @Test
+  void theScriptGoesAheadOfWhatItsClientAsksNext() {
+    client.send("HELLO 3");
+    client.replies();
+    client.send("EVAL s 1 foo", "EVALSHA d 1 bar");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s, EVALSHA d 1 bar");
+  }
+
+  @Test
+  void aShardThatLosesItsMasterIsToldAgain() {
+    client.send("EVAL s 1 foo");
+    proxy.accept();
+    proxy.link(0).received();
+    proxy.link(0).lose();
+    proxy.topology(topology(2, 2, 2));
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    proxy.link(0).reply("-READONLY You can't write against a read only replica.");
+    proxy.advance(100);
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+    proxy.link(0).reply("+OK");
+  }
+
+  @Test
+  void scriptsOfTransactionsAreToldToo() {
+    client.send("MULTI", "EVAL s 1 foo", "EXEC");
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+  }
+
+  @Test
+  void whatWasForgottenIsToldAgain() {
+    client.send("EVAL s 1 foo", "SCRIPT FLUSH", "EVAL s 1 foo");
+    proxy.accept();
+    assertThat(proxy.link(0).received())
+        .isEqualTo("VEDETTE SCRIPT s, SCRIPT FLUSH, VEDETTE SCRIPT s");
+    proxy.link(0).reply("+OK", "+OK", "+OK");
+    // Another proxy's client may have had it forgotten.
+    proxy.advance(ScriptBroadcast.REMEMBERED_MS);
+    client.send("EVAL s 1 foo");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE SCRIPT s");
+  }
+}

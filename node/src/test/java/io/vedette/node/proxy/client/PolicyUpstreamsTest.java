@@ -1,0 +1,108 @@
+package io.vedette.node.proxy.client;
+
+import static io.vedette.node.proxy.ProxyHarness.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Clients whose writes are confirmed by policies of their own, beside those without. */
+class PolicyUpstreamsTest {
+  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness.FakeClient client = proxy.client();
+  private final ProxyHarness.FakeClient other = proxy.client();
+
+  @BeforeEach
+  void oneShard() {
+    proxy.topology(topology(1, 1, 1));
+    proxy.exchange(other, "GET a", 0, "$-1");
+    other.replies();
+    usual().received();
+  }
+
+  private ProxyHarness.FakeLink usual() {
+    return link(null);
+  }
+
+  private ProxyHarness.FakeLink link(ConfirmPolicy policy) {
+    return proxy.links.stream()
+        .filter(link -> link.lane instanceof UpstreamConnection lane && lane.policy() == policy)
+        .reduce((first, second) -> second)
+        .orElseThrow();
+  }
+
+  @Test
+  void strictClientsHoldUpOnlyEachOther() {
+    client.send("CLIENT CONFIRM majority", "SET a 1");
+    proxy.accept();
+    assertThat(link(ConfirmPolicy.MAJORITY).received()).isEqualTo("SET a 1");
+    other.send("SET a 2");
+    assertThat(usual().received()).isEqualTo("SET a 2");
+    usual().reply("+OK");
+    assertThat(other.replies()).isEqualTo("+OK");
+    link(ConfirmPolicy.MAJORITY).reply("+OK");
+    assertThat(client.replies()).isEqualTo("+OK|+OK");
+    client.send("CLIENT CONFIRM DEFAULT", "SET a 3", "CLIENT CONFIRM");
+    assertThat(usual().received()).isEqualTo("SET a 3");
+  }
+
+  @Test
+  void commandsDoNotOvertakeEachOtherOnTwoWays() {
+    client.send("SET a 1", "CLIENT CONFIRM majority", "SET a 2");
+    proxy.accept();
+    assertThat(proxy.links).noneMatch(link -> ((UpstreamConnection) link.lane).policy() != null);
+    usual().reply("+OK");
+    proxy.accept();
+    assertThat(link(ConfirmPolicy.MAJORITY).received()).isEqualTo("SET a 2");
+  }
+
+  @Test
+  void usersArePutThereByTheWordOfTheShard() {
+    client.send("SET a 1");
+    usual().reply(">2|$7|confirm|$20|default=disk root=no");
+    client.send("SET a 2");
+    assertThat(usual().received()).isEqualTo("SET a 1");
+    usual().reply("+OK");
+    proxy.accept();
+    assertThat(link(ConfirmPolicy.DISK).received()).isEqualTo("SET a 2");
+    link(ConfirmPolicy.DISK).reply("+OK", ">2|$7|confirm|$0|");
+    client.send("SET a 3");
+    assertThat(usual().received()).isEqualTo("SET a 3");
+  }
+
+  @Test
+  void aTransactionThatWatchesBeginsAnew() {
+    client.send("WATCH a");
+    proxy.accept();
+    proxy.link(0).reply("+OK");
+    client.send("CLIENT CONFIRM disk", "MULTI", "SET a 1", "EXEC");
+    assertThat(client.replies()).isEqualTo("+OK|+OK|+OK|+QUEUED|*-1");
+  }
+
+  @Test
+  void aShardOfAnEarlierReleaseGivesNoLessThanWasAskedFor() {
+    client.send("CLIENT CONFIRM majority", "SET a 1");
+    greetEarlier(ConfirmPolicy.MAJORITY, false);
+    assertThat(client.replies())
+        .startsWith("+OK|-NOPERM The master of shard-0 runs an earlier release");
+    client.send("CLIENT CONFIRM no", "SET a 1");
+    greetEarlier(ConfirmPolicy.NO, true);
+  }
+
+  private void greetEarlier(ConfirmPolicy policy, boolean isOfUse) {
+    ProxyHarness.FakeLink link = link(policy);
+    ReplyBuffer said = new ReplyBuffer();
+    assertThat(link.lane.greet(said)).isEqualTo(3);
+    byte[] unknown = "-ERR unknown subcommand 'CONFIRM'.\r\n".getBytes(StandardCharsets.US_ASCII);
+    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
+
+    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isEqualTo(isOfUse);
+    link.lose();
+  }
+}

@@ -1,0 +1,49 @@
+package io.vedette.store.keyspace;
+
+/** A script of EVAL that is known by the SHA-1 of its source. */
+public final class CachedScript {
+  private final byte[] source;
+  private final String sha;
+
+  /** Whether it stays however many others come: SCRIPT LOAD asked for that. */
+  private boolean kept;
+
+  private Object compiled;
+
+  /**
+   * A script that is not looked for yet. The array is kept.
+   *
+   * @param kept whether it stays however many others come
+   */
+  public CachedScript(byte[] source, boolean kept) {
+    this.source = source;
+    this.sha = Sha1.hex(source, 0, source.length);
+    this.kept = kept;
+  }
+
+  public byte[] source() {
+    return source;
+  }
+
+  /** 40 lower-case hexadecimal digits. */
+  public String sha() {
+    return sha;
+  }
+
+  public boolean isKept() {
+    return kept;
+  }
+
+  void keep() {
+    kept = true;
+  }
+
+  /** What was made of the source to execute it; null until somebody did. */
+  public Object compiled() {
+    return compiled;
+  }
+
+  public void compiled(Object now) {
+    compiled = now;
+  }
+}

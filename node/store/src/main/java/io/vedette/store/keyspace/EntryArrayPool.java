@@ -1,0 +1,35 @@
+package io.vedette.store.keyspace;
+
+/**
+ * Arrays of entries that were evicted or replaced, for new ones. In a full cache, and where values
+ * change, as many come as go, of about the same sizes: so the garbage collector, which would have
+ * to look at everything that stays, finds little to do.
+ */
+final class EntryArrayPool {
+  /** Room for a value of 1 kB with its key; longer ones are rarer, and dear to keep. */
+  static final int MAX_BYTES = 1200;
+
+  /** Of each length; all together hold 6 MiB at most. */
+  private static final int KEPT = 8;
+
+  private final byte[][] arrays = new byte[(MAX_BYTES + 1) * KEPT][];
+  private final byte[] counts = new byte[MAX_BYTES + 1];
+
+  /** Takes what nobody refers to any more. */
+  void giveBack(Object entry) {
+    if (entry instanceof byte[] array && array.length <= MAX_BYTES && counts[array.length] < KEPT) {
+      arrays[array.length * KEPT + counts[array.length]++] = array;
+    }
+  }
+
+  /** An array of exactly this length with any content, or null. */
+  byte[] take(int length) {
+    if (length > MAX_BYTES || counts[length] == 0) {
+      return null;
+    }
+    int at = length * KEPT + --counts[length];
+    byte[] array = arrays[at];
+    arrays[at] = null;
+    return array;
+  }
+}

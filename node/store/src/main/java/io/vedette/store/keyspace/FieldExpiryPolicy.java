@@ -1,0 +1,92 @@
+package io.vedette.store.keyspace;
+
+import java.util.List;
+
+/** What becomes of {@linkplain PartlyExpiring parts of values} whose time has come. */
+final class FieldExpiryPolicy {
+  private FieldExpiryPolicy() {}
+
+  /** The value of an entry if parts of it are due; else null. */
+  private static PartlyExpiring due(Object entry, long nowMs) {
+    PartlyExpiring value = of(entry);
+    return value != null && value.earliestExpiryMs() <= nowMs ? value : null;
+  }
+
+  /** The value of an entry if parts of it expire; else null. */
+  static PartlyExpiring of(Object entry) {
+    return entry instanceof ObjectEntry object && object.value() instanceof PartlyExpiring value
+        ? value
+        : null;
+  }
+
+  /**
+   * Somebody meets an entry: a master takes away what is due.
+   *
+   * @return whether nothing is left for who met it
+   */
+  static boolean isGone(Keyspace keyspace, Database database, Segment segment, int slot) {
+    Object entry = segment.slots[slot];
+    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
+    if (value == null) {
+      return false;
+    }
+    return deletes(keyspace, entry)
+        ? remove(keyspace, database, segment, slot, Integer.MAX_VALUE) && value.isVoid()
+        : value.livingAt(keyspace.nowMs()).isVoid();
+  }
+
+  private static boolean deletes(Keyspace keyspace, Object entry) {
+    return keyspace.expiryPolicy() == ExpiryPolicy.DELETE && !keyspace.isPinned(entry);
+  }
+
+  /** An entry as who reads it may see it: without what is due but not for this copy to delete. */
+  static Object visible(Keyspace keyspace, Object entry) {
+    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
+    if (value == null) {
+      return entry;
+    }
+    ObjectEntry whole = (ObjectEntry) entry;
+    Value living = value.livingAt(keyspace.nowMs());
+    return new ObjectEntry(whole.key, living, whole.expiresAtMs, whole.accessClock);
+  }
+
+  /**
+   * A client of a replica writes to an entry: what is due goes first, or it would count as there.
+   * The master, which will say the same, need not be told.
+   */
+  static void prepareWrite(Keyspace keyspace, EntryTable table, Object entry) {
+    PartlyExpiring value = keyspace.expires() ? due(entry, keyspace.nowMs()) : null;
+    if (value != null) {
+      value.removeExpired(keyspace.nowMs(), Integer.MAX_VALUE);
+      table.reaccount((ObjectEntry) entry);
+    }
+  }
+
+  /**
+   * Takes away what is due of an entry, at most so many parts, and reports them; with the last part
+   * of all goes the key.
+   *
+   * @return whether there were any
+   */
+  static boolean remove(Keyspace keyspace, Database database, Segment segment, int slot, int most) {
+    Object entry = segment.slots[slot];
+    PartlyExpiring value = due(entry, keyspace.nowMs());
+    if (value == null) {
+      return false;
+    }
+    database.table().beforeChange(segment, slot);
+    List<byte[]> parts = value.removeExpired(keyspace.nowMs(), most);
+    if (parts.isEmpty()) {
+      return false;
+    }
+    byte[] key = Entry.copyKey(entry);
+    boolean all = value.isVoid();
+    if (all) {
+      database.drop(segment, slot);
+    } else {
+      database.putBack(key, 0, key.length, value);
+    }
+    keyspace.partsExpired(database.index(), key, parts, all);
+    return true;
+  }
+}

@@ -1,0 +1,70 @@
+package io.vedette.store.keyspace;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Libraries of functions, as their sources: data of the copy as keys are, but of no database. What
+ * they do is for others to know.
+ */
+public final class FunctionLibraries {
+  private final Map<String, byte[]> sources = new LinkedHashMap<>();
+  private long version;
+  private int functions;
+
+  /** Changes with every change here, so that who derived something from them knows. */
+  public long version() {
+    return version;
+  }
+
+  /** Adds a library or replaces it. The array is kept. */
+  public void put(String name, byte[] source) {
+    sources.put(name, source);
+    version++;
+  }
+
+  /** Removes a library; says whether it was there. */
+  public boolean remove(String name) {
+    version++;
+    return sources.remove(name) != null;
+  }
+
+  public void clear() {
+    sources.clear();
+    version++;
+  }
+
+  void replaceBy(FunctionLibraries other) {
+    sources.clear();
+    sources.putAll(other.sources);
+    version++;
+  }
+
+  /** How many functions they have, as far as somebody has counted them. */
+  public int functions() {
+    return functions;
+  }
+
+  public void functions(int counted) {
+    functions = counted;
+  }
+
+  /** The source of a library, or null. */
+  public byte[] source(String name) {
+    return sources.get(name);
+  }
+
+  /** Their names, the oldest first. */
+  public Set<String> names() {
+    return sources.keySet();
+  }
+
+  public int size() {
+    return sources.size();
+  }
+
+  public long sourceBytes() {
+    return sources.values().stream().mapToLong(source -> source.length).sum();
+  }
+}

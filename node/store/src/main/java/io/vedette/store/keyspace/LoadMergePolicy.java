@@ -1,0 +1,60 @@
+package io.vedette.store.keyspace;
+
+/** How data that were loaded meet those that are there. */
+public enum LoadMergePolicy {
+  /** They take their place. */
+  INSTEAD,
+
+  /** They are added, unless a key or library is in both. */
+  BESIDE,
+
+  /** They are added; what is in both is as it was loaded. */
+  OVER;
+
+  /**
+   * Gives a key space the data of another, which is of no use afterwards.
+   *
+   * @return whether that was possible; if not, nothing has changed
+   */
+  public boolean apply(Keyspace to, Keyspace loaded) {
+    if (this == INSTEAD) {
+      to.adopt(loaded);
+      return true;
+    }
+    if (this == BESIDE && haveCommon(to, loaded)) {
+      return false;
+    }
+    for (String name : loaded.libraries().names()) {
+      to.libraries().put(name, loaded.libraries().source(name));
+    }
+    for (Database from : loaded.nonEmpty()) {
+      Database database = to.database(from.index());
+      from.forEach(
+          entry ->
+              database.putMoved(
+                  entry,
+                  Entry.keyBytes(entry),
+                  Entry.keyOffset(entry),
+                  Entry.keyLength(entry),
+                  Entry.expiresAtMs(entry)));
+    }
+    return true;
+  }
+
+  private static boolean haveCommon(Keyspace one, Keyspace other) {
+    if (other.libraries().names().stream().anyMatch(one.libraries().names()::contains)) {
+      return true;
+    }
+    boolean[] found = new boolean[1];
+    for (Database from : other.nonEmpty()) {
+      Database database = one.database(from.index());
+      from.forEach(
+          entry ->
+              found[0] |=
+                  database.peek(
+                          Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry))
+                      != null);
+    }
+    return found[0];
+  }
+}

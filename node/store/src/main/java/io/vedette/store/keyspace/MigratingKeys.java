@@ -1,0 +1,32 @@
+package io.vedette.store.keyspace;
+
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotSet;
+
+/**
+ * The keys of slots that go from one shard to another: they are counted, and nobody sees them while
+ * they are another shard's.
+ */
+public record MigratingKeys(SlotSet slots, Fate fate) {
+  /** What becomes of them. */
+  public enum Fate {
+    /** They are this shard's, which gives them away. */
+    LEAVING,
+    /** They are another shard's, which says how they change and when they end. */
+    ARRIVING,
+    /** They are another shard's, and of no use here: they are being deleted. */
+    LEFT
+  }
+
+  boolean has(byte[] key, int offset, int length) {
+    return slots.contains(Slots.slotOf(key, offset, length));
+  }
+
+  boolean has(Object entry) {
+    return has(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+  }
+
+  boolean areHidden() {
+    return fate != Fate.LEAVING;
+  }
+}

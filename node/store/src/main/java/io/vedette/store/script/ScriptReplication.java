@@ -1,0 +1,93 @@
+package io.vedette.store.script;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.ScriptCache;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * What a master's stream says of scripts that EVALSHA finds, so that a replica that takes over
+ * finds them too. It stands in {@code REPLCONF capa}, whose unknown words every Redis and every
+ * older version of ours passes over.
+ */
+public final class ScriptReplication {
+  private static final byte[] EVALUATED = word("vedette-script:");
+  private static final byte[] KEPT = word("vedette-kept-script:");
+  private static final byte[] NONE = word("vedette-no-scripts");
+
+  /** All scripts were forgotten. */
+  public static final byte[] FORGOTTEN = command(NONE);
+
+  private ScriptReplication() {}
+
+  /** A script is known, or stays from now on. */
+  public static byte[] of(CachedScript script) {
+    byte[] head = script.isKept() ? KEPT : EVALUATED;
+    byte[] news = Arrays.copyOf(head, head.length + script.source().length);
+    System.arraycopy(script.source(), 0, news, head.length, script.source().length);
+    return command(news);
+  }
+
+  private static byte[] command(byte[] news) {
+    return CommandText.ofBytes(word("REPLCONF"), word("capa"), news);
+  }
+
+  private static byte[] word(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Takes in what a REPLCONF of three words says, if it is about scripts. */
+  public static void take(CommandBatch batch, int command, Keyspace keyspace) {
+    int offset = batch.offset(command, 2);
+    int end = offset + batch.length(command, 2);
+    byte[] bytes = batch.bytes();
+    ScriptCache scripts = keyspace.scripts();
+    if (Arrays.equals(NONE, 0, NONE.length, bytes, offset, end)) {
+      scripts.clear();
+    } else if (startsWith(EVALUATED, bytes, offset, end)) {
+      learn(scripts, bytes, offset + EVALUATED.length, end, false);
+    } else if (startsWith(KEPT, bytes, offset, end)) {
+      learn(scripts, bytes, offset + KEPT.length, end, true);
+    }
+  }
+
+  /** Returns the script that a REPLCONF announces; empty if it is about something else. */
+  public static Optional<CachedScript> scriptOf(CommandBatch batch, int command) {
+    if (batch.argumentCount(command) != 3) {
+      return Optional.empty();
+    }
+    byte[] news = batch.copy(command, 2, Integer.MAX_VALUE);
+    boolean kept = startsWith(KEPT, news, 0, news.length);
+    if (!kept && !startsWith(EVALUATED, news, 0, news.length)) {
+      return Optional.empty();
+    }
+    int from = kept ? KEPT.length : EVALUATED.length;
+    return Optional.of(new CachedScript(Arrays.copyOfRange(news, from, news.length), kept));
+  }
+
+  /** Adds a script to a cache, or exempts it from eviction; returns whether the cache changed. */
+  public static boolean learn(ScriptCache scripts, CachedScript script) {
+    return learn(scripts, script.source(), 0, script.source().length, script.isKept());
+  }
+
+  private static boolean startsWith(byte[] head, byte[] bytes, int from, int to) {
+    return to - from >= head.length
+        && Arrays.equals(head, 0, head.length, bytes, from, from + head.length);
+  }
+
+  private static boolean learn(ScriptCache scripts, byte[] bytes, int from, int to, boolean kept) {
+    CachedScript known = scripts.findSource(bytes, from, to - from);
+    if (known == null) {
+      scripts.add(Arrays.copyOfRange(bytes, from, to), kept);
+    } else if (kept && !known.isKept()) {
+      scripts.keep(known);
+    } else {
+      return false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,103 @@
+package io.vedette.store.type.stream;
+
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import java.util.List;
+
+/** XNACK: a consumer gives entries back, which are then idle enough for anybody to claim. */
+final class NackCommand {
+  private static final int KEY = 1;
+  private static final int GROUP = 2;
+  private static final int MODE = 3;
+
+  /** How the delivery counts that came to nothing. */
+  private enum Mode {
+    SILENT,
+    FAIL,
+    FATAL;
+
+    long deliveries(long before) {
+      return switch (this) {
+        case SILENT -> Math.max(0, before - 1);
+        case FAIL -> before;
+        case FATAL -> Long.MAX_VALUE;
+      };
+    }
+  }
+
+  /**
+   * @param deliveries negative: as the mode says
+   * @param force whether entries count that are not pending
+   */
+  private record Options(Mode mode, List<StreamId> ids, long deliveries, boolean force) {}
+
+  private NackCommand() {}
+
+  static void giveBack(Execution x) {
+    GroupLookup found = GroupLookup.write(x, KEY, GROUP).required();
+    Options options = options(x);
+    StreamGroup group = found.group();
+    GroupEffects effects = new GroupEffects(x, KEY, GROUP);
+    int given = 0;
+    for (StreamId id : options.ids) {
+      PendingCursor at = group.pending.from(id);
+      boolean pending = !at.isAtEnd() && at.id().equals(id);
+      // An entry that is gone stays with its consumer: the effect would acknowledge it.
+      boolean moves = (pending || options.force) && found.stream().find(id) != null;
+      if (moves) {
+        long deliveries =
+            options.deliveries >= 0
+                ? options.deliveries
+                : options.mode.deliveries(pending ? at.deliveries() : 0);
+        StreamConsumer holder = group.holderOfGivenBack();
+        group.assign(id, holder, 0, deliveries);
+        effects.claimed(group, holder, id, 0, deliveries);
+      }
+      given += pending || moves ? 1 : 0;
+    }
+    found.kept();
+    x.reply().integer(given);
+  }
+
+  private static Mode mode(Execution x) {
+    for (Mode mode : Mode.values()) {
+      if (x.is(MODE, mode.name())) {
+        return mode;
+      }
+    }
+    throw new CommandError("ERR mode must be SILENT, FAIL, or FATAL");
+  }
+
+  private static Options options(Execution x) {
+    Mode mode = mode(x);
+    int firstId = 0;
+    long ids = 0;
+    long deliveries = -1;
+    boolean force = false;
+    for (int i = MODE + 1; i < x.argumentCount(); i++) {
+      boolean hasValue = i + 1 < x.argumentCount();
+      if (x.is(i, "IDS") && hasValue) {
+        ids = x.integerAtLeast(++i, 1, "ERR numids must be a positive integer");
+        firstId = i + 1;
+        if (ids > x.argumentCount() - firstId) {
+          throw new CommandError("ERR number of IDs doesn't match numids");
+        }
+        i += (int) ids;
+      } else if (x.is(i, "RETRYCOUNT") && hasValue) {
+        deliveries = x.integer(++i);
+        if (deliveries < 0) {
+          throw new CommandError("ERR Invalid RETRYCOUNT value, must be >= 0");
+        }
+      } else if (x.is(i, "FORCE")) {
+        force = true;
+      } else {
+        throw new CommandError("ERR Unrecognized XNACK option '" + x.text(i) + "'");
+      }
+    }
+    if (ids == 0) {
+      throw new CommandError("ERR syntax error, expected IDS keyword");
+    }
+    return new Options(
+        mode, List.of(StreamIdText.parseAll(x, firstId, (int) ids)), deliveries, force);
+  }
+}

@@ -1,0 +1,89 @@
+package io.vedette.protocol.aof;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.RequestParser;
+import io.vedette.protocol.resp.RespLimits;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Takes apart what an {@link AofScanner} hands out together, and knows the database of each
+ * command. For those who look at commands; who executes them wants less done for each.
+ */
+public final class AofCommandSplitter implements AofVisitor {
+  private static final int KEPT_BYTES = 1024 * 1024;
+  private static final int MAX_WORD_BYTES = 16;
+
+  /** Gets the commands in their order. */
+  public interface Listener {
+    /**
+     * A command, which may also be one that only orders the stream.
+     *
+     * @param batch has it until this returns, together with the bytes that it was read from
+     * @param database that it works on
+     * @param streamOffset of its first byte
+     */
+    void command(CommandBatch batch, int command, int database, long streamOffset)
+        throws AofException;
+
+    /** What follows was written at this time or later. */
+    default void timestamp(long unixSeconds) {}
+  }
+
+  private final Listener listener;
+  private final RequestParser parser = new RequestParser();
+  private final CommandBatch batch = new CommandBatch();
+  private int database;
+
+  /**
+   * @param database that is selected before the first command
+   */
+  public AofCommandSplitter(Listener listener, int database) {
+    this.listener = listener;
+    this.database = database;
+  }
+
+  @Override
+  public void commands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+      throws AofException {
+    batch.append(bytes, offset, length);
+    try {
+      parser.parse(batch, RespLimits.AUTHENTICATED);
+    } catch (ProtocolException e) {
+      throw new AofException(e.getMessage() + ", in the commands from byte " + filePosition);
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      if (text(i, 0).equalsIgnoreCase("select") && batch.argumentCount(i) == 2) {
+        database = selected(i);
+      }
+      listener.command(batch, i, database, streamOffset + batch.rawStart(i));
+    }
+    batch.clear(KEPT_BYTES);
+  }
+
+  private int selected(int command) throws AofException {
+    String number = text(command, 1);
+    if (!number.matches("\\d{1,5}")) {
+      throw new AofException("SELECT with a database index that is not a number");
+    }
+    return Integer.parseInt(number);
+  }
+
+  private String text(int command, int argument) {
+    return new String(
+        batch.bytes(),
+        batch.offset(command, argument),
+        Math.min(batch.length(command, argument), MAX_WORD_BYTES),
+        StandardCharsets.ISO_8859_1);
+  }
+
+  @Override
+  public void history(AofAnnotation.History history) {
+    database = history.database();
+  }
+
+  @Override
+  public void timestamp(long unixSeconds, long filePosition) {
+    listener.timestamp(unixSeconds);
+  }
+}

@@ -1,0 +1,109 @@
+package io.vedette.protocol.aof;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The head of a file with writes that a copy had and its new master had not. What follows are the
+ * writes as an increment without checksums has them, with timestamps between, so that Redis loads
+ * it too: to that the head's lines are annotations.
+ *
+ * <p>Its length depends only on the texts in it, so that the counts can be put in when the writes
+ * stand behind it.
+ *
+ * @param at when the new master's data took the place of the copy's
+ * @param master that the copy follows since
+ * @param history replication id under which the lost writes were made
+ * @param sharedBytes replication offset up to which the master had the same
+ * @param reachedBytes offset that the copy had reached
+ * @param writes how many are in the file
+ * @param missingBytes of the stream that were lost as well, and are not in the file
+ */
+public record LostWritesHeader(
+    Instant at,
+    String master,
+    String history,
+    long sharedBytes,
+    long reachedBytes,
+    long writes,
+    long missingBytes) {
+  /** What the files are called behind their time. */
+  public static final String SUFFIX = ".aof";
+
+  /** Behind a file's name: which of its writes have been played back, for who does that. */
+  public static final String PLAYED_SUFFIX = ".played";
+
+  /** Folder of the files, in that of the copy. */
+  public static final String FOLDER = "lost-writes";
+
+  /** More than a head has. */
+  public static final int MAX_BYTES = 4096;
+
+  private static final String FORMAT = "#vedette-lost-writes ";
+  private static final String VERSION = "1";
+
+  /** The lines, each with its end. */
+  public byte[] toBytes() {
+    return String.format(
+            Locale.ROOT,
+            FORMAT
+                + VERSION
+                + "\r\n#at %s\r\n#master %s\r\n#history %s\r\n#from %019d\r\n#to %019d\r\n"
+                + "#writes %019d\r\n#missing-bytes %019d\r\n",
+            at,
+            master,
+            history,
+            sharedBytes,
+            reachedBytes,
+            writes,
+            missingBytes)
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** The same with what is known at the end. */
+  public LostWritesHeader with(long writesInFile, long bytesNotInFile) {
+    return new LostWritesHeader(
+        at, master, history, sharedBytes, reachedBytes, writesInFile, bytesNotInFile);
+  }
+
+  /**
+   * Reads the lines, and passes over those that a later release may have added.
+   *
+   * @param file its first {@link #MAX_BYTES}, or all
+   * @throws AofException if it is no such file, or of another version
+   */
+  public static LostWritesHeader parse(byte[] file) throws AofException {
+    Map<String, String> values = new HashMap<>();
+    String[] lines = new String(file, StandardCharsets.ISO_8859_1).split("\r\n", -1);
+    if (!lines[0].startsWith(FORMAT)) {
+      throw new AofException("the file does not start with " + FORMAT.strip());
+    }
+    String version = lines[0].substring(FORMAT.length());
+    if (!version.equals(VERSION)) {
+      throw new AofException(
+          "the file has format version " + version + "; this release reads version " + VERSION);
+    }
+    for (int i = 1; i < lines.length && lines[i].startsWith("#"); i++) {
+      int blank = lines[i].indexOf(' ');
+      if (blank > 0) {
+        values.put(lines[i].substring(1, blank), lines[i].substring(blank + 1));
+      }
+    }
+    try {
+      return new LostWritesHeader(
+          Instant.parse(values.getOrDefault("at", "")),
+          values.getOrDefault("master", ""),
+          values.getOrDefault("history", ""),
+          Long.parseLong(values.getOrDefault("from", "")),
+          Long.parseLong(values.getOrDefault("to", "")),
+          Long.parseLong(values.getOrDefault("writes", "")),
+          Long.parseLong(values.getOrDefault("missing-bytes", "")));
+    } catch (DateTimeException | NumberFormatException e) {
+      throw new AofException("the file header is corrupt: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.vedette.protocol.command;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Why this product does not do some commands of Redis: whoever asks shall read that, instead of
+ * taking them for misspelt. They stand in the {@link CommandTable} as {@link CommandFlag#ABSENT}.
+ */
+public final class UnsupportedCommands {
+  /** Redis's own words where it is no member of a cluster. */
+  private static final String NO_CLUSTER = "ERR This instance has cluster support disabled";
+
+  /** Why streams do not recognize an entry that is added a second time. */
+  public static final String NO_PRODUCERS = "idempotent stream producers are not implemented";
+
+  private static final Set<String> OF_PRODUCERS = Set.of("xcfgset", "xidmprecord");
+  private static final Map<String, String> REASONS = new HashMap<>();
+
+  static {
+    OF_PRODUCERS.forEach(name -> REASONS.put(name, NO_PRODUCERS));
+    REASONS.put("module", "this server cannot load modules");
+    REASONS.put("migrate", "use DUMP and RESTORE to copy keys to another server");
+  }
+
+  private UnsupportedCommands() {}
+
+  /** The error, code word first, that such a command answers. */
+  public static String refusal(CommandSpec spec) {
+    String family = spec.container() == null ? spec.name() : spec.container().name();
+    String reason = REASONS.get(family);
+    return reason == null
+        ? NO_CLUSTER
+        : "ERR " + family.toUpperCase(Locale.ROOT) + " is not supported: " + reason;
+  }
+
+  /**
+   * Whether it changes nothing that is kept here, so that a master's stream is whole without it.
+   */
+  public static boolean isPassedOver(String name) {
+    return OF_PRODUCERS.contains(name);
+  }
+}

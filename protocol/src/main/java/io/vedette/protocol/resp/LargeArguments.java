@@ -1,0 +1,39 @@
+package io.vedette.protocol.resp;
+
+/**
+ * Which arguments may come as {@link io.vedette.protocol.pages.PagedBytes}: the values of commands
+ * that keep them as they are, and never keys.
+ */
+final class LargeArguments {
+  private static final int LONGEST_NAME = 6;
+
+  // Names as numbers: their letters from the highest byte down.
+  private static final long SET = 0x53_45_54L;
+  private static final long SETNX = 0x53_45_54_4e_58L;
+  private static final long SETEX = 0x53_45_54_45_58L;
+  private static final long GETSET = 0x47_45_54_53_45_54L;
+  private static final long PSETEX = 0x50_53_45_54_45_58L;
+
+  private LargeArguments() {}
+
+  /** Whether an argument may, of the command whose name is given. */
+  static boolean mayBeShared(byte[] bytes, int name, int length, int argument) {
+    if (length < 3 || length > LONGEST_NAME || argument < 2 || argument > 3) {
+      return false;
+    }
+    long word = word(bytes, name, length);
+    return argument == 2
+        ? word == SET || word == SETNX || word == GETSET
+        : word == SETEX || word == PSETEX;
+  }
+
+  /** The letters of a short name in upper case as one number. */
+  private static long word(byte[] bytes, int from, int length) {
+    long word = 0;
+    for (int i = from; i < from + length; i++) {
+      int letter = bytes[i] & 0xff;
+      word = word << 8 | (letter >= 'a' && letter <= 'z' ? letter - 32 : letter);
+    }
+    return word;
+  }
+}

@@ -1,0 +1,88 @@
+package io.vedette.protocol.resp;
+
+import io.vedette.protocol.pages.PagedBytes;
+import java.util.Arrays;
+
+/**
+ * Long values that stand between the bytes of a buffer without being copied into it; kept until
+ * they are removed.
+ */
+final class LargeValueRefs {
+  private record Part(int at, PagedBytes pages, int from, int length) {}
+
+  private Part[] parts = new Part[2];
+  private int count;
+  private long bytes;
+
+  /** Puts a part of a value behind so many bytes of the buffer. */
+  void add(int at, PagedBytes pages, int from, int length) {
+    if (count == parts.length) {
+      parts = Arrays.copyOf(parts, 2 * count);
+    }
+    parts[count++] = new Part(at, pages.retain(), from, length);
+    bytes += length;
+  }
+
+  /** Bytes of all parts. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Removes what stands behind more than so many bytes. */
+  void truncate(int toSize) {
+    while (count > 0 && parts[count - 1].at > toSize) {
+      Part last = parts[--count];
+      parts[count] = null;
+      bytes -= last.length;
+      last.pages.release();
+    }
+  }
+
+  /** Bytes were inserted before what stands behind more than so many. */
+  void shift(int behind, int by) {
+    for (int i = 0; i < count; i++) {
+      Part part = parts[i];
+      if (part.at > behind) {
+        parts[i] = new Part(part.at + by, part.pages, part.from, part.length);
+      }
+    }
+  }
+
+  /** The buffer's bytes with the values between, as one array. */
+  byte[] joined(byte[] buffer, int size) {
+    byte[] all = new byte[Math.toIntExact(size + bytes)];
+    visit(
+        buffer,
+        size,
+        new ReplyVisitor() {
+          private int at;
+
+          @Override
+          public void bytes(byte[] some, int offset, int length) {
+            System.arraycopy(some, offset, all, at, length);
+            at += length;
+          }
+
+          @Override
+          public void pages(PagedBytes pages, int from, int length) {
+            pages.copyTo(from, all, at, length);
+            at += length;
+          }
+        });
+    return all;
+  }
+
+  /** Shows the buffer's bytes with the values between. */
+  void visit(byte[] buffer, int size, ReplyVisitor visitor) {
+    int shown = 0;
+    for (int i = 0; i < count; i++) {
+      Part part = parts[i];
+      visitor.bytes(buffer, shown, part.at - shown);
+      visitor.pages(part.pages, part.from, part.length);
+      shown = part.at;
+    }
+    if (size > shown) {
+      visitor.bytes(buffer, shown, size - shown);
+    }
+  }
+}

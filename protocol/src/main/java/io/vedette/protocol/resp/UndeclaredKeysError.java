@@ -1,0 +1,39 @@
+package io.vedette.protocol.resp;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The error by which a shard tells a proxy that scripts need keys of other shards which they do not
+ * declare: the code word, the keys in hexadecimal digits, and what a person may read. Nothing was
+ * executed then.
+ */
+public final class UndeclaredKeysError {
+  private static final HexFormat HEX = HexFormat.of();
+  private static final char BETWEEN = ',';
+
+  private UndeclaredKeysError() {}
+
+  /** The error, code word first. */
+  public static String error(String code, Collection<byte[]> keys) {
+    return keys.stream()
+        .map(HEX::formatHex)
+        .collect(Collectors.joining("" + BETWEEN, code + ' ', " " + ProxyCommands.FOREIGN_KEY));
+  }
+
+  /** The keys in an error that begins with a code word. */
+  public static List<byte[]> in(byte[] bytes, int from, int to) {
+    String[] words =
+        new String(Arrays.copyOfRange(bytes, from, to), StandardCharsets.ISO_8859_1).split(" ", 3);
+    List<byte[]> keys = new ArrayList<>();
+    for (String key : words[1].split("" + BETWEEN, -1)) {
+      keys.add(HEX.parseHex(key));
+    }
+    return keys;
+  }
+}

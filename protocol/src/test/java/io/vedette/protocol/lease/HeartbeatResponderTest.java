@@ -1,0 +1,75 @@
+package io.vedette.protocol.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.message.CopyRole;
+import io.vedette.protocol.message.HealthCheck;
+import io.vedette.protocol.message.HealthReport;
+import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatResponderTest {
+  private static final Endpoint ANY = new Endpoint("h", 1);
+
+  private final HeartbeatResponder standIn = new HeartbeatResponder();
+
+  private static HealthCheck check(long seq) {
+    return new HealthCheck(ANY, "shard-0", seq, 1, -1, 1_000);
+  }
+
+  private static HealthReport report(long seq, long clockMs) {
+    return new HealthReport(
+        ANY,
+        "shard-0",
+        "node-1",
+        5,
+        "r".repeat(40),
+        seq,
+        clockMs,
+        CopyRole.MASTER,
+        1,
+        TopologyVersion.NONE,
+        ReplicationProgress.EMPTY,
+        true,
+        0,
+        Optional.empty(),
+        100,
+        true,
+        List.of(),
+        HealthReport.More.NOTHING);
+  }
+
+  @Test
+  void nobodyAnswersForACopyThatHasNeverDoneSo() {
+    standIn.onCheck(check(1), 0);
+    assertThat(standIn.onCheck(check(2), HeartbeatResponder.BUSY_MS)).isEmpty();
+  }
+
+  @Test
+  void aBusyCopyIsAnsweredForUntilItAnswersOrIsGivenUp() {
+    standIn.onReport(report(1, 0));
+    assertThat(standIn.onCheck(check(2), 100)).isEmpty();
+    assertThat(standIn.onCheck(check(3), 100 + HeartbeatResponder.BUSY_MS))
+        .contains(report(3, 100 + HeartbeatResponder.BUSY_MS));
+    assertThat(standIn.onCheck(check(4), 100 + HeartbeatResponder.LIMIT_MS)).isEmpty();
+    standIn.onReport(report(4, 11_000));
+    assertThat(standIn.onCheck(check(5), 12_000)).isEmpty();
+    assertThat(standIn.onCheck(check(6), 12_000 + HeartbeatResponder.BUSY_MS)).isPresent();
+  }
+
+  @Test
+  void grantsThatWaitInTheQueueOfABusyCopyCount() {
+    Lease lease = new Lease(1);
+    lease.appoint(1);
+    standIn.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);
+    standIn.onCheck(new HealthCheck(ANY, "shard-0", 2, 1, -1, 1_000), 5_020);
+    assertThat(lease.isHeld(5_500)).isFalse();
+    standIn.renew(lease, 5_500);
+    assertThat(lease.isHeld(5_500)).isTrue();
+    assertThat(lease.isHeld(5_950)).as("from the echoed clock, less the drift").isFalse();
+  }
+}

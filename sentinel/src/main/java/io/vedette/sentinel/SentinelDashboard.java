@@ -1,0 +1,163 @@
+package io.vedette.sentinel;
+
+import io.vedette.protocol.control.KnownMember;
+import io.vedette.protocol.control.ProcessDescriptor;
+import io.vedette.protocol.message.Role;
+import io.vedette.protocol.page.DashboardQueries;
+import io.vedette.protocol.page.DashboardSource;
+import io.vedette.protocol.page.DashboardViewer;
+import io.vedette.protocol.page.Dashboard;
+import io.vedette.protocol.text.Json;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.web.WebResponse;
+import io.vedette.protocol.web.WebRoutes;
+import io.vedette.protocol.wire.PeerQueries;
+import io.vedette.sentinel.api.SentinelControl;
+import io.vedette.sentinel.api.SizeSettings;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.page.ClusterStatsJson;
+import io.vedette.sentinel.page.FailoverHistory;
+import io.vedette.sentinel.page.NodeStatsCache;
+import io.vedette.sentinel.view.ProcessView;
+import io.vedette.sentinel.view.SentinelViews;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/** What the page for people shows and does, wherever it is served. */
+final class SentinelDashboard implements DashboardSource {
+  private final SentinelControl control;
+  private final SentinelConfig config;
+  private final FailoverHistory trail;
+  private final NodeStatsCache use;
+  private final NodeStatsCache slowCommands;
+
+  private SentinelDashboard(
+      SentinelControl control, SentinelConfig config, FailoverHistory trail, PeerQueries questions) {
+    this.control = control;
+    this.config = config;
+    this.trail = trail;
+    this.use = asking(DashboardQueries.NODE_USE, questions);
+    this.slowCommands = asking(DashboardQueries.NODE_SLOW_COMMANDS, questions);
+  }
+
+  private static NodeStatsCache asking(String subject, PeerQueries questions) {
+    return new NodeStatsCache(node -> questions.ask(node, subject, ""), SentinelGuardian::monotonicMs);
+  }
+
+  /** Serves the page here, and answers processes that serve it elsewhere. */
+  static void join(
+      WebRoutes routes,
+      SentinelControl control,
+      SentinelConfig config,
+      FailoverHistory trail,
+      PeerQueries questions) {
+    SentinelDashboard page = new SentinelDashboard(control, config, trail, questions);
+    Dashboard.join(routes, config.name(), page);
+    DashboardQueries.answer(questions, page);
+    ProcessDescriptor.offer(questions, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
+  }
+
+  /** Nodes that have copies are among them, however long they have been gone. */
+  private static List<ProcessDescriptor> processes(SentinelViews views) {
+    Map<String, ProcessDescriptor> all = new LinkedHashMap<>();
+    for (ProcessView process : views.processes()) {
+      String role = process.role().actorName();
+      all.put(
+          role + " " + process.name(),
+          new ProcessDescriptor(
+              role, process.name(), process.control(), process.endpoint(), process.alive()));
+    }
+    String node = Role.NODE.actorName();
+    views.topology().shards().stream()
+        .flatMap(shard -> shard.copies().stream())
+        .forEach(
+            copy ->
+                all.putIfAbsent(
+                    node + " " + copy.node(),
+                    new ProcessDescriptor(node, copy.node(), copy.control(), copy.endpoint(), false)));
+    return List.copyOf(all.values());
+  }
+
+  @Override
+  public CompletionStage<String> figures(DashboardViewer viewer) {
+    record Seen(Map<String, Object> figures, Map<String, Endpoint> nodes) {}
+    Map<Endpoint, KnownMember> members = control.members();
+    return SentinelRoutes.look(
+            control, views -> new Seen(ClusterStatsJson.of(views, members), nodes(views)))
+        .thenCompose(
+            seen ->
+                use.look(seen.nodes())
+                    .thenApply(known -> Json.write(complete(viewer, seen.figures(), known))));
+  }
+
+  /** Control addresses of those that answer. */
+  private static Map<String, Endpoint> nodes(SentinelViews views) {
+    return views.processes().stream()
+        .filter(process -> process.role() == Role.NODE && process.alive())
+        .collect(Collectors.toMap(ProcessView::name, ProcessView::control, (one, _) -> one));
+  }
+
+  private Map<String, Object> complete(
+      DashboardViewer viewer, Map<String, Object> figures, Map<String, Json.Written> known) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("database", config.database());
+    json.put("from", config.name());
+    json.put("at", viewer.at());
+    json.put("user", viewer.user());
+    json.put("mayHandOver", viewer.mayHandOver());
+    json.put("maySeeCommands", viewer.maySeeCommands());
+    json.put("nowMs", System.currentTimeMillis());
+    json.putAll(figures);
+    json.put("use", known);
+    json.put("failovers", trail.latest().stream().map(SentinelDashboard::failover).toList());
+    return json;
+  }
+
+  private static Map<String, Object> failover(FailoverHistory.Failover failover) {
+    return Map.of(
+        "title",
+        failover.title(),
+        "atMs",
+        failover.atMs(),
+        "steps",
+        failover.steps().stream()
+            .map(
+                step -> Map.of("afterMs", step.afterMs(), "text", step.text(), "turn", step.turn()))
+            .toList());
+  }
+
+  @Override
+  public CompletionStage<String> slowCommands() {
+    return SentinelRoutes.look(control, SentinelDashboard::nodes)
+        .thenCompose(slowCommands::look)
+        .thenApply(Json::write);
+  }
+
+  @Override
+  public CompletionStage<WebResponse> resize(String name, String value) {
+    CompletableFuture<WebResponse> answer = new CompletableFuture<>();
+    new SizeSettings(control)
+        .change(name, value, found -> answer.complete(DashboardQueries.ofChange(found)));
+    return answer;
+  }
+
+  @Override
+  public CompletionStage<WebResponse> handOver(String shard) {
+    CompletableFuture<WebResponse> answer = new CompletableFuture<>();
+    control.failover(
+        shard,
+        found ->
+            answer.complete(
+                switch (found) {
+                  case STARTED -> WebResponse.text(200, "handover started");
+                  case IN_PROGRESS -> WebResponse.text(409, "a failover is already in progress");
+                  case NO_GOOD_REPLICA -> WebResponse.text(409, "no suitable replica to promote");
+                  case UNKNOWN_SHARD -> WebResponse.text(404, "no such shard");
+                }));
+    return answer;
+  }
+}

@@ -1,0 +1,144 @@
+package io.vedette.sentinel;
+
+import io.netty.channel.EventLoop;
+import io.vedette.protocol.control.MembershipAdapter;
+import io.vedette.protocol.message.ControlMessage;
+import io.vedette.protocol.message.Role;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.transport.Transport;
+import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.sentinel.api.SentinelPort;
+import io.vedette.sentinel.consensus.LedgerState;
+import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.effect.SentinelEvent;
+import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out a sentinel's effects: messages, connections, events. Used by the actor's thread. */
+final class SentinelEffectsAdapter implements SentinelActor.World {
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
+
+  private final ControlTransport wire;
+  private final MembershipAdapter membership;
+  private final EventLoop loop;
+  private final Transport transport;
+  private final byte[] greeting;
+  private final LivenessConnection.Listener listener;
+  private final SentinelPort port;
+  private final Consumer<SentinelEvent> events;
+  private final CompletableFuture<LedgerState> recovery;
+  private final Map<Endpoint, LivenessConnection> tripwires = new HashMap<>();
+
+  /**
+   * @param greeting commands that tripwires send when they connect
+   * @param events hears what is told to clients
+   * @param recovery completed when the actor is ready, or is known never to be
+   */
+  SentinelEffectsAdapter(
+      MembershipAdapter membership,
+      ControlTransport wire,
+      EventLoop loop,
+      Transport transport,
+      byte[] greeting,
+      LivenessConnection.Listener listener,
+      SentinelPort port,
+      Consumer<SentinelEvent> events,
+      CompletableFuture<LedgerState> recovery) {
+    this.wire = wire;
+    this.membership = membership;
+    this.loop = loop;
+    this.transport = transport;
+    this.greeting = greeting;
+    this.listener = listener;
+    this.port = port;
+    this.events = events;
+    this.recovery = recovery;
+  }
+
+  /** AUTH where a password is given, and a name by which operators know the connection. */
+  static byte[] greeting(String password, String id) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    if (!password.isEmpty()) {
+      out.writeBytes(CommandText.of("AUTH", password));
+    }
+    String name = "sentinel-" + id.substring(0, 8) + "-tripwire";
+    out.writeBytes(CommandText.of("CLIENT", "SETNAME", name));
+    return out.toByteArray();
+  }
+
+  @Override
+  public void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Send(Role role, Endpoint to, ControlMessage message) ->
+          wire.send(role, to, message);
+      case Effect.OpenTripwire(Endpoint copy) ->
+          tripwires.computeIfAbsent(copy, this::stretchTripwire);
+      case Effect.CloseTripwire(Endpoint copy) -> cutTripwire(copy);
+      case Effect.Publish(Topology topology) -> logTopology(topology);
+      case Effect.Emit(SentinelEvent event) -> {
+        LOG.info("{}", event);
+        port.publish(event.name(), event.payload());
+        events.accept(event);
+      }
+      case Effect.Explain(String text) -> LOG.info("{}", text);
+      case Effect.DownMember(Endpoint control) -> membership.down(control);
+      case Effect.Persist persist ->
+          throw new IllegalArgumentException("unexpected persistence effect: " + persist);
+    }
+  }
+
+  private LivenessConnection stretchTripwire(Endpoint copy) {
+    LivenessConnection tripwire = new LivenessConnection(loop, transport, copy, greeting, listener);
+    tripwire.stretch();
+    return tripwire;
+  }
+
+  private void cutTripwire(Endpoint copy) {
+    LivenessConnection tripwire = tripwires.remove(copy);
+    if (tripwire != null) {
+      tripwire.cut();
+    }
+  }
+
+  @Override
+  public void reconnect(Endpoint copy) {
+    if (tripwires.containsKey(copy)) {
+      cutTripwire(copy);
+      tripwires.put(copy, stretchTripwire(copy));
+    }
+  }
+
+  private static void logTopology(Topology topology) {
+    StringBuilder masters = new StringBuilder();
+    topology
+        .shards()
+        .forEach(
+            shard ->
+                masters.append(
+                    String.format(
+                        Locale.ROOT,
+                        " %s %s@%d",
+                        shard.name(),
+                        shard.masterCopy().endpoint(),
+                        shard.epoch())));
+    LOG.info("topology {}:{}", topology.version(), masters);
+  }
+
+  @Override
+  public void recovered(LedgerState state) {
+    recovery.complete(state);
+  }
+
+  @Override
+  public void unrecoverable(Throwable cause) {
+    recovery.completeExceptionally(cause);
+  }
+}

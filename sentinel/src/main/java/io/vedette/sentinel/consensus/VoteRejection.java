@@ -1,0 +1,23 @@
+package io.vedette.sentinel.consensus;
+
+/** Why a sentinel gives no vote, or does not accept a proposal. */
+public enum VoteRejection {
+  TILTED("this sentinel is in TILT mode"),
+  DISK_STALLED("this sentinel's disk is stalled"),
+  OLD_EPOCH("this sentinel has already taken part in a later epoch"),
+  VOTED("this sentinel has already voted for another candidate in this epoch"),
+  OLD_TOPOLOGY("this sentinel has already accepted a newer topology"),
+  LEASE_PROMISED("the master to be replaced still holds a lease from this sentinel"),
+  STRANGER("the sender is not listed in 'sentinels'");
+
+  private final String text;
+
+  VoteRejection(String text) {
+    this.text = text;
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,244 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.Members;
+import io.vedette.sentinel.monitor.Members.Member;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.CopyPlacement;
+import io.vedette.sentinel.placement.InitialPlacement;
+import io.vedette.sentinel.placement.Resharding;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Works out the {@link Plan} from what is observed. */
+public final class Reconciler {
+  /** How long an unfinished change is left to the leader that began it. */
+  private static final int UNFINISHED_MS = 1_000;
+
+  /** How often to look for copies that shards lack, or that have moved. */
+  private static final int PLACE_MS = 200;
+
+  /**
+   * A handover that somebody wants.
+   *
+   * @param successor the node that shall take over; empty: any
+   */
+  private record Request(long untilMs, Optional<String> successor) {}
+
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private final Map<String, Request> handovers = new HashMap<>();
+  private final Map<String, Long> sealedSinceMs = new HashMap<>();
+  private final Resharding resharding;
+  private final ReshardRequests reshape;
+  private final CopyPlacement copyPlan;
+
+  /** What is to be done next about where copies are. */
+  private Optional<CopyPlacement.Step> step = Optional.empty();
+
+  private long uncommittedSinceMs = -1;
+  private Map<String, List<CopyLocation>> placed = Map.of();
+  private Topology placedIn;
+  private long placedAtMs;
+
+  public Reconciler(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor) {
+    this.config = config;
+    this.ledger = ledger;
+    this.monitor = monitor;
+    this.resharding = new Resharding(config, monitor);
+    this.reshape = new ReshardRequests(resharding);
+    this.copyPlan = new CopyPlacement(config, monitor);
+  }
+
+  /** Other numbers of shards. */
+  public Resharding resharding() {
+    return resharding;
+  }
+
+  /** Where copies should be. */
+  public CopyPlacement copyPlan() {
+    return copyPlan;
+  }
+
+  /** Whether somebody wants something of this very sentinel. */
+  public boolean isAsked() {
+    return !handovers.isEmpty() || reshape.isRequested();
+  }
+
+  /** What is asked for, and can be done, about shards and their slots. */
+  public ReshardRequests reshape() {
+    return reshape;
+  }
+
+  /**
+   * Somebody wants a living master to hand over.
+   *
+   * @param successor the node that shall take over; empty: any
+   */
+  public void requestHandover(String shard, Optional<String> successor, long nowMs) {
+    handovers.put(shard, new Request(nowMs + config.failoverTimeoutMs(), successor));
+  }
+
+  /** Who shall take over, if somebody said so. */
+  Optional<String> successor(String shard) {
+    if (handovers.containsKey(shard)) {
+      return handovers.get(shard).successor();
+    }
+    return step.filter(next -> next.shard().equals(shard))
+        .filter(CopyPlacement.HandOver.class::isInstance)
+        .map(next -> ((CopyPlacement.HandOver) next).successor());
+  }
+
+  public boolean isHandoverRequested(String shard) {
+    return handovers.containsKey(shard);
+  }
+
+  /** The request has been met or given up. */
+  void endHandover(String shard) {
+    handovers.remove(shard);
+  }
+
+  public Plan assess(long nowMs) {
+    Topology committed = ledger.committed();
+    boolean adoption = isUnfinished(nowMs);
+    if (committed.isNone()) {
+      return new Plan(
+          List.of(),
+          List.of(),
+          List.of(),
+          !adoption && canPlace(nowMs),
+          adoption,
+          false,
+          List.of(),
+          Map.of(),
+          Optional.empty());
+    }
+    lookAtCopies(committed, nowMs);
+    handovers.values().removeIf(request -> nowMs >= request.untilMs());
+    List<Shard> failovers = new ArrayList<>();
+    List<Shard> planned = new ArrayList<>();
+    List<Shard> reappointments = new ArrayList<>();
+    for (Shard shard : committed.shards()) {
+      if (monitor.verdicts().isDown(shard)) {
+        failovers.add(shard);
+        sealedSinceMs.remove(shard.name());
+      } else if (isToHandOver(shard)) {
+        planned.add(shard);
+      } else if (isLeftSealed(shard, nowMs)) {
+        reappointments.add(shard);
+      }
+    }
+    return new Plan(
+        failovers,
+        planned,
+        reappointments,
+        false,
+        adoption,
+        reshape.isDue(committed, nowMs),
+        reshape.ready(committed, nowMs),
+        placed,
+        step.filter(CopyPlacement.Drop.class::isInstance).map(CopyPlacement.Drop.class::cast));
+  }
+
+  private boolean isToHandOver(Shard shard) {
+    return handovers.containsKey(shard.name())
+        || step.filter(next -> next instanceof CopyPlacement.HandOver)
+            .filter(next -> next.shard().equals(shard.name()))
+            .isPresent();
+  }
+
+  /** Asked at each tick, and nobody waits for it. */
+  private void lookAtCopies(Topology committed, long nowMs) {
+    if (committed != placedIn || nowMs - placedAtMs >= PLACE_MS) {
+      step = copyPlan.next(committed, nowMs);
+      placed = placed(committed, nowMs);
+      placedIn = committed;
+      placedAtMs = nowMs;
+    }
+  }
+
+  /**
+   * What decides whether an election for this agenda can lead to anything: equal to the last one
+   * while another try would end as the last did.
+   */
+  public Object circumstances(Plan agenda, long nowMs) {
+    if (agenda.isEmpty()) {
+      return agenda;
+    }
+    List<Object> seen = new ArrayList<>();
+    seen.add(agenda);
+    for (Shard shard : agenda.failovers()) {
+      seen.add(nowMs - monitor.verdicts().sinceMs(shard) >= config.failoverTimeoutMs());
+      for (CopyLocation copy : shard.copies()) {
+        monitor.copy(shard.name(), copy.node()).ifPresent(c -> seen.add(c.condition()));
+      }
+    }
+    monitor.peers().forEach(peer -> seen.add(peer.isFresh(nowMs)));
+    return seen;
+  }
+
+  private boolean isUnfinished(long nowMs) {
+    if (!ledger.accepted().version().isNewerThan(ledger.committed().version())) {
+      uncommittedSinceMs = -1;
+      return false;
+    }
+    if (uncommittedSinceMs < 0) {
+      uncommittedSinceMs = nowMs;
+    }
+    return nowMs - uncommittedSinceMs >= UNFINISHED_MS;
+  }
+
+  private boolean canPlace(long nowMs) {
+    return ledger.accepted().isNone() && freshNodes(monitor.members(), nowMs) >= config.nodes();
+  }
+
+  private static long freshNodes(Members members, long nowMs) {
+    return members.nodes().stream().filter(node -> node.isFresh(nowMs)).count();
+  }
+
+  private boolean isLeftSealed(Shard shard, long nowMs) {
+    boolean sealed = false;
+    boolean masterUp = false;
+    for (CopyLocation copy : shard.copies()) {
+      Optional<CopyObservation> seen = monitor.copy(shard.name(), copy.node());
+      if (seen.isPresent() && seen.get().report().isPresent() && !seen.get().isDown()) {
+        sealed |= seen.get().report().get().epoch() > shard.epoch();
+        masterUp |= copy.node().equals(shard.master());
+      }
+    }
+    if (!sealed || !masterUp) {
+      sealedSinceMs.remove(shard.name());
+      return false;
+    }
+    return nowMs - sealedSinceMs.computeIfAbsent(shard.name(), name -> nowMs) >= UNFINISHED_MS;
+  }
+
+  private Map<String, List<CopyLocation>> placed(Topology committed, long nowMs) {
+    Map<String, List<CopyLocation>> placed = new HashMap<>();
+    if (step.isPresent() && step.get() instanceof CopyPlacement.Add(String shard, CopyLocation copy)) {
+      placed.put(shard, new ArrayList<>(List.of(copy)));
+    }
+    for (int k = 0; k < committed.shards().size(); k++) {
+      Shard shard = committed.shards().get(k);
+      for (CopyLocation copy : shard.copies()) {
+        Optional<Member> member = monitor.members().node(copy.node());
+        if (member.isPresent() && member.get().isFresh(nowMs)) {
+          CopyLocation now = InitialPlacement.copyOn(member.get().announce(), k);
+          if (!now.equals(copy)) {
+            placed.computeIfAbsent(shard.name(), name -> new ArrayList<>()).add(now);
+          }
+        }
+      }
+    }
+    return placed;
+  }
+}

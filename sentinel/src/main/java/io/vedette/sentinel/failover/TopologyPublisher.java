@@ -1,0 +1,115 @@
+package io.vedette.sentinel.failover;
+
+import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.MemberNames;
+import io.vedette.sentinel.monitor.Members.Member;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells the world of a committed topology. */
+public final class TopologyPublisher {
+  private final SentinelConfig config;
+  private final HealthMonitor monitor;
+
+  public TopologyPublisher(SentinelConfig config, HealthMonitor monitor) {
+    this.config = config;
+    this.monitor = monitor;
+  }
+
+  /** By the leader: to all copies' nodes first, then to proxies and the other sentinels. */
+  public void sendToAll(Topology topology, long nowMs, Outbox out) {
+    TopologyUpdate update = new TopologyUpdate(config.control(), topology);
+    Set<Endpoint> nodes = new LinkedHashSet<>();
+    topology.shards().forEach(s -> nodes.add(s.masterCopy().control()));
+    topology.shards().forEach(s -> s.copies().forEach(copy -> nodes.add(copy.control())));
+    for (Member node : monitor.members().nodes()) {
+      if (node.isFresh(nowMs)) {
+        nodes.add(node.announce().from());
+      }
+    }
+    nodes.forEach(node -> out.toNode(node, update));
+    for (Member proxy : monitor.members().proxies()) {
+      if (proxy.isFresh(nowMs)) {
+        out.toProxy(proxy.announce().from(), update);
+      }
+    }
+    config.peers().forEach(peer -> out.toSentinel(peer, update));
+  }
+
+  /** By everybody: the events that clients follow. */
+  public void emit(Topology before, Topology after, Optional<Endpoint> leader, Outbox out) {
+    out.add(new Effect.Publish(after));
+    for (Shard shard : after.shards()) {
+      Optional<Shard> former = before.shard(shard.name());
+      if (former.isEmpty()) {
+        out.emit("+monitor", MemberNames.master(shard) + " quorum " + config.quorum());
+        emitReplicas(shard, out);
+        emitSentinels(shard, out);
+      } else if (!former.get().masterCopy().equals(shard.masterCopy())) {
+        emitSwitch(former.get(), shard, leader, out);
+      }
+    }
+    for (Shard shard : before.shards()) {
+      if (after.shard(shard.name()).isEmpty()) {
+        out.emit("-monitor", MemberNames.master(shard));
+      }
+    }
+    emitMoves(before, after, out);
+  }
+
+  private static void emitMoves(Topology before, Topology after, Outbox out) {
+    for (SlotMove move : after.moves()) {
+      if (!before.moves().contains(move)) {
+        out.emit(
+            switch (move.phase()) {
+              case PLANNED -> "+slots-planned";
+              case COPYING -> "+slots-copying";
+              case CLEANING -> "+slots-moved";
+              case DROPPING -> "-slots-cancelled";
+            },
+            text(move));
+      }
+    }
+    for (SlotMove move : before.moves()) {
+      if (after.moves().stream().noneMatch(now -> now.since().equals(move.since()))) {
+        out.emit("-slots-move-end", text(move));
+      }
+    }
+  }
+
+  private static String text(SlotMove move) {
+    return move.slots() + " " + move.from() + " " + move.to();
+  }
+
+  private void emitSwitch(Shard former, Shard shard, Optional<Endpoint> leader, Outbox out) {
+    monitor.peers().stream()
+        .filter(peer -> leader.equals(Optional.of(peer.control())))
+        .flatMap(peer -> peer.last().stream())
+        .forEach(peer -> out.emit("+config-update-from", MemberNames.sentinel(former, peer)));
+    Endpoint old = former.masterCopy().endpoint();
+    out.emit("+switch-master", MemberNames.move(shard.name(), old, shard.masterCopy().endpoint()));
+    emitReplicas(shard, out);
+  }
+
+  private void emitReplicas(Shard shard, Outbox out) {
+    for (CopyLocation replica : shard.replicas()) {
+      out.emit("+slave", MemberNames.replica(shard, replica));
+    }
+  }
+
+  private void emitSentinels(Shard shard, Outbox out) {
+    monitor.peers().stream()
+        .flatMap(peer -> peer.last().stream())
+        .forEach(peer -> out.emit("+sentinel", MemberNames.sentinel(shard, peer)));
+  }
+}

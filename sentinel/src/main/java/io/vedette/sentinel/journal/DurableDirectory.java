@@ -1,0 +1,51 @@
+package io.vedette.sentinel.journal;
+
+import io.vedette.protocol.file.DurableFile;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A folder whose files appear whole or not at all, also after a power cut. */
+public record DurableDirectory(Path path) {
+
+  /** Creates the folder where it is missing, and makes that durable. */
+  public static DurableDirectory open(Path path) throws IOException {
+    Path folder = path.toAbsolutePath().normalize();
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(folder);
+      DurableFile.syncFolder(folder.getParent());
+    }
+    return new DurableDirectory(folder);
+  }
+
+  /** The file of an id with any characters in it. */
+  public Path file(String id, String suffix) {
+    return path.resolve(URLEncoder.encode(id, StandardCharsets.UTF_8) + suffix);
+  }
+
+  /**
+   * Puts a file in the place of an older one; returns when that would survive a power cut. A failed
+   * attempt leaves nothing that fills the disk.
+   */
+  public void replace(Path file, ByteBuffer... contents) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+    try {
+      DurableFile.replace(file, temporary, contents);
+    } catch (IOException e) {
+      try {
+        Files.deleteIfExists(temporary);
+      } catch (IOException remains) {
+        e.addSuppressed(remains);
+      }
+      throw e;
+    }
+  }
+
+  /** Makes created, renamed and deleted names durable. */
+  public void sync() throws IOException {
+    DurableFile.syncFolder(path);
+  }
+}

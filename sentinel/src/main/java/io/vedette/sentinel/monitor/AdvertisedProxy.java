@@ -1,0 +1,48 @@
+package io.vedette.sentinel.monitor;
+
+import io.vedette.protocol.message.Announce;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.Members.Member;
+import java.util.Optional;
+
+/**
+ * The proxy whose address clients get for the name of the database. It keeps its place as long as
+ * it is alive, so that clients move only when they must, and are told when they do.
+ */
+final class AdvertisedProxy {
+  private final String database;
+  private String name = "";
+  private Optional<Endpoint> told = Optional.empty();
+
+  AdvertisedProxy(String database) {
+    this.database = database;
+  }
+
+  /** The present one, alive or not; empty before the first. */
+  Optional<Member> member(Members members) {
+    return members.proxies().stream()
+        .filter(proxy -> proxy.announce().name().equals(name))
+        .findFirst();
+  }
+
+  void tick(Members members, long nowMs, Outbox out) {
+    if (member(members).filter(proxy -> proxy.isFresh(nowMs)).isEmpty()) {
+      members.proxies().stream()
+          .filter(proxy -> proxy.isFresh(nowMs))
+          .findFirst()
+          .ifPresent(proxy -> name = proxy.announce().name());
+    }
+    Optional<Endpoint> now = member(members).map(proxy -> address(proxy.announce()));
+    if (!now.equals(told)) {
+      if (told.isPresent() && now.isPresent()) {
+        out.emit("+switch-master", MemberNames.move(database, told.get(), now.get()));
+      }
+      told = now;
+    }
+  }
+
+  private static Endpoint address(Announce proxy) {
+    return new Endpoint(proxy.host(), proxy.port());
+  }
+}

@@ -1,0 +1,50 @@
+package io.vedette.sentinel.monitor;
+
+import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.sentinel.config.SentinelConfig;
+import java.util.Map;
+
+/**
+ * What the settings of the database ask of its sentinels. As long as nobody has changed them, their
+ * configuration holds.
+ */
+public final class DesiredState {
+  private final SentinelConfig config;
+  private int replicas;
+  private LeavingNodes leaving = LeavingNodes.NONE;
+
+  DesiredState(SentinelConfig config) {
+    this.config = config;
+    this.replicas = config.replicas();
+  }
+
+  /**
+   * These settings hold.
+   *
+   * @param settings the values by their names
+   */
+  public void heard(Map<String, String> settings) {
+    replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""), config.replicas());
+    leaving = LeavingNodes.parse(settings.getOrDefault(LeavingNodes.SETTING, ""));
+  }
+
+  private static int number(String text, int otherwise) {
+    try {
+      int number = Integer.parseInt(text);
+      return number < 0 || number > DatabaseSize.MOST_REPLICAS ? otherwise : number;
+    } catch (NumberFormatException e) {
+      return otherwise;
+    }
+  }
+
+  /** That each shard shall have. */
+  public int replicas() {
+    return replicas;
+  }
+
+  /** Nodes that are to be rid of their copies. */
+  public LeavingNodes leaving() {
+    return leaving;
+  }
+}

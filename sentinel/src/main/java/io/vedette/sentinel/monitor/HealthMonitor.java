@@ -1,0 +1,383 @@
+package io.vedette.sentinel.monitor;
+
+import io.vedette.protocol.message.Announce;
+import io.vedette.protocol.message.CopyRole;
+import io.vedette.protocol.message.HealthCheck;
+import io.vedette.protocol.message.HealthReport;
+import io.vedette.protocol.message.DownVotes;
+import io.vedette.protocol.message.Role;
+import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.Members.Member;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The monitoring half of a sentinel: checks every copy of the committed topology, renews leases,
+ * exchanges opinions, and judges who is down. It only observes and tells; the acting half draws the
+ * conclusions.
+ */
+public final class HealthMonitor {
+  private static final int TELL_AGAIN_MS = 100;
+
+  /** A topology that a node was sent since it had an older one. */
+  private record Told(TopologyVersion version, long atMs) {}
+
+  private final Map<Endpoint, Told> told = new HashMap<>();
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final LeaseGrants promises;
+  private final AwakeClock awake;
+  private final Members members = new Members();
+  private final Map<Endpoint, PeerObservation> peers = new LinkedHashMap<>();
+  private final Map<String, Map<String, CopyObservation>> copies = new HashMap<>();
+  private final FailureDetector assessment;
+  private final DownVoteSender opinions;
+  private final AdvertisedProxy frontProxy;
+  private final Set<Endpoint> downedMembers = new HashSet<>();
+  private final DesiredState wishes;
+
+  public HealthMonitor(SentinelConfig config, VoteLedger ledger, LeaseGrants promises, long nowMs) {
+    this.config = config;
+    this.ledger = ledger;
+    this.promises = promises;
+    this.awake = new AwakeClock(nowMs);
+    this.frontProxy = new AdvertisedProxy(config.database());
+    this.assessment = new FailureDetector(config.quorum());
+    this.opinions = new DownVoteSender(config, ledger);
+    this.wishes = new DesiredState(config);
+    config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
+  }
+
+  public Members members() {
+    return members;
+  }
+
+  /** Whether a node shall leave the database, or is about to end. */
+  public boolean isLeaving(String node) {
+    Optional<Announce> told = members.node(node).map(Member::announce);
+    return told.map(Announce::leaving).orElse(false)
+        || wishes.leaving().has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+  }
+
+  /** What the settings of the database ask for. */
+  public DesiredState wishes() {
+    return wishes;
+  }
+
+  /** The proxy that stands for the database, alive or not; empty before the first. */
+  public Optional<Member> frontProxy() {
+    return frontProxy.member(members);
+  }
+
+  public Collection<PeerObservation> peers() {
+    return peers.values();
+  }
+
+  public FailureDetector verdicts() {
+    return assessment;
+  }
+
+  public Optional<CopyObservation> copy(String shard, String node) {
+    return Optional.ofNullable(copies.getOrDefault(shard, Map.of()).get(node));
+  }
+
+  /** This sentinel has verified that the appointed process is gone. */
+  public boolean isMasterDead(Shard shard) {
+    return copy(shard.name(), shard.master()).map(c -> c.isDeadMaster(shard)).orElse(false);
+  }
+
+  /** A promise of this sentinel stands against replacing the shard's master. */
+  public boolean isPromised(Shard shard, long nowMs) {
+    return promises.blocks(shard, isMasterDead(shard), nowMs);
+  }
+
+  public void onAnnounce(Announce announce, long nowMs, Outbox out) {
+    if (!announce.database().equals(config.database())) {
+      return;
+    }
+    members.onAnnounce(announce, nowMs);
+    if (isOutdated(announce.known())) {
+      TopologyUpdate update = new TopologyUpdate(config.control(), ledger.committed());
+      if (announce.role() == Role.PROXY) {
+        out.toProxy(announce.from(), update);
+      } else {
+        out.toNode(announce.from(), update);
+      }
+    }
+  }
+
+  /** All copies of a node report that it knows an old topology: one answer is enough. */
+  private void tell(Endpoint node, long nowMs, Outbox out) {
+    Told before = told.get(node);
+    TopologyVersion now = ledger.committed().version();
+    if (before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS) {
+      told.put(node, new Told(now, nowMs));
+      out.toNode(node, new TopologyUpdate(config.control(), ledger.committed()));
+    }
+  }
+
+  private boolean isOutdated(TopologyVersion known) {
+    return ledger.committed().version().isNewerThan(known);
+  }
+
+  public void onReport(HealthReport report, long nowMs, Outbox out) {
+    Optional<CopyObservation> known = copy(report.shard(), report.node());
+    Optional<Shard> shard = ledger.committed().shard(report.shard());
+    if (known.isEmpty() || shard.isEmpty()) {
+      return;
+    }
+    CopyObservation copy = known.get();
+    Optional<HealthReport> before = copy.report();
+    if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
+      return;
+    }
+    CopyLocation place = copy.copy();
+    boolean newProcess = before.isPresent() && before.get().incarnation() != report.incarnation();
+    if (newProcess) {
+      out.emit("+reboot", MemberNames.copy(shard.get(), place));
+    }
+    boolean wasMaster = before.isPresent() && before.get().role() == CopyRole.MASTER;
+    if (isOutdated(report.known())) {
+      if (report.role() == CopyRole.MASTER
+          && !place.node().equals(shard.get().master())
+          && copy.startsConversion(ledger.committed().version())) {
+        out.emit("+convert-to-slave", MemberNames.replica(shard.get(), place));
+      }
+      tell(place.control(), nowMs, out);
+    } else if (report.role() == CopyRole.MASTER
+        && !report.leaseHeld()
+        && (!wasMaster || copy.takeEagerCheck())) {
+      check(shard.get(), copy, nowMs, out);
+    }
+    if (report.leaseHeld()) {
+      copy.renewEagerChecks();
+    }
+  }
+
+  public void onOpinions(DownVotes news, long nowMs, Outbox out) {
+    PeerObservation peer = peers.get(news.from());
+    if (peer == null || !news.database().equals(config.database())) {
+      return;
+    }
+    boolean first = peer.last().isEmpty();
+    peer.onOpinions(news, awake.at(nowMs), nowMs);
+    if (first) {
+      for (Shard shard : ledger.committed().shards()) {
+        out.emit("+sentinel", MemberNames.sentinel(shard, news));
+      }
+      opinions.sendSoon();
+    }
+    if (isOutdated(news.committed())) {
+      out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));
+    }
+  }
+
+  public void onTripwireOpened(Endpoint endpoint) {
+    at(endpoint).forEach(CopyObservation::onOpened);
+  }
+
+  /** Answers whether that is news. */
+  public boolean onTripwireRefused(Endpoint endpoint) {
+    boolean isNews = false;
+    for (CopyObservation copy : at(endpoint)) {
+      isNews |= copy.onRefused();
+    }
+    return isNews;
+  }
+
+  /** A port that closed is asked at once whether its process still lives. */
+  public void onTripwireClosed(Endpoint endpoint, long nowMs, Outbox out) {
+    for (CopyObservation copy : at(endpoint)) {
+      ledger.committed().shard(copy.shard()).ifPresent(shard -> check(shard, copy, nowMs, out));
+    }
+  }
+
+  private List<CopyObservation> at(Endpoint endpoint) {
+    List<CopyObservation> found = new ArrayList<>(1);
+    for (Map<String, CopyObservation> byNode : copies.values()) {
+      for (CopyObservation copy : byNode.values()) {
+        if (copy.copy().endpoint().equals(endpoint)) {
+          found.add(copy);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Puts exactly the copies of the committed topology under observation. */
+  public void follow(Topology topology, long nowMs, Outbox out) {
+    Set<String> names = new HashSet<>();
+    for (Shard shard : topology.shards()) {
+      names.add(shard.name());
+      Map<String, CopyObservation> byNode =
+          copies.computeIfAbsent(shard.name(), name -> new LinkedHashMap<>());
+      byNode.values().stream()
+          .filter(copy -> shard.copy(copy.copy().node()).isEmpty())
+          .forEach(copy -> out.add(new Effect.CloseTripwire(copy.copy().endpoint())));
+      byNode.keySet().removeIf(node -> shard.copy(node).isEmpty());
+      for (CopyLocation place : shard.copies()) {
+        follow(shard, place, byNode, nowMs, out);
+        byNode.get(place.node()).follows(shard.slots(), topology.version());
+      }
+    }
+    copies.keySet().retainAll(names);
+  }
+
+  private void follow(
+      Shard shard,
+      CopyLocation place,
+      Map<String, CopyObservation> byNode,
+      long nowMs,
+      Outbox out) {
+    CopyObservation copy = byNode.get(place.node());
+    if (copy == null) {
+      copy = new CopyObservation(shard.name(), place, awake.ms(), nowMs);
+      byNode.put(place.node(), copy);
+      out.add(new Effect.OpenTripwire(place.endpoint()));
+    } else if (!copy.copy().equals(place)) {
+      out.add(new Effect.CloseTripwire(copy.copy().endpoint()));
+      copy.readdress(place);
+      out.add(new Effect.OpenTripwire(place.endpoint()));
+    }
+    if (place.node().equals(shard.master()) && copy.isAppointedAnew(shard.epoch())) {
+      copy.renewEagerChecks();
+      check(shard, copy, nowMs, out);
+    }
+  }
+
+  /** The next tick is wanted only after so long. */
+  public void sleeps(long ms) {
+    awake.sleeps(ms);
+  }
+
+  /**
+   * Sends the checks that are due.
+   *
+   * @return whether all copies are well and have answered the former ones
+   */
+  public boolean tick(long nowMs, Outbox out) {
+    boolean areWell = true;
+    awake.tick(nowMs);
+    frontProxy.tick(members, nowMs, out);
+    if (!wishes.leaving().incarnations().isEmpty()) {
+      Topology topology = ledger.committed();
+      members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);
+    }
+    for (Shard shard : ledger.committed().shards()) {
+      for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+        areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
+        if (copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
+          check(shard, copy, nowMs, out);
+        }
+      }
+    }
+    return areWell;
+  }
+
+  private void check(Shard shard, CopyObservation copy, long nowMs, Outbox out) {
+    long echoMs = -1;
+    if (mayGrant(shard, copy, nowMs)) {
+      echoMs = copy.report().orElseThrow().clockMs();
+      promises.promise(shard, copy.reportedMs() + config.downAfterMs(), nowMs);
+    }
+    out.toNode(
+        copy.copy().control(),
+        new HealthCheck(
+            config.control(),
+            shard.name(),
+            copy.nextSeq(nowMs),
+            shard.epoch(),
+            echoMs,
+            config.downAfterMs(),
+            opinions.latest()));
+  }
+
+  /**
+   * Only to the master that is both committed and, as far as this sentinel has accepted, not
+   * replaced.
+   */
+  private boolean mayGrant(Shard shard, CopyObservation copy, long nowMs) {
+    if (copy.report().isEmpty()
+        || !promises.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
+      return false;
+    }
+    Optional<Shard> accepted = ledger.accepted().shard(shard.name());
+    return shard.isMaster(copy.copy().node(), copy.report().get().incarnation())
+        && accepted.isPresent()
+        && accepted.get().epoch() == shard.epoch();
+  }
+
+  /** Judges everybody anew, and tells the other sentinels what has changed. */
+  public void judge(boolean tilted, long nowMs, Outbox out) {
+    if (!tilted) {
+      for (Shard shard : ledger.committed().shards()) {
+        for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+          if (copy.judge(copy.looksDown(shard, config.downAfterMs(), awake.ms()), nowMs)) {
+            out.emit(copy.isDown() ? "+sdown" : "-sdown", MemberNames.copy(shard, copy.copy()));
+            if (!copy.isDown()) {
+              renewTripwire(copy.copy().endpoint(), out);
+            }
+          }
+        }
+        boolean own = copy(shard.name(), shard.master()).map(CopyObservation::isDown).orElse(false);
+        assessment.assess(shard, own, peers.values(), nowMs, out);
+      }
+      judgePeers(out);
+      downDeadMembers(out);
+    }
+    opinions.send(copies.values(), peers.keySet(), nowMs, out);
+  }
+
+  /** After a cut the old connection may be dead without a word, and tell of no death any more. */
+  private static void renewTripwire(Endpoint endpoint, Outbox out) {
+    out.add(new Effect.CloseTripwire(endpoint));
+    out.add(new Effect.OpenTripwire(endpoint));
+  }
+
+  private void judgePeers(Outbox out) {
+    for (PeerObservation peer : peers.values()) {
+      if (peer.judge(config.downAfterMs(), awake.ms())) {
+        for (Shard shard : ledger.committed().shards()) {
+          out.emit(
+              peer.isDown() ? "+sdown" : "-sdown",
+              MemberNames.sentinel(shard, peer.last().orElseThrow()));
+        }
+      }
+    }
+  }
+
+  /** A node is dead for certain when the ports of all its copies refuse connections. */
+  private void downDeadMembers(Outbox out) {
+    Map<Endpoint, Boolean> dead = new HashMap<>();
+    for (Map<String, CopyObservation> byNode : copies.values()) {
+      for (CopyObservation copy : byNode.values()) {
+        dead.merge(copy.copy().control(), copy.isRefused(), Boolean::logicalAnd);
+      }
+    }
+    dead.forEach(
+        (control, isDead) -> {
+          if (!isDead) {
+            downedMembers.remove(control);
+          } else if (downedMembers.add(control)) {
+            out.add(new Effect.DownMember(control));
+          }
+        });
+  }
+}

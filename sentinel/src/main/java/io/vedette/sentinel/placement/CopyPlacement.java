@@ -1,0 +1,371 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.message.Announce;
+import io.vedette.protocol.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.Members.Member;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Where copies should be, and the next step there: shards get what they lack, nodes that leave or
+ * are lost are rid of theirs, and nodes that joined take over from those that have many.
+ *
+ * <p>One copy after the other, each step when all others have their data. A shard first gets the
+ * new copy and then loses the old one, so that it never has fewer than it should. A copy without
+ * data does not count when a master is replaced, so nothing is lost by its being there.
+ */
+public final class CopyPlacement {
+  /** What is to be done next. */
+  public sealed interface Step {
+    /** Of the shard that it concerns. */
+    String shard();
+  }
+
+  /** The shard gets one more copy. */
+  public record Add(String shard, CopyLocation copy) implements Step {}
+
+  /** The shard's master is to go to another node first. */
+  public record HandOver(String shard, String successor) implements Step {}
+
+  /** The shard is to lose this replica. */
+  public record Drop(String shard, CopyLocation copy) implements Step {}
+
+  /** After a copy could not be dropped. */
+  private static final int PAUSE_MS = 5_000;
+
+  private final SentinelConfig config;
+  private final HealthMonitor monitor;
+
+  /** How long nodes that joined may get copies at once when somebody asked for it. */
+  private static final int ASKED_MS = 60_000;
+
+  private long pausedUntilMs = Long.MIN_VALUE;
+
+  /** Which nodes there were at the last look, and since when they and all copies have been well. */
+  private List<String> known = List.of();
+
+  private long calmSinceMs = Long.MIN_VALUE;
+
+  /** Copies go on to spread once they have begun. */
+  private boolean isSpreading;
+
+  private long askedUntilMs = Long.MIN_VALUE;
+
+  public CopyPlacement(SentinelConfig config, HealthMonitor monitor) {
+    this.config = config;
+    this.monitor = monitor;
+  }
+
+  /** A copy could not be dropped: others are not ready for it, and need some time. */
+  public void failed(long nowMs) {
+    pausedUntilMs = nowMs + PAUSE_MS;
+  }
+
+  /** Copies are to spread over nodes that have joined, without a wait. */
+  public void spread(long nowMs) {
+    askedUntilMs = nowMs + ASKED_MS;
+  }
+
+  /** The next step; empty if copies are where they should be, or some have not all data yet. */
+  public Optional<Step> next(Topology topology, long nowMs) {
+    return new Look(topology, nowMs).next();
+  }
+
+  /**
+   * Why a node can't be rid of its copies; empty if it can.
+   *
+   * @param name of the node
+   */
+  public Optional<String> refusal(Topology topology, String name, long nowMs) {
+    Look look = new Look(topology, nowMs);
+    for (Shard shard : topology.shardsOn(name)) {
+      long others =
+          shard.copies().stream()
+              .filter(copy -> !copy.node().equals(name) && look.stays(copy, shard))
+              .count();
+      Predicate<Announce> isAnother = node -> !node.name().equals(name);
+      if (others < look.wanted && look.home(shard, isAnother).isEmpty()) {
+        return Optional.of(
+            "ERR removing "
+                + name
+                + " would leave too few nodes for "
+                + monitor.wishes().replicas()
+                + " replicas per shard: add a node first, or run CONFIG SET replicas "
+                + (others - 1));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Things as they are at one moment. */
+  private final class Look {
+    private final Topology topology;
+    private final long nowMs;
+    private final int wanted = monitor.wishes().replicas() + 1;
+    private final List<Announce> nodes;
+    private final Map<String, Integer> copies = new HashMap<>();
+
+    Look(Topology topology, long nowMs) {
+      this.topology = topology;
+      this.nowMs = nowMs;
+      this.nodes =
+          monitor.members().nodes().stream()
+              .filter(node -> node.isFresh(nowMs))
+              .map(Member::announce)
+              .filter(node -> !monitor.isLeaving(node.name()))
+              .toList();
+      for (Shard shard : topology.shards()) {
+        shard.copies().forEach(copy -> copies.merge(copy.node(), 1, Integer::sum));
+      }
+    }
+
+    Optional<Step> next() {
+      List<String> names = nodes.stream().map(Announce::name).toList();
+      boolean isSettled = isSettled();
+      if (!isSettled || !names.equals(known)) {
+        known = names;
+        calmSinceMs = nowMs;
+      }
+      if (!isSettled) {
+        return useless();
+      }
+      return lacking().or(this::leaving).or(this::surplus).or(this::spreading);
+    }
+
+    /**
+     * One copy too many, which does not come to have data: its node has gone, or no port for it.
+     */
+    private Optional<Step> useless() {
+      for (Shard shard : topology.shards()) {
+        if (staying(shard) > wanted) {
+          Optional<CopyLocation> copy =
+              shard.replicas().stream()
+                  .filter(
+                      replica ->
+                          monitor
+                              .copy(shard.name(), replica.node())
+                              .filter(CopyObservation::isDown)
+                              .isPresent())
+                  .findFirst();
+          if (copy.isPresent()) {
+            return drop(shard, copy.get());
+          }
+        }
+      }
+      return Optional.empty();
+    }
+
+    /** Who starts a node for a moment shall not have copies wait there. */
+    private Optional<Step> spreading() {
+      boolean isDue = nowMs - calmSinceMs >= config.spreadAfterMs();
+      Optional<Step> step =
+          isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
+      isSpreading = step.isPresent();
+      return step;
+    }
+
+    /** A copy of a node that does not leave, and is not lost. */
+    private boolean stays(CopyLocation copy, Shard shard) {
+      return !isAskedToLeave(copy.node()) && !isLost(copy, shard);
+    }
+
+    /** Who only ends for a moment keeps its copies. */
+    private boolean isAskedToLeave(String node) {
+      return monitor.wishes().leaving().incarnations().containsKey(node) && monitor.isLeaving(node);
+    }
+
+    private boolean isLost(CopyLocation copy, Shard shard) {
+      return config.replaceAfterMs() > 0
+          && monitor
+              .copy(shard.name(), copy.node())
+              .filter(
+                  seen -> seen.isDown() && nowMs - seen.downSinceMs() >= config.replaceAfterMs())
+              .isPresent();
+    }
+
+    private long staying(Shard shard) {
+      return shard.copies().stream().filter(copy -> stays(copy, shard)).count();
+    }
+
+    private boolean isSettled() {
+      return topology.shards().stream()
+          .allMatch(
+              shard ->
+                  shard.copies().stream()
+                      .allMatch(copy -> !stays(copy, shard) || hasData(copy, shard)));
+    }
+
+    private boolean hasData(CopyLocation copy, Shard shard) {
+      return monitor
+          .copy(shard.name(), copy.node())
+          .filter(seen -> !seen.isDown())
+          .flatMap(CopyObservation::report)
+          .filter(told -> hasData(told, shard))
+          .isPresent();
+    }
+
+    private static boolean hasData(HealthReport told, Shard shard) {
+      return told.progress().intact() && told.progress().dataEpoch() == shard.epoch();
+    }
+
+    private Optional<Step> lacking() {
+      for (Shard shard : topology.shards()) {
+        if (staying(shard) < wanted) {
+          Optional<Announce> home = home(shard, node -> true);
+          if (home.isPresent()) {
+            return Optional.of(add(shard, home.get()));
+          }
+        }
+      }
+      return Optional.empty();
+    }
+
+    private Step add(Shard shard, Announce home) {
+      return new Add(shard.name(), InitialPlacement.copyOn(home, topology.shards().indexOf(shard)));
+    }
+
+    /** On a host that has no copy of the shard, if there is one; then where the fewest are. */
+    private Optional<Announce> home(Shard shard, Predicate<Announce> isAllowed) {
+      return nodes.stream()
+          .filter(node -> shard.copy(node.name()).isEmpty())
+          .filter(isAllowed)
+          .min(
+              Comparator.comparing((Announce node) -> isOnHost(shard, node.host()))
+                  .thenComparing(node -> copies.getOrDefault(node.name(), 0))
+                  .thenComparing(Announce::name));
+    }
+
+    private static boolean isOnHost(Shard shard, String host) {
+      return shard.copies().stream().anyMatch(copy -> copy.endpoint().host().equals(host));
+    }
+
+    /** Copies go only from shards that have enough others. */
+    private Optional<Step> leaving() {
+      for (Shard shard : topology.shards()) {
+        if (staying(shard) < wanted) {
+          continue;
+        }
+        if (!stays(shard.masterCopy(), shard)) {
+          if (hasData(shard.masterCopy(), shard)) {
+            return successor(shard).map(node -> new HandOver(shard.name(), node));
+          }
+          continue;
+        }
+        Optional<CopyLocation> gone =
+            shard.replicas().stream().filter(copy -> !stays(copy, shard)).findFirst();
+        if (gone.isPresent()) {
+          return drop(shard, gone.get());
+        }
+      }
+      return Optional.empty();
+    }
+
+    /** Where the fewest masters are. */
+    private Optional<String> successor(Shard shard) {
+      ToLongFunction<String> masters =
+          node -> topology.shards().stream().filter(s -> s.master().equals(node)).count();
+      return shard.replicas().stream()
+          .filter(copy -> stays(copy, shard) && mayBeMaster(copy, shard))
+          .map(CopyLocation::node)
+          .min(Comparator.comparingLong(masters).thenComparing(Comparator.naturalOrder()));
+    }
+
+    private boolean mayBeMaster(CopyLocation copy, Shard shard) {
+      return monitor
+          .copy(shard.name(), copy.node())
+          .flatMap(CopyObservation::report)
+          .filter(told -> told.linkUp() && told.priority() != 0)
+          .isPresent();
+    }
+
+    private Optional<Step> drop(Shard shard, CopyLocation copy) {
+      boolean isAble =
+          monitor
+              .members()
+              .node(copy.node())
+              .filter(node -> node.isFresh(nowMs) && !node.announce().dropsCopies())
+              .isEmpty();
+      return isAble && nowMs >= pausedUntilMs
+          ? Optional.of(new Drop(shard.name(), copy))
+          : Optional.empty();
+    }
+
+    /** What is too much goes from hosts that have another copy, then from nodes that have many. */
+    private Optional<Step> surplus() {
+      for (Shard shard : topology.shards()) {
+        if (staying(shard) > wanted) {
+          return shard.replicas().stream()
+              .max(
+                  Comparator.comparing((CopyLocation copy) -> sharesHost(shard, copy))
+                      .thenComparing(copy -> copies.get(copy.node()))
+                      .thenComparing(CopyLocation::node))
+              .flatMap(copy -> drop(shard, copy));
+        }
+      }
+      return Optional.empty();
+    }
+
+    private static boolean sharesHost(Shard shard, CopyLocation copy) {
+      return shard.copies().stream()
+          .anyMatch(
+              other ->
+                  !other.node().equals(copy.node())
+                      && other.endpoint().host().equals(copy.endpoint().host()));
+    }
+
+    /**
+     * A node that has at least two copies less than another gets one of that one's; then that shard
+     * has too many. Not while slots move, nor where masters stay where they are, nor before every
+     * node could be rid of a copy.
+     */
+    private Optional<Step> uneven() {
+      if (config.spreadAfterMs() == 0
+          || !topology.moves().isEmpty()
+          || nowMs < pausedUntilMs
+          || !nodes.stream().allMatch(Announce::dropsCopies)) {
+        return Optional.empty();
+      }
+      Optional<Announce> empty =
+          nodes.stream()
+              .filter(node -> node.trouble().isEmpty())
+              .min(
+                  Comparator.comparing((Announce node) -> copies.getOrDefault(node.name(), 0))
+                      .thenComparing(Announce::name));
+      if (empty.isEmpty()) {
+        return Optional.empty();
+      }
+      Announce home = empty.get();
+      int few = copies.getOrDefault(home.name(), 0);
+      return topology.shards().stream()
+          .filter(shard -> shard.copy(home.name()).isEmpty())
+          .flatMap(
+              shard ->
+                  shard.replicas().stream()
+                      .filter(copy -> copies.get(copy.node()) >= few + 2)
+                      .filter(copy -> keepsHostsApart(shard, copy, home))
+                      .map(copy -> Map.entry(copies.get(copy.node()), shard)))
+          .max(
+              Map.Entry.<Integer, Shard>comparingByKey()
+                  .thenComparing(entry -> entry.getValue().name()))
+          .map(entry -> add(entry.getValue(), home));
+    }
+
+    private static boolean keepsHostsApart(Shard shard, CopyLocation from, Announce to) {
+      return sharesHost(shard, from)
+          || shard.copies().stream()
+              .filter(copy -> !copy.node().equals(from.node()))
+              .noneMatch(copy -> copy.endpoint().host().equals(to.host()));
+    }
+  }
+}

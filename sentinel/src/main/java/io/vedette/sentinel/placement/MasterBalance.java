@@ -1,0 +1,90 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * Which master should move next, so that in the end no host has two masters more than another.
+ * Where all nodes are on one host, they are what is compared.
+ *
+ * <p>A host that has too many may have no copy on the one that has too few: then others in between
+ * pass masters on, the last one first. Each step brings the two nearer, so that the steps end.
+ */
+public final class MasterBalance {
+  /** A master that moves, and the replica that takes over. */
+  public record Move(Shard shard, CopyLocation to) {}
+
+  private final List<Shard> shards;
+  private final BiPredicate<Shard, CopyLocation> mayTake;
+  private final Function<CopyLocation, String> place;
+  private final Map<String, Integer> masters = new TreeMap<>();
+
+  private MasterBalance(Topology topology, BiPredicate<Shard, CopyLocation> mayTake) {
+    this.shards = topology.shards();
+    this.mayTake = mayTake;
+    long hosts =
+        shards.stream()
+            .flatMap(shard -> shard.copies().stream())
+            .map(MasterBalance::host)
+            .distinct()
+            .count();
+    this.place = hosts > 1 ? MasterBalance::host : CopyLocation::node;
+    for (Shard shard : shards) {
+      shard.copies().forEach(copy -> masters.putIfAbsent(place.apply(copy), 0));
+      masters.merge(place.apply(shard.masterCopy()), 1, Integer::sum);
+    }
+  }
+
+  private static String host(CopyLocation copy) {
+    return copy.endpoint().host();
+  }
+
+  /**
+   * The next step; empty when there is none that helps.
+   *
+   * @param mayTake whether a replica may become the master of its shard
+   */
+  static Optional<Move> next(Topology topology, BiPredicate<Shard, CopyLocation> mayTake) {
+    MasterBalance balance = new MasterBalance(topology, mayTake);
+    return balance.masters.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .flatMap(place -> balance.relieve(place.getKey(), place.getValue()).stream())
+        .findFirst();
+  }
+
+  /** Looks for the nearest place that has at least two masters less. */
+  private Optional<Move> relieve(String full, int count) {
+    Map<String, Move> seen = new TreeMap<>();
+    ArrayDeque<String> places = new ArrayDeque<>(List.of(full));
+    while (!places.isEmpty()) {
+      String from = places.remove();
+      for (Shard shard : shards) {
+        if (!place.apply(shard.masterCopy()).equals(from)) {
+          continue;
+        }
+        for (CopyLocation copy : shard.replicas()) {
+          String to = place.apply(copy);
+          if (to.equals(full) || seen.containsKey(to) || !mayTake.test(shard, copy)) {
+            continue;
+          }
+          Move move = new Move(shard, copy);
+          if (masters.get(to) <= count - 2) {
+            return Optional.of(move);
+          }
+          seen.put(to, move);
+          places.add(to);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

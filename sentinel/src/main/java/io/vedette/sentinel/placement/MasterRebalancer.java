@@ -1,0 +1,100 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.placement.MasterBalance.Move;
+import java.util.Optional;
+
+/**
+ * Spreads masters over the hosts again after failures have gathered them. Only while every copy is
+ * in step and every sentinel is heard, and has been for a while; then one master at a time.
+ *
+ * <p>The first of the sentinels by address does it: since all of them are there, all agree who that
+ * is.
+ */
+public final class MasterRebalancer {
+  /** How long everything has to be well after one handover before the next one. */
+  static final int NEXT_MS = 2_000;
+
+  /** What a handover may upset is well again after this time, or something else is wrong. */
+  private static final int SETTLE_MS = 10_000;
+
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private final StabilityCheck calm;
+  private Topology known = Topology.none();
+  private long lookedMs;
+  private long dueMs;
+
+  /** What this sentinel asked for last, as long as it may be under way. */
+  private Optional<Move> move = Optional.empty();
+
+  private long movedMs;
+
+  public MasterRebalancer(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+    this.config = config;
+    this.ledger = ledger;
+    this.monitor = monitor;
+    this.calm = new StabilityCheck(config, monitor);
+    this.lookedMs = nowMs;
+    this.dueMs = nowMs + config.spreadAfterMs();
+  }
+
+  /**
+   * The handover that is due now, if any. To be called often.
+   *
+   * @param isBusy whether a leader has anything to do
+   */
+  public Optional<Move> consider(boolean isBusy, long nowMs) {
+    if (config.spreadAfterMs() == 0 || !calm.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
+      return Optional.empty();
+    }
+    lookedMs = nowMs;
+    Topology topology = ledger.committed();
+    boolean isWell = calm.look(topology, nowMs) && !isBusy;
+    if (move.isPresent()) {
+      settle(topology, isWell, nowMs);
+    } else if (!isWell || !topology.equals(known)) {
+      dueMs = nowMs + config.spreadAfterMs();
+    }
+    known = topology;
+    if (!isWell || nowMs < dueMs) {
+      return Optional.empty();
+    }
+    move = MasterBalance.next(topology, this::mayTake);
+    movedMs = nowMs;
+    return move;
+  }
+
+  /** The next one may follow soon if this one has come to its end as it should. */
+  private void settle(Topology topology, boolean isWell, long nowMs) {
+    if (isWell && nowMs - movedMs >= StabilityCheck.LOOK_MS || nowMs - movedMs >= SETTLE_MS) {
+      boolean isDone =
+          isWell
+              && topology
+                  .shard(move.get().shard().name())
+                  .filter(shard -> shard.master().equals(move.get().to().node()))
+                  .isPresent();
+      dueMs = nowMs + (isDone ? Math.min(NEXT_MS, config.spreadAfterMs()) : config.spreadAfterMs());
+      move = Optional.empty();
+    } else {
+      dueMs = nowMs + StabilityCheck.LOOK_MS;
+    }
+  }
+
+  /** Nobody takes over who is less welcome as a master than the present one. */
+  private boolean mayTake(Shard shard, CopyLocation replica) {
+    if (monitor.isLeaving(replica.node())) {
+      return false;
+    }
+    int present = calm.report(shard, shard.masterCopy()).map(HealthReport::priority).orElse(0);
+    int next = calm.report(shard, replica).map(HealthReport::priority).orElse(0);
+    return next != 0 && (next <= present || present == 0);
+  }
+}

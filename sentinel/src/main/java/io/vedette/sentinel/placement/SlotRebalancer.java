@@ -1,0 +1,57 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.monitor.HealthMonitor;
+
+/**
+ * Notices that some shards have had much more than others for a good while, though all was well.
+ * One look at which they had not, or at which anything was wrong, and the time begins anew; so it
+ * does after each balancing.
+ *
+ * <p>It leaves databases alone whose slots have never moved: their clients may ask masters directly
+ * for any key, and after the first move they would be refused.
+ */
+public final class SlotRebalancer {
+  private final SentinelConfig config;
+  private final VoteLedger ledger;
+  private final HealthMonitor monitor;
+  private final StabilityCheck calm;
+  private Topology known = Topology.none();
+  private long lookedMs;
+  private long dueMs;
+
+  public SlotRebalancer(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+    this.config = config;
+    this.ledger = ledger;
+    this.monitor = monitor;
+    this.calm = new StabilityCheck(config, monitor);
+    this.lookedMs = nowMs;
+    this.dueMs = nowMs + config.balanceAfterMs();
+  }
+
+  /**
+   * Whether slots should move now. To be asked often.
+   *
+   * @param isBusy whether a leader has anything to do
+   */
+  public boolean isDue(boolean isBusy, long nowMs) {
+    Topology topology = ledger.committed();
+    if (config.balanceAfterMs() == 0
+        || !topology.hasMoved()
+        || nowMs - lookedMs < StabilityCheck.LOOK_MS
+        || !calm.isFirst()) {
+      return false;
+    }
+    lookedMs = nowMs;
+    boolean isWell = calm.look(topology, nowMs) && !isBusy && topology.moves().isEmpty();
+    boolean lasts = isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
+    known = topology;
+    boolean isDue = lasts && nowMs >= dueMs;
+    if (!lasts || isDue) {
+      dueMs = nowMs + config.balanceAfterMs();
+    }
+    return isDue;
+  }
+}

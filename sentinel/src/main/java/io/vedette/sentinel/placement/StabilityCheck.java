@@ -1,0 +1,80 @@
+package io.vedette.sentinel.placement;
+
+import io.vedette.protocol.message.CopyRole;
+import io.vedette.protocol.message.HealthReport;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.sentinel.config.SentinelConfig;
+import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.PeerObservation;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Whether a database is so well that somebody may change it unasked. */
+final class StabilityCheck {
+  /** From one look to the next; replicas in step have by then what their master had before. */
+  static final int LOOK_MS = 1_000;
+
+  private final SentinelConfig config;
+  private final HealthMonitor monitor;
+
+  /** How much each master had at the last look. */
+  private Map<String, Long> offsets = Map.of();
+
+  StabilityCheck(SentinelConfig config, HealthMonitor monitor) {
+    this.config = config;
+    this.monitor = monitor;
+  }
+
+  /** While all sentinels hear each other, all agree that it is the first of them who acts. */
+  boolean isFirst() {
+    return config.sentinels().stream()
+        .min(Comparator.<Endpoint>naturalOrder())
+        .filter(config.control()::equals)
+        .isPresent();
+  }
+
+  /** Whether every sentinel is heard and every copy in step; to be asked once in a look. */
+  boolean look(Topology topology, long nowMs) {
+    boolean areHeard =
+        monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
+    return areCopiesInStep(topology) && areHeard;
+  }
+
+  private boolean areCopiesInStep(Topology topology) {
+    Map<String, Long> before = offsets;
+    offsets = new HashMap<>();
+    boolean inStep = !topology.isNone();
+    for (Shard shard : topology.shards()) {
+      Optional<HealthReport> master = report(shard, shard.masterCopy());
+      master.ifPresent(told -> offsets.put(shard.name(), told.progress().appliedOffset()));
+      inStep &=
+          master.filter(HealthReport::leaseHeld).isPresent()
+              && before.containsKey(shard.name())
+              && shard.replicas().stream()
+                  .allMatch(copy -> follows(shard, copy, before.get(shard.name())));
+    }
+    return inStep;
+  }
+
+  private boolean follows(Shard shard, CopyLocation replica, long offset) {
+    return report(shard, replica)
+        .filter(told -> told.role() == CopyRole.REPLICA && told.linkUp())
+        .filter(told -> told.progress().intact() && told.progress().appliedOffset() >= offset)
+        .isPresent();
+  }
+
+  /** What a copy that is well and obeys the present epoch said last. */
+  Optional<HealthReport> report(Shard shard, CopyLocation copy) {
+    return monitor
+        .copy(shard.name(), copy.node())
+        .filter(seen -> !seen.isDown())
+        .flatMap(CopyObservation::report)
+        .filter(told -> told.epoch() == shard.epoch());
+  }
+}

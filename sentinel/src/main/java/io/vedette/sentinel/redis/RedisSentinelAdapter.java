@@ -1,0 +1,128 @@
+package io.vedette.sentinel.redis;
+
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorSystem;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import io.vedette.protocol.transport.Transport;
+import io.vedette.sentinel.api.ApiIdentity;
+import io.vedette.sentinel.api.RedisSentinelBackend;
+import io.vedette.sentinel.api.SentinelPort;
+import io.vedette.sentinel.redis.watch.RedisSentinelEffect;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * Between the sockets and the watch's thread: hands over what clients, connections and name servers
+ * bring. Clients that come before the watch runs wait for it.
+ */
+final class RedisSentinelAdapter implements RedisSentinelBackend {
+  final SentinelPort port;
+  private final EventLoop loop;
+  private final String clientName;
+  private final CompletableFuture<ActorSystem<RedisSentinelActor.Input>> system = new CompletableFuture<>();
+  private final AtomicReference<List<String>> unsavedUsers = new AtomicReference<>();
+
+  RedisSentinelAdapter(EventLoop loop, ApiIdentity identity) {
+    this.loop = loop;
+    clientName = "sentinel-" + identity.id().substring(0, 8);
+    port =
+        new SentinelPort(
+            loop, Transport.NIO, identity, this, RedisSentinelActor::nowMs, System::currentTimeMillis);
+  }
+
+  /** The watch runs there. */
+  void runsIn(ActorSystem<RedisSentinelActor.Input> running) {
+    system.complete(running);
+  }
+
+  private void tell(RedisSentinelActor.Task task) {
+    system.thenAccept(running -> running.tell(new RedisSentinelActor.Input(task)));
+  }
+
+  ServerLinkAdapter link(RedisSentinelEffect.Connect order) {
+    // What a connection brings must stay in order, which tasks that wait do not.
+    system.join();
+    return new ServerLinkAdapter(
+        loop, order, clientName, task -> tell((actor, nowMs) -> task.accept(actor.watch, nowMs)));
+  }
+
+  void publish(String channel, String message) {
+    port.publish(channel, message);
+  }
+
+  /** Tells the watch the address that connections to a host go to, and goes on with a task. */
+  void lookUp(String host, RedisSentinelActor.Task then) {
+    Transport.NIO
+        .connector(loop)
+        .config()
+        .resolver()
+        .getResolver(loop)
+        .resolve(InetSocketAddress.createUnresolved(host, 0))
+        .addListener(
+            done -> {
+              String address =
+                  done.getNow() instanceof InetSocketAddress found
+                      ? NetUtil.toAddressString(found.getAddress())
+                      : null;
+              tell(
+                  (actor, nowMs) -> {
+                    actor.watch.found(host, address, nowMs);
+                    then.run(actor, nowMs);
+                  });
+            });
+  }
+
+  @Override
+  public void ask(List<String> args, int protocol, Consumer<byte[]> answer) {
+    RedisSentinelActor.Task reply = (actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs));
+    tell(
+        (actor, nowMs) ->
+            actor
+                .watch
+                .hostNeededBy(args)
+                .ifPresentOrElse(host -> lookUp(host, reply), () -> reply.run(actor, nowMs)));
+  }
+
+  @Override
+  public void usersChanged(List<String> lines) {
+    // Only the newest wait, however many changes come while the disk is busy.
+    if (unsavedUsers.getAndSet(lines) == null) {
+      tell((actor, nowMs) -> actor.keepUsers(unsavedUsers.getAndSet(null)));
+    }
+  }
+
+  @Override
+  public void names(Consumer<List<String>> answer) {
+    tell((actor, nowMs) -> answer.accept(List.copyOf(actor.watch.names())));
+  }
+
+  @Override
+  public void figures(Consumer<Figures> answer) {
+    tell(
+        (actor, nowMs) ->
+            answer.accept(
+                new Figures(
+                    actor.watch.infoLines(),
+                    actor.watch.tiltMs(nowMs),
+                    actor.programs.running(),
+                    actor.programs.queued(),
+                    actor.watch.crashFlags())));
+  }
+
+  @Override
+  public void heard(String hello) {
+    if (system.isDone()) {
+      tell((actor, nowMs) -> actor.watch.heard(hello, nowMs));
+    }
+  }
+
+  @Override
+  public void shutdown() {
+    system.thenAccept(
+        running -> CoordinatedShutdown.get(running).run(CoordinatedShutdown.jvmExitReason()));
+  }
+}

@@ -1,0 +1,225 @@
+package io.vedette.sentinel.redis.watch;
+
+import io.vedette.protocol.glob.Glob;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** SENTINEL and its subcommands, with the shapes and texts of Redis's sentinels. */
+final class RedisSentinelReplies {
+  private static final String UNKNOWN_MASTER = "ERR No such master with that name";
+
+  /**
+   * Words of the subcommands that the table of commands leaves to the sentinel; at least so many.
+   */
+  private static final Map<String, Integer> LEAST_WORDS =
+      Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3, "simulate-failure", 3);
+
+  private final RedisSentinelCore watch;
+  private final MonitorCommands commands;
+  private final RedisSentinelConfigCommands config;
+  private final RedisSentinelDebugCommands debug;
+
+  RedisSentinelReplies(RedisSentinelCore watch) {
+    this.watch = watch;
+    this.commands = new MonitorCommands(watch);
+    this.config = new RedisSentinelConfigCommands(watch);
+    this.debug = new RedisSentinelDebugCommands(watch.station);
+  }
+
+  void write(List<String> args, ReplyBuffer out) {
+    String subcommand = args.get(1).toLowerCase(Locale.ROOT);
+    if (args.size() < LEAST_WORDS.getOrDefault(subcommand, 2)) {
+      out.error("ERR wrong number of arguments for 'sentinel|" + subcommand + "' command");
+      return;
+    }
+    List<String> rest = args.subList(2, args.size());
+    switch (subcommand) {
+      case "masters" ->
+          states(
+              watch.vigils.values().stream()
+                  .map(vigil -> fields(vigil, vigil.master.server))
+                  .toList(),
+              out);
+      case "get-master-addr-by-name" -> address(args.get(2), out);
+      case "myid" -> bulk(watch.station.id, out);
+      case "is-master-down-by-addr" -> isDown(args, out);
+      case "reset" -> out.integer(reset(args.get(2)));
+      case "flushconfig" -> {
+        watch.station.save();
+        out.ok();
+      }
+      case "config" -> config.answer(rest, out);
+      case "info-cache" -> infoCache(rest, out);
+      case "monitor" -> result(commands.monitor(args), out);
+      case "debug" -> debug.debug(rest, out);
+      case "simulate-failure" -> debug.simulateFailure(rest, out);
+      default -> ofMaster(args, out);
+    }
+  }
+
+  private void ofMaster(List<String> args, ReplyBuffer out) {
+    MasterMonitor vigil = watch.vigils.get(args.get(2));
+    if (vigil == null) {
+      out.error(UNKNOWN_MASTER);
+      return;
+    }
+    switch (args.get(1).toLowerCase(Locale.ROOT)) {
+      case "master" -> state(fields(vigil, vigil.master.server), out);
+      case "replicas", "slaves" ->
+          states(
+              vigil.master.replicas.values().stream()
+                  .filter(replica -> replica.info.isAnnounced())
+                  .map(replica -> fields(vigil, replica))
+                  .toList(),
+              out);
+      case "sentinels" ->
+          states(
+              vigil.master.peers.values().stream().map(peer -> fields(vigil, peer)).toList(), out);
+      case "ckquorum" -> result(vigil.quorumVerdict(), out);
+      case "failover" -> result(commands.failover(vigil), out);
+      case "remove" -> result(commands.remove(vigil), out);
+      case "set" -> result(commands.set(vigil, args), out);
+      default -> throw new IllegalArgumentException("unknown subcommand " + args.get(1));
+    }
+  }
+
+  static void result(String line, ReplyBuffer out) {
+    if (line.startsWith("OK")) {
+      out.simple(line);
+    } else {
+      out.error(line);
+    }
+  }
+
+  private Map<String, String> fields(MasterMonitor vigil, Instance instance) {
+    return new InstanceFields(vigil, watch.station.nowMs).of(instance);
+  }
+
+  static void bulk(String text, ReplyBuffer out) {
+    out.bulk(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  static void state(Map<String, String> fields, ReplyBuffer out) {
+    out.map(fields.size());
+    fields.forEach(
+        (field, value) -> {
+          bulk(field, out);
+          bulk(value, out);
+        });
+  }
+
+  private static void states(Collection<Map<String, String>> states, ReplyBuffer out) {
+    out.array(states.size());
+    states.forEach(fields -> state(fields, out));
+  }
+
+  private void address(String name, ReplyBuffer out) {
+    MasterMonitor vigil = watch.vigils.get(name);
+    if (vigil == null) {
+      out.nullArray();
+      return;
+    }
+    Endpoint endpoint = vigil.master.announced();
+    out.array(2);
+    bulk(endpoint.host(), out);
+    bulk(Integer.toString(endpoint.port()), out);
+  }
+
+  /** Another sentinel wants to know, and may want this one's vote. */
+  private void isDown(List<String> args, ReplyBuffer out) {
+    long epoch;
+    Endpoint asked;
+    try {
+      asked = new Endpoint(args.get(2), Integer.parseInt(args.get(3)));
+      epoch = Long.parseLong(args.get(4));
+    } catch (IllegalArgumentException e) {
+      out.error("ERR value is not an integer or out of range");
+      return;
+    }
+    MasterMonitor vigil =
+        watch.vigils.values().stream()
+            .filter(each -> each.master.isAt(asked))
+            .findFirst()
+            .orElse(null);
+    String candidate = args.get(5);
+    boolean isVote = vigil != null && !candidate.equals("*") && !watch.station.isUnsaved;
+    if (isVote) {
+      vigil.vote(epoch, candidate);
+    }
+    boolean isDown = vigil != null && vigil.findsMasterDown(watch.isTilted());
+    if (isDown && !isVote) {
+      vigil.askDoubters();
+    }
+    out.array(3);
+    out.integer(isDown ? 1 : 0);
+    bulk(isVote && vigil.master.leader != null ? vigil.master.leader : "*", out);
+    out.integer(isVote ? vigil.master.leaderEpoch : 0);
+  }
+
+  private int reset(String pattern) {
+    List<MasterMonitor> chosen =
+        watch.vigils.values().stream()
+            .filter(vigil -> matches(pattern, vigil.master.name))
+            .toList();
+    chosen.forEach(MasterMonitor::reset);
+    return chosen.size();
+  }
+
+  static boolean matches(String pattern, String text) {
+    return Glob.matches(
+        pattern.getBytes(StandardCharsets.ISO_8859_1), text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private void infoCache(List<String> names, ReplyBuffer out) {
+    List<MonitoredMaster> asked =
+        names.stream()
+            .distinct()
+            .map(watch.vigils::get)
+            .filter(vigil -> vigil != null)
+            .map(vigil -> vigil.master)
+            .toList();
+    out.array(2 * asked.size());
+    for (MonitoredMaster master : asked) {
+      bulk(master.name, out);
+      Collection<RedisInstance> servers = master.servers();
+      out.array(servers.size());
+      for (RedisInstance server : servers) {
+        out.array(2);
+        out.integer(server.infoMs < 0 ? 0 : watch.station.nowMs - server.infoMs);
+        if (server.infoMs < 0) {
+          out.nullBulk();
+        } else {
+          bulk(server.infoText, out);
+        }
+      }
+    }
+  }
+
+  List<String> infoLines() {
+    List<String> lines = new ArrayList<>();
+    for (MasterMonitor vigil : watch.vigils.values()) {
+      MonitoredMaster master = vigil.master;
+      String status = master.agreedDownMs >= 0 ? "odown" : master.server.isDown() ? "sdown" : "ok";
+      lines.add(
+          "name="
+              + master.name
+              + ",status="
+              + status
+              + ",address="
+              + master.announced().host()
+              + ":"
+              + master.endpoint().port()
+              + ",slaves="
+              + master.replicas.size()
+              + ",sentinels="
+              + master.sentinels());
+    }
+    return lines;
+  }
+}

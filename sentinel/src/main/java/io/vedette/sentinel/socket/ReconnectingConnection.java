@@ -1,0 +1,223 @@
+package io.vedette.sentinel.socket;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.util.NetUtil;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.transport.Transport;
+import io.vedette.protocol.transport.tls.Tls;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A connection that is made anew whenever it is lost, until it is closed, and so notices when
+ * nobody listens any more. For any thread; listeners are called on the event loop.
+ */
+public final class ReconnectingConnection {
+  /** Hears what becomes of it. */
+  public interface Listener {
+    /**
+     * @param localHost this side's address
+     */
+    void opened(String localHost);
+
+    void closed();
+
+    void refused();
+  }
+
+  /** Takes what comes on one connection; the bytes are good during the call only. */
+  @FunctionalInterface
+  public interface Reader {
+    void read(ByteBuffer bytes) throws ProtocolException;
+  }
+
+  private static final int CONNECT_TIMEOUT_MS = 1_000;
+  private static final int RETRY_MS = 100;
+
+  private final EventLoop loop;
+  private final Transport transport;
+  private final Endpoint endpoint;
+  private final byte[] greeting;
+  private final Supplier<Reader> readers;
+  private final Listener listener;
+  private Channel channel;
+  private long openedNanos;
+  private int openings;
+  private boolean wasBrief;
+  private boolean isEnded;
+
+  /**
+   * @param greeting what is sent first each time
+   * @param readers makes for each connection what takes its bytes; one that throws has it closed
+   */
+  public ReconnectingConnection(
+      EventLoop loop,
+      Transport transport,
+      Endpoint endpoint,
+      byte[] greeting,
+      Supplier<Reader> readers,
+      Listener listener) {
+    this.loop = loop;
+    this.transport = transport;
+    this.endpoint = endpoint;
+    this.greeting = greeting;
+    this.readers = readers;
+    this.listener = listener;
+  }
+
+  public void open() {
+    loop.execute(this::connect);
+  }
+
+  /**
+   * Sends bytes if this is still the connection that they are meant for.
+   *
+   * @param opening which of those that followed each other, from 1
+   */
+  public void send(int opening, byte[] bytes) {
+    loop.execute(
+        () -> {
+          if (channel != null && openings == opening) {
+            channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+          }
+        });
+  }
+
+  /** Closes the connection; the next one follows. */
+  public void renew() {
+    loop.execute(this::hangUp);
+  }
+
+  /** Closes it for good; the listener hears no more. */
+  public void close() {
+    loop.execute(
+        () -> {
+          isEnded = true;
+          hangUp();
+        });
+  }
+
+  private void hangUp() {
+    if (channel != null) {
+      channel.close();
+    }
+  }
+
+  private void connect() {
+    if (isEnded) {
+      return;
+    }
+    long begunNanos = System.nanoTime();
+    transport
+        .connector(loop)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+        .handler(
+            new ChannelInitializer<>() {
+              @Override
+              protected void initChannel(Channel connecting) {
+                Tls.ofProcess().dial(connecting, () -> {});
+                connecting.pipeline().addLast(new Reading(readers.get()));
+              }
+            })
+        .connect(endpoint.host(), endpoint.port())
+        .addListener(attempt -> connected((ChannelFuture) attempt, begunNanos));
+  }
+
+  private void connected(ChannelFuture attempt, long begunNanos) {
+    if (isEnded) {
+      attempt.channel().close();
+    } else if (!attempt.isSuccess()) {
+      retryLater();
+      if (isRefusal(attempt.cause(), System.nanoTime() - begunNanos)) {
+        listener.refused();
+      }
+    } else if (isConnectedToItself(attempt.channel())) {
+      // Nobody listens, and the kernel happened to give this socket the very port it looks for.
+      attempt.channel().close();
+      listener.refused();
+      retryLater();
+    } else {
+      opened(attempt.channel());
+    }
+  }
+
+  private void opened(Channel connected) {
+    channel = connected;
+    openings++;
+    openedNanos = System.nanoTime();
+    InetSocketAddress local = (InetSocketAddress) connected.localAddress();
+    connected.writeAndFlush(Unpooled.wrappedBuffer(greeting));
+    listener.opened(NetUtil.toAddressString(local.getAddress()));
+    connected.closeFuture().addListener(closed -> closed());
+  }
+
+  private void closed() {
+    channel = null;
+    if (isEnded) {
+      return;
+    }
+    listener.closed();
+    // A port that accepts and closes again, such as one with too many clients, is not pestered.
+    // Once it may be a dying process, whose port outlasts its connections by a moment.
+    boolean isBrief = System.nanoTime() - openedNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MS);
+    boolean isHabit = isBrief && wasBrief;
+    wasBrief = isBrief;
+    if (isHabit) {
+      retryLater();
+    } else {
+      connect();
+    }
+  }
+
+  private void retryLater() {
+    loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private static boolean isConnectedToItself(Channel connected) {
+    return connected.localAddress() != null
+        && connected.localAddress().equals(connected.remoteAddress());
+  }
+
+  /**
+   * Whether somebody said that nobody listens. The kernel's own timeout is of the same type, and
+   * its text in the machine's language, but it takes a second at least.
+   */
+  public static boolean isRefusal(Throwable cause, long tookNanos) {
+    return cause instanceof ConnectException
+        && !(cause instanceof ConnectTimeoutException)
+        && tookNanos < TimeUnit.MILLISECONDS.toNanos(CONNECT_TIMEOUT_MS);
+  }
+
+  private static final class Reading extends SimpleChannelInboundHandler<ByteBuf> {
+    private final Reader reader;
+
+    Reading(Reader reader) {
+      super(ByteBuf.class);
+      this.reader = reader;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf in)
+        throws ProtocolException {
+      reader.read(in.nioBuffer());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      context.close();
+    }
+  }
+}
