@@ -59,7 +59,7 @@ public final class Vedette implements AutoCloseable {
   private static final long LAST_TASKS_MS = 1_000;
 
   private final ConfigSet config;
-  private final Optional<Path> ownFolder;
+  private final Optional<Path> ownDirectory;
   private final EventLoops loops;
   private final GracefulShutdown end = new GracefulShutdown(new Exit());
   private final CompletableFuture<Void> serves = new CompletableFuture<>();
@@ -67,9 +67,9 @@ public final class Vedette implements AutoCloseable {
   private final CompletableFuture<StandaloneCopy> copy = new CompletableFuture<>();
   private boolean ended;
 
-  Vedette(ConfigSet config, Optional<Path> ownFolder) throws Exception {
+  Vedette(ConfigSet config, Optional<Path> ownDirectory) throws Exception {
     this.config = config;
-    this.ownFolder = ownFolder;
+    this.ownDirectory = ownDirectory;
     this.loops =
         new EventLoops(
             Transport.NIO,
@@ -156,16 +156,16 @@ public final class Vedette implements AutoCloseable {
     end.retireAll();
     copy.join().end();
     loops.shutDown(LAST_TASKS_MS);
-    ownFolder.ifPresent(Vedette::delete);
+    ownDirectory.ifPresent(Vedette::delete);
   }
 
-  private static void delete(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static void delete(Path directory) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
     } catch (IOException e) {
-      LOG.warn("Could not delete directory {}", folder, e);
+      LOG.warn("Could not delete directory {}", directory, e);
     }
   }
 

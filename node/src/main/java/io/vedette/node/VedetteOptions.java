@@ -117,12 +117,12 @@ public final class VedetteOptions {
     if (config.isGiven(ServerDirectives.DIR)) {
       return new Vedette(config, Optional.empty());
     }
-    Path folder = Files.createTempDirectory("vedette-");
-    config.put(ServerDirectives.DIR, folder);
+    Path directory = Files.createTempDirectory("vedette-");
+    config.put(ServerDirectives.DIR, directory);
     try {
-      return new Vedette(config, Optional.of(folder));
+      return new Vedette(config, Optional.of(directory));
     } catch (Exception e) {
-      Files.deleteIfExists(folder);
+      Files.deleteIfExists(directory);
       throw e;
     }
   }

@@ -17,7 +17,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 class VedetteTest {
   private static final int SEVERAL = 5;
-  private static final int PATIENCE_MS = 30_000;
+  private static final int WAIT_TIMEOUT_MS = 30_000;
 
   @Test
   void severalServeSideBySideEachWithItsOptions() {
@@ -40,19 +40,19 @@ class VedetteTest {
   @Test
   void leavesNoThreadAndNoFile() {
     Vedette.start().close();
-    List<Path> folders = new ArrayList<>();
+    List<Path> directories = new ArrayList<>();
     for (int i = 0; i < SEVERAL; i++) {
       try (Vedette redis = Vedette.start();
           Jedis client = client(redis)) {
-        folders.add(Path.of(client.configGet("dir").get("dir")));
-        assertThat(folders.getLast()).isDirectory();
+        directories.add(Path.of(client.configGet("dir").get("dir")));
+        assertThat(directories.getLast()).isDirectory();
         assertThat(client.incr("starts")).isOne();
         if (i == 0) {
           client.save();
         }
       }
     }
-    assertThat(folders).noneMatch(Files::exists);
+    assertThat(directories).noneMatch(Files::exists);
     await().until(VedetteTest::threads, List::isEmpty);
   }
 
@@ -68,9 +68,9 @@ class VedetteTest {
   }
 
   @Test
-  void keepsWhatItIsToldToKeep(@TempDir Path folder) {
+  void keepsWhatItIsToldToKeep(@TempDir Path directory) {
     VedetteOptions options =
-        Vedette.with("dir", folder.toString()).with("appendonly", "yes").with("save", "");
+        Vedette.with("dir", directory.toString()).with("appendonly", "yes").with("save", "");
     for (int i = 1; i <= 2; i++) {
       try (Vedette redis = options.start();
           Jedis client = client(redis)) {
@@ -93,12 +93,12 @@ class VedetteTest {
   }
 
   @Test
-  void saysWhyItCannotStart(@TempDir Path folder) throws IOException {
+  void saysWhyItCannotStart(@TempDir Path directory) throws IOException {
     assertThatThrownBy(() -> Vedette.with("maxmemory", "much").start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("maxmemory");
-    Path snapshot = Files.writeString(folder.resolve("dump.rdb"), "REDIS nonsense");
-    assertThatThrownBy(() -> Vedette.with("dir", folder.toString()).start())
+    Path snapshot = Files.writeString(directory.resolve("dump.rdb"), "REDIS nonsense");
+    assertThatThrownBy(() -> Vedette.with("dir", directory.toString()).start())
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(snapshot.toString());
     await().until(VedetteTest::threads, List::isEmpty);
@@ -106,7 +106,7 @@ class VedetteTest {
 
   /** Patient: the first SAVE in a JVM waits until there are actors, on a busy machine for long. */
   private static Jedis client(Vedette redis) {
-    return new Jedis(redis.host(), redis.port(), PATIENCE_MS);
+    return new Jedis(redis.host(), redis.port(), WAIT_TIMEOUT_MS);
   }
 
   private static boolean isGone(Vedette redis) {

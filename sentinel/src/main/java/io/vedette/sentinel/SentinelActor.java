@@ -43,11 +43,11 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     INSTANCE
   }
 
-  record TripwireOpened(Endpoint endpoint) implements Input {}
+  record LivenessConnectionOpened(Endpoint endpoint) implements Input {}
 
-  record TripwireClosed(Endpoint endpoint) implements Input {}
+  record LivenessConnectionClosed(Endpoint endpoint) implements Input {}
 
-  record TripwireRefused(Endpoint endpoint) implements Input {}
+  record LivenessConnectionRefused(Endpoint endpoint) implements Input {}
 
   /** Lets a function look at the state, and hands on what it makes of it. */
   record Look<T>(Function<SentinelViews, T> look, Consumer<T> answer) implements Input {
@@ -186,9 +186,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
         tickAtMs = Long.MAX_VALUE;
         perform(core.tick(nowMs));
       }
-      case TripwireOpened(Endpoint copy) -> perform(core.onTripwireOpened(copy, nowMs));
-      case TripwireClosed(Endpoint copy) -> perform(core.onTripwireClosed(copy, nowMs));
-      case TripwireRefused(Endpoint copy) -> perform(core.onTripwireRefused(copy, nowMs));
+      case LivenessConnectionOpened(Endpoint copy) -> perform(core.onLivenessConnectionOpened(copy, nowMs));
+      case LivenessConnectionClosed(Endpoint copy) -> perform(core.onLivenessConnectionClosed(copy, nowMs));
+      case LivenessConnectionRefused(Endpoint copy) -> perform(core.onLivenessConnectionRefused(copy, nowMs));
       case Troubled(JournalDiskEvent(String reason)) -> perform(core.onDiskTrouble(reason, nowMs));
       case Look<?> look -> look.perform(core.views(nowMs));
       case RequestFailover(String shard, Consumer<FailoverResult> answer) -> {

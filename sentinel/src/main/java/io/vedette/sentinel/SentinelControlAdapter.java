@@ -123,16 +123,16 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
 
   @Override
   public void onOpened(Endpoint endpoint) {
-    sentinel.tell(new SentinelActor.TripwireOpened(endpoint));
+    sentinel.tell(new SentinelActor.LivenessConnectionOpened(endpoint));
   }
 
   @Override
   public void onClosed(Endpoint endpoint) {
-    sentinel.tell(new SentinelActor.TripwireClosed(endpoint));
+    sentinel.tell(new SentinelActor.LivenessConnectionClosed(endpoint));
   }
 
   @Override
   public void onRefused(Endpoint endpoint) {
-    sentinel.tell(new SentinelActor.TripwireRefused(endpoint));
+    sentinel.tell(new SentinelActor.LivenessConnectionRefused(endpoint));
   }
 }

@@ -116,7 +116,7 @@ public final class SentinelCore {
           election.onLeaderAtWork(m.topology().version().epoch(), nowMs);
         }
       }
-      case FenceAck m -> leader.ifPresent(l -> l.onSealed(m, nowMs, out));
+      case FenceAck m -> leader.ifPresent(l -> l.onFenceAck(m, nowMs, out));
       case CaughtUp m -> leader.ifPresent(l -> l.onCaughtUp(m));
       case Accepted m -> {
         ledger.observe(m.epoch());
@@ -131,24 +131,24 @@ public final class SentinelCore {
   }
 
   /** The connection to a copy's port is established. */
-  public List<Effect> onTripwireOpened(Endpoint endpoint, long nowMs) {
+  public List<Effect> onLivenessConnectionOpened(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
-    monitor.onTripwireOpened(endpoint);
+    monitor.onLivenessConnectionOpened(endpoint);
     return act(nowMs);
   }
 
   /** The connection closed; the actor is connecting again. */
-  public List<Effect> onTripwireClosed(Endpoint endpoint, long nowMs) {
+  public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
-    monitor.onTripwireClosed(endpoint, nowMs, out);
+    monitor.onLivenessConnectionClosed(endpoint, nowMs, out);
     return act(nowMs);
   }
 
   /** The host answered that nobody listens on that port: the process is gone. */
-  public List<Effect> onTripwireRefused(Endpoint endpoint, long nowMs) {
+  public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
     // Each copy of a dead node is refused ten times a second, and to act looks at all shards.
-    return monitor.onTripwireRefused(endpoint) ? act(nowMs) : effects(nowMs);
+    return monitor.onLivenessConnectionRefused(endpoint) ? act(nowMs) : effects(nowMs);
   }
 
   /** Lets time pass; the first call also starts the conversation. */

@@ -35,7 +35,7 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final SentinelPort port;
   private final Consumer<SentinelEvent> events;
   private final CompletableFuture<LedgerState> recovery;
-  private final Map<Endpoint, LivenessConnection> tripwires = new HashMap<>();
+  private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
 
   /**
    * @param greeting commands that tripwires send when they connect
@@ -79,9 +79,9 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     switch (effect) {
       case Effect.Send(Role role, Endpoint to, ControlMessage message) ->
           wire.send(role, to, message);
-      case Effect.OpenTripwire(Endpoint copy) ->
-          tripwires.computeIfAbsent(copy, this::stretchTripwire);
-      case Effect.CloseTripwire(Endpoint copy) -> cutTripwire(copy);
+      case Effect.OpenLivenessConnection(Endpoint copy) ->
+          livenessConnections.computeIfAbsent(copy, this::stretchLivenessConnection);
+      case Effect.CloseLivenessConnection(Endpoint copy) -> cutLivenessConnection(copy);
       case Effect.Publish(Topology topology) -> logTopology(topology);
       case Effect.Emit(SentinelEvent event) -> {
         LOG.info("{}", event);
@@ -95,24 +95,24 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     }
   }
 
-  private LivenessConnection stretchTripwire(Endpoint copy) {
-    LivenessConnection tripwire = new LivenessConnection(loop, transport, copy, greeting, listener);
-    tripwire.stretch();
-    return tripwire;
+  private LivenessConnection stretchLivenessConnection(Endpoint copy) {
+    LivenessConnection livenessConnection = new LivenessConnection(loop, transport, copy, greeting, listener);
+    livenessConnection.stretch();
+    return livenessConnection;
   }
 
-  private void cutTripwire(Endpoint copy) {
-    LivenessConnection tripwire = tripwires.remove(copy);
-    if (tripwire != null) {
-      tripwire.cut();
+  private void cutLivenessConnection(Endpoint copy) {
+    LivenessConnection livenessConnection = livenessConnections.remove(copy);
+    if (livenessConnection != null) {
+      livenessConnection.cut();
     }
   }
 
   @Override
   public void reconnect(Endpoint copy) {
-    if (tripwires.containsKey(copy)) {
-      cutTripwire(copy);
-      tripwires.put(copy, stretchTripwire(copy));
+    if (livenessConnections.containsKey(copy)) {
+      cutLivenessConnection(copy);
+      livenessConnections.put(copy, stretchLivenessConnection(copy));
     }
   }
 

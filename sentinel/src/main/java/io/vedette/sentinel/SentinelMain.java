@@ -120,16 +120,16 @@ public final class SentinelMain {
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
     PeerAuthentication admission = settings.admission();
     settings.encrypt();
-    DataDirectoryLock folder = DataDirectoryLock.claim(settings.dir(), settings.owner());
-    SentinelConfig config = settings.core(id(folder.path()), incarnation, pid);
+    DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
+    SentinelConfig config = settings.core(id(directory.path()), incarnation, pid);
     Transport transport = Transport.NIO;
     EventLoopGroup loops = transport.newEventLoops(1, "api");
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
     ControlTransport wire =
         ControlTransport.open(
             config.control(), settings.get(SentinelSettings.BIND), incarnation, admission);
-    wire.users().join(config.peers(), LwwStore.in(folder.path().resolve("users")));
-    wire.settings().join(config.peers(), LwwStore.in(folder.path().resolve("settings")));
+    wire.users().join(config.peers(), LwwStore.in(directory.path().resolve("users")));
+    wire.settings().join(config.peers(), LwwStore.in(directory.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
         .follow(
@@ -144,7 +144,7 @@ public final class SentinelMain {
         new WebRoutes().get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(List.of(api)));
     settings.openWeb(users, routes);
     ActorSystem<Void> system =
-        createSystem(settings, config, ready, api, transport, folder.path(), wire, routes);
+        createSystem(settings, config, ready, api, transport, directory.path(), wire, routes);
     try {
       LedgerState state = ready.join();
       LoggerFactory.getLogger("Sentinel")

@@ -39,7 +39,7 @@ public final class SentinelSettings {
   static final Directive<Integer> NODES = Directive.integer(DatabaseSize.NODES, 3, 1, 10_000);
   static final Directive<Integer> SHARDS = Directive.integer(DatabaseSize.SHARDS, 3, 1, 16_384);
   static final Directive<Integer> REPLICAS =
-      Directive.integer(DatabaseSize.REPLICAS, 2, 0, DatabaseSize.MOST_REPLICAS);
+      Directive.integer(DatabaseSize.REPLICAS, 2, 0, DatabaseSize.MAX_REPLICAS);
   static final Directive<Integer> DOWN_AFTER =
       Directive.integer("down-after-milliseconds", 1_000, 100, 3_600_000);
   static final Directive<Integer> FAILOVER_TIMEOUT =

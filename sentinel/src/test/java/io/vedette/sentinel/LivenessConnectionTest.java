@@ -31,12 +31,12 @@ class LivenessConnectionTest {
   private final BlockingQueue<String> noticed = new LinkedBlockingQueue<>();
   private final List<String> all = new CopyOnWriteArrayList<>();
   private ServerSocket server;
-  private LivenessConnection tripwire;
+  private LivenessConnection livenessConnection;
 
   @BeforeEach
   void listen() throws IOException {
     server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-    tripwire =
+    livenessConnection =
         new LivenessConnection(
             loops.next().next(),
             Transport.NIO,
@@ -67,7 +67,7 @@ class LivenessConnectionTest {
 
   @AfterEach
   void end() throws IOException {
-    tripwire.cut();
+    livenessConnection.cut();
     server.close();
     loops.shutdownGracefully();
   }
@@ -78,7 +78,7 @@ class LivenessConnectionTest {
 
   @Test
   void greetsAndThenKeepsQuiet() throws Exception {
-    tripwire.stretch();
+    livenessConnection.stretch();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
       assertThat(peer.getInputStream().readNBytes(GREETING.length)).isEqualTo(GREETING);
@@ -89,7 +89,7 @@ class LivenessConnectionTest {
 
   @Test
   void aDeadProcessIsNoticedAsClosedAndThenRefused() throws Exception {
-    tripwire.stretch();
+    livenessConnection.stretch();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
       server.close();
@@ -113,18 +113,18 @@ class LivenessConnectionTest {
   void aPortThatComesBackIsFoundAgain() throws Exception {
     int port = server.getLocalPort();
     server.close();
-    tripwire.stretch();
+    livenessConnection.stretch();
     assertThat(next()).isEqualTo("refused");
     server = new ServerSocket(port, 8, InetAddress.getLoopbackAddress());
     await().until(() -> all.contains("opened"));
   }
 
   @Test
-  void aCutTripwireSaysNothing() throws Exception {
-    tripwire.stretch();
+  void aCutLivenessConnectionSaysNothing() throws Exception {
+    livenessConnection.stretch();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
-      tripwire.cut();
+      livenessConnection.cut();
       while (peer.getInputStream().read() >= 0) {
         // The greeting, then the end of the stream.
       }

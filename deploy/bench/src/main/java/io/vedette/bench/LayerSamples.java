@@ -34,16 +34,16 @@ final class LayerSamples {
       </configuration>
       """;
   private static final String RECORDING = "layers";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
 
   private final ProcessId server;
   private final Path settings;
   private final Path file;
 
-  LayerSamples(ProcessId server, Path folder) throws IOException {
+  LayerSamples(ProcessId server, Path directory) throws IOException {
     this.server = server;
-    this.settings = Files.writeString(folder.resolve("samples.jfc"), SETTINGS);
-    this.file = folder.resolve("samples.jfr");
+    this.settings = Files.writeString(directory.resolve("samples.jfc"), SETTINGS);
+    this.file = directory.resolve("samples.jfr");
   }
 
   void begin() {
@@ -81,7 +81,7 @@ final class LayerSamples {
     List<String> command =
         Stream.concat(Stream.of(tool.toString(), Long.toString(server.pid())), Stream.of(words))
             .toList();
-    ExternalProgram.Output answer = ExternalProgram.run(command, PATIENCE);
+    ExternalProgram.Output answer = ExternalProgram.run(command, WAIT_TIMEOUT);
     if (answer.status() != 0) {
       throw new ClusterException("the JVM profiler failed: " + answer.text());
     }

@@ -68,8 +68,8 @@ public final class PersistenceBench {
 
   /** Runs everything. */
   public ResultTable run() {
-    try (BenchDirectory folder = new BenchDirectory(launcher, progress)) {
-      scratch = folder;
+    try (BenchDirectory directory = new BenchDirectory(launcher, progress)) {
+      scratch = directory;
       compareWrites(
           "always", "SET, always", "requests/s", Bound.ratioAtLeast(1), Round::requestsPerSecond);
       compareWrites(
@@ -88,7 +88,7 @@ public final class PersistenceBench {
   }
 
   private void compareWrites(
-      String policy, String name, String unit, Bound bound, ToDoubleFunction<Round> figure)
+      String policy, String name, String unit, Bound bound, ToDoubleFunction<Round> result)
       throws IOException {
     progress.accept(name);
     String[] directives = {
@@ -106,9 +106,9 @@ public final class PersistenceBench {
               name,
               unit,
               rounds,
-              () -> figure.applyAsDouble(RedisBenchmark.run(ours.at(), ours.process(), workload)),
+              () -> result.applyAsDouble(RedisBenchmark.run(ours.at(), ours.process(), workload)),
               () ->
-                  figure.applyAsDouble(RedisBenchmark.run(theirs.at(), theirs.process(), workload)),
+                  result.applyAsDouble(RedisBenchmark.run(theirs.at(), theirs.process(), workload)),
               bound));
     }
   }
@@ -122,18 +122,18 @@ public final class PersistenceBench {
           BenchServer _ = scratch.vedette("p-" + policy, following(master, directives))) {
         awaitReplica(master);
         List<Double> half = new ArrayList<>();
-        List<Double> most = new ArrayList<>();
+        List<Double> maximum = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
           Latencies waits = DurableWrites.oneClient(master, pairs);
           half.add(waits.percentileMs(0.5));
-          most.add(waits.percentileMs(0.99));
+          maximum.add(waits.percentileMs(0.99));
         }
         boolean everysec = policy.equals("everysec");
         alone("WAITAOF 1 1 0, " + policy + ", p50", "ms", Median.of(half), Bound.atMost(2));
         alone(
             "WAITAOF 1 1 0, " + policy + ", p99",
             "ms",
-            Median.of(most),
+            Median.of(maximum),
             Bound.atMost(everysec ? 10 : 5));
         if (everysec) {
           double rate = DurableWrites.pairsPerSecond(master, CLIENTS, seconds);
@@ -208,13 +208,13 @@ public final class PersistenceBench {
       Bound bound,
       List<SnapshotCost> ours,
       List<SnapshotCost> theirs,
-      ToDoubleFunction<SnapshotCost> figure) {
+      ToDoubleFunction<SnapshotCost> result) {
     rows.add(
         new Row(
             name,
             unit,
-            Median.of(ours.stream().map(figure::applyAsDouble).toList()),
-            Median.of(theirs.stream().map(figure::applyAsDouble).toList()),
+            Median.of(ours.stream().map(result::applyAsDouble).toList()),
+            Median.of(theirs.stream().map(result::applyAsDouble).toList()),
             bound));
   }
 
@@ -230,21 +230,21 @@ public final class PersistenceBench {
   }
 
   /** Times from the start of the process to its first PONG. */
-  private void loads(String name, String folder, String... directives) throws IOException {
+  private void loads(String name, String directory, String... directives) throws IOException {
     rows.add(
         Row.ofTurns(
             name,
             "s",
             rounds,
-            () -> loadSeconds(folder, copy -> scratch.vedette(copy, directives)),
-            () -> loadSeconds(folder, copy -> scratch.redis(copy, directives)),
+            () -> loadSeconds(directory, copy -> scratch.vedette(copy, directives)),
+            () -> loadSeconds(directory, copy -> scratch.redis(copy, directives)),
             Bound.ratioAtMost(1)));
   }
 
   /** On a copy of the folder, since a server that ends may write there. */
-  private double loadSeconds(String folder, Function<String, BenchServer> start) throws IOException {
-    String copy = folder + "-copy";
-    Directories.copy(scratch.resolve(folder), scratch.resolve(copy));
+  private double loadSeconds(String directory, Function<String, BenchServer> start) throws IOException {
+    String copy = directory + "-copy";
+    Directories.copy(scratch.resolve(directory), scratch.resolve(copy));
     try (BenchServer server = start.apply(copy)) {
       return server.startMs() / 1000.0;
     } finally {

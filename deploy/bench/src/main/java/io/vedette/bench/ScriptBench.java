@@ -42,7 +42,7 @@ public final class ScriptBench {
   private static final int MANY_SCRIPTS = 10_000;
 
   /** Redis 7.4 keeps 500 scripts of EVAL; this benchmark loaded two more. */
-  private static final int MOST_KEPT = 502;
+  private static final int MAX_KEPT = 502;
 
   private static final String GET = "return redis.call('get', KEYS[1])";
 
@@ -130,7 +130,7 @@ public final class ScriptBench {
 
   /** The server's CPU time for each call. */
   private void calls(
-      String name, BenchServer vedette, BenchServer redis, int pipeline, double most, List<String> call)
+      String name, BenchServer vedette, BenchServer redis, int pipeline, double maximum, List<String> call)
       throws IOException {
     progress.accept(name);
     int requests = (quick ? 20_000 : 100_000) * (pipeline > 1 ? 4 : 1);
@@ -146,7 +146,7 @@ public final class ScriptBench {
             rounds * TURNS,
             () -> cpuMicros(vedette, pipeline, requests, call),
             () -> cpuMicros(redis, pipeline, requests, call),
-            Bound.ratioAtMost(most)));
+            Bound.ratioAtMost(maximum)));
   }
 
   private static double cpuMicros(BenchServer server, int pipeline, int requests, List<String> call) {
@@ -155,23 +155,23 @@ public final class ScriptBench {
         .cpuMicros();
   }
 
-  private interface Figure {
+  private interface Measured {
     double of(RespClient client) throws IOException;
   }
 
-  private void times(String name, RespClient vedette, RespClient redis, Figure figure)
+  private void times(String name, RespClient vedette, RespClient redis, Measured result)
       throws IOException {
     progress.accept(name);
     for (int i = 0; i < WARM_UP_CALLS; i++) {
-      figure.of(vedette);
+      result.of(vedette);
     }
     rows.add(
         Row.ofTurns(
             name,
             "ms",
             rounds * TURNS,
-            () -> figure.of(vedette),
-            () -> figure.of(redis),
+            () -> result.of(vedette),
+            () -> result.of(redis),
             Bound.ratioAtMost(1)));
   }
 
@@ -234,7 +234,7 @@ public final class ScriptBench {
     String name = String.format(Locale.ROOT, "scripts kept of %,d by EVAL", MANY_SCRIPTS);
     progress.accept(name);
     rows.add(
-        new Row(name, "", kept(vedette, toVedette), kept(redis, toRedis), Bound.atMost(MOST_KEPT)));
+        new Row(name, "", kept(vedette, toVedette), kept(redis, toRedis), Bound.atMost(MAX_KEPT)));
   }
 
   private double kept(BenchServer server, RespClient client) throws IOException {

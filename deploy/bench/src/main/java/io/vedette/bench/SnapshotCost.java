@@ -46,7 +46,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
         checkSaved(admin);
         // A fork's copies belong to two processes; redis-server counts them itself.
         long added =
-            server.name().equals("redis") ? server.info(admin, "rdb_last_cow_size") : growth.most();
+            server.name().equals("redis") ? server.info(admin, "rdb_last_cow_size") : growth.maximum();
         return new SnapshotCost((double) added / before, Math.max(0, worstMs - baselineMs), tookMs);
       }
     }
@@ -81,7 +81,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
   private static final class Growth {
     private final BenchServer server;
     private final long before;
-    private long most;
+    private long maximum;
     private long nextLook;
     private boolean looked;
 
@@ -94,7 +94,7 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
       looked = System.nanoTime() >= nextLook;
       if (looked) {
         nextLook = System.nanoTime() + MEMORY_EVERY_NS;
-        most = Math.max(most, server.residentBytes() - before);
+        maximum = Math.max(maximum, server.residentBytes() - before);
       }
     }
 
@@ -102,8 +102,8 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
       return !looked;
     }
 
-    long most() {
-      return most;
+    long maximum() {
+      return maximum;
     }
   }
 

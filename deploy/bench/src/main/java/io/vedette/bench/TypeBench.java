@@ -91,14 +91,14 @@ public final class TypeBench {
     }
   }
 
-  private interface Figure {
+  private interface Measured {
     double of(BenchServer server) throws IOException;
   }
 
   /** A figure of a new server, which is ended. */
-  private static double alone(BenchServer server, Figure figure) throws IOException {
+  private static double alone(BenchServer server, Measured result) throws IOException {
     try (server) {
-      return figure.of(server);
+      return result.of(server);
     }
   }
 
@@ -107,7 +107,7 @@ public final class TypeBench {
     for (GrowingTable table : GrowingTable.values()) {
       String title = "stall while " + table.title(size);
       progress.accept(title);
-      Figure longestMs = server -> table.longestWaitMs(server, size, rounds);
+      Measured longestMs = server -> table.longestWaitMs(server, size, rounds);
       double ours = alone(scratch.vedette("growth"), longestMs);
       double theirs = alone(scratch.redis("r-growth"), longestMs);
       rows.add(new Row(title, "ms", ours, theirs, Bound.atMost(5)));

@@ -90,13 +90,13 @@ public final class ValueBench {
       String unit,
       List<Round> ours,
       List<Round> theirs,
-      ToDoubleFunction<Round> figure,
+      ToDoubleFunction<Round> result,
       Bound bound) {
     return Row.ofRounds(
         name,
         unit,
-        ours.stream().map(figure::applyAsDouble).toList(),
-        theirs.stream().map(figure::applyAsDouble).toList(),
+        ours.stream().map(result::applyAsDouble).toList(),
+        theirs.stream().map(result::applyAsDouble).toList(),
         bound);
   }
 

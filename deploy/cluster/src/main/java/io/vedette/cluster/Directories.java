@@ -25,9 +25,9 @@ public final class Directories {
   }
 
   /** How long all files in a folder are together. */
-  public static long bytes(Path folder) throws IOException {
+  public static long bytes(Path directory) throws IOException {
     long bytes = 0;
-    try (var files = Files.walk(folder)) {
+    try (var files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         bytes += Files.size(file);
       }
@@ -36,12 +36,12 @@ public final class Directories {
   }
 
   /** Deletes a folder with all that is in it; one that is not there is fine. */
-  public static void delete(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  public static void delete(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return;
     }
     List<Path> deepestFirst;
-    try (var files = Files.walk(folder)) {
+    try (var files = Files.walk(directory)) {
       deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
     }
     for (Path file : deepestFirst) {

@@ -7,17 +7,17 @@ public final class Timeout {
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final Duration FOREVER = Duration.ofDays(365);
 
-  private final Duration most;
+  private final Duration maximum;
   private final Duration quiet;
 
-  private Timeout(Duration most, Duration quiet) {
-    this.most = most;
+  private Timeout(Duration maximum, Duration quiet) {
+    this.maximum = maximum;
     this.quiet = quiet;
   }
 
   /** Until this time is over, whatever happens meanwhile. */
-  public static Timeout atMost(Duration most) {
-    return new Timeout(most, FOREVER);
+  public static Timeout atMost(Duration maximum) {
+    return new Timeout(maximum, FOREVER);
   }
 
   /** As long as the processes get on: a slow machine takes the time that it takes. */
@@ -27,6 +27,6 @@ public final class Timeout {
 
   /** Whether to give up. */
   public boolean isOver(long waitedMs, long quietMs) {
-    return waitedMs >= most.toMillis() || quietMs >= quiet.toMillis();
+    return waitedMs >= maximum.toMillis() || quietMs >= quiet.toMillis();
   }
 }

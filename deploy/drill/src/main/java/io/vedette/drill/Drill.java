@@ -94,7 +94,7 @@ public final class Drill {
   }
 
   /** A shard more takes at least this part of each, where there are fewer. */
-  private static final int MOST_SHARDS = 100;
+  private static final int MAX_SHARDS = 100;
 
   /** Runs it. A cluster that is not ready for a drill is a {@link ClusterException}. */
   public DrillReport run() {
@@ -178,8 +178,8 @@ public final class Drill {
       throws IOException, InterruptedException {
     ClusterInventory roster = before.roster();
     ClientAccess access = roster.access();
-    FaultInjector blow =
-        hand.blow(options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
+    FaultInjector injector =
+        hand.injector(options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
     String shardName = target.name();
     Address oldMaster = target.master().address();
     boolean isForProxies = options.fault().movesKeys();
@@ -238,10 +238,10 @@ public final class Drill {
                 options.seconds(),
                 options.fault().command(),
                 shardName,
-                blow.victim()));
+                injector.victim()));
         sleepUntil(start, options.faultAfterMs());
         faultNanos = System.nanoTime();
-        blow.strike();
+        injector.strike();
         struckNanos = System.nanoTime();
         progress.accept(options.fault().command());
         sleepUntil(start, options.healAfterMs());
@@ -251,7 +251,7 @@ public final class Drill {
               () -> watch.first(faultNanos, on("+switch-master", shardName)).isPresent());
         }
         healNanos = System.nanoTime();
-        blow.heal();
+        injector.heal();
         long leftMs = options.seconds() * 1000L - options.healAfterMs();
         long healedNanos = System.nanoTime();
         rejoinedNanos = awaitFollowing(access, oldMaster, healedNanos + leftMs * 1_000_000);
@@ -264,7 +264,7 @@ public final class Drill {
           thread.join(Duration.ofSeconds(20));
         }
         order = registers.end(stayingClients);
-        blow.release();
+        injector.release();
       }
       OptionalLong allInSync = awaitAllInSync();
       double rejoinMs =
@@ -297,7 +297,7 @@ public final class Drill {
   /** Those that go first when there are more shards. */
   private static String lastSlots(ShardView shard) {
     SlotSet slots = SlotSet.parse(shard.slots());
-    return slots.last(Math.max(1, slots.size() / MOST_SHARDS)).toString();
+    return slots.last(Math.max(1, slots.size() / MAX_SHARDS)).toString();
   }
 
   private static java.util.function.Predicate<SentinelEventRecorder.Event> on(

@@ -141,23 +141,23 @@ public final class MasterDrillCommand implements Callable<Integer> {
           options.fault().command()
               + " creates its own cluster on simulated disks; omit --dir, --sentinel and --config");
     }
-    Path folder = folder();
+    Path directory = directory();
     DrillReport report;
     try (PowerLossCluster powered =
-        PowerLossCluster.start(folder, Launcher.ofCheckout(), MasterDrillCommand::progress)) {
+        PowerLossCluster.start(directory, Launcher.ofCheckout(), MasterDrillCommand::progress)) {
       // Whoever breaks the drill off shall find no disks and processes of it.
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(powered::close));
       report = new Drill(powered.cluster(), powered, options, MasterDrillCommand::progress).run();
     }
     if (report.green()) {
-      delete(folder);
+      delete(directory);
     } else {
-      progress("the cluster's logs are in " + folder.resolve("cluster/log"));
+      progress("the cluster's logs are in " + directory.resolve("cluster/log"));
     }
     return report;
   }
 
-  private static Path folder() {
+  private static Path directory() {
     try {
       return Files.createTempDirectory("vedette-power");
     } catch (IOException e) {
@@ -165,11 +165,11 @@ public final class MasterDrillCommand implements Callable<Integer> {
     }
   }
 
-  private static void delete(Path folder) {
+  private static void delete(Path directory) {
     try {
-      Directories.delete(folder);
+      Directories.delete(directory);
     } catch (IOException e) {
-      progress("cannot delete " + folder + ": " + e.getMessage());
+      progress("cannot delete " + directory + ": " + e.getMessage());
     }
   }
 

@@ -57,7 +57,7 @@ final class SourceTree {
         Files.find(TOP, MODULE_DEPTH, (file, _) -> file.endsWith("pom.xml"))) {
       return files
           .map(Path::getParent)
-          .map(folder -> folder.equals(TOP) ? RULES : folder)
+          .map(directory -> directory.equals(TOP) ? RULES : directory)
           .sorted()
           .toList();
     }

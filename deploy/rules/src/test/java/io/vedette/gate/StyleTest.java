@@ -63,7 +63,7 @@ class StyleTest {
 
   /** A wait ends when its condition holds; a short bound only fails where the machine is busy. */
   @Test
-  void processTestsHavePatience() {
+  void processTestsHaveGenerousTimeouts() {
     assertThat(
             SOURCES.stream()
                 .filter(source -> PROCESS_TEST.matcher(source.path()).find())

@@ -28,11 +28,11 @@ public final class Backup {
   /** A shard to copy. */
   public record Source(String shard, String slots, Address address) {}
 
-  private final Path folder;
+  private final Path directory;
   private final Consumer<String> progress;
 
-  public Backup(Path folder, Consumer<String> progress) {
-    this.folder = folder;
+  public Backup(Path directory, Consumer<String> progress) {
+    this.directory = directory;
     this.progress = progress;
   }
 
@@ -42,10 +42,10 @@ public final class Backup {
    */
   public BackupManifest make(List<Source> sources, ClientAccess access)
       throws IOException, BackupException {
-    Files.createDirectories(folder);
-    if (Files.exists(folder.resolve(BackupManifest.NAME))) {
+    Files.createDirectories(directory);
+    if (Files.exists(directory.resolve(BackupManifest.NAME))) {
       throw new BackupException(
-          folder + " already contains a backup; use a separate directory for each backup");
+          directory + " already contains a backup; use a separate directory for each backup");
     }
     List<BackupFile> files = new ArrayList<>();
     for (Source source : sources) {
@@ -53,7 +53,7 @@ public final class Backup {
     }
     BackupManifest manifest = new BackupManifest(files);
     DurableFile.replace(
-        folder.resolve(BackupManifest.NAME),
+        directory.resolve(BackupManifest.NAME),
         temporary(BackupManifest.NAME),
         ByteBuffer.wrap(manifest.toBytes()));
     return manifest;
@@ -87,9 +87,9 @@ public final class Backup {
 
   /** Reads every file of the backup; throws what is wrong with the first bad one. */
   public BackupManifest verify() throws IOException, BackupException {
-    Path file = folder.resolve(BackupManifest.NAME);
+    Path file = directory.resolve(BackupManifest.NAME);
     if (!Files.isRegularFile(file)) {
-      throw new BackupException("no backup found in " + folder);
+      throw new BackupException("no backup found in " + directory);
     }
     BackupManifest manifest = BackupManifest.parse(Files.readAllBytes(file));
     for (BackupFile one : manifest.files()) {
@@ -100,7 +100,7 @@ public final class Backup {
   }
 
   private void verify(BackupFile file) throws IOException, BackupException {
-    Path path = folder.resolve(file.name());
+    Path path = directory.resolve(file.name());
     if (!Files.isRegularFile(path)) {
       throw new BackupException(file.name() + " is missing");
     }
@@ -145,7 +145,7 @@ public final class Backup {
   }
 
   private Path temporary(String name) {
-    return folder.resolve("." + name + ".part");
+    return directory.resolve("." + name + ".part");
   }
 
   /** A file that gets its name when it is complete and on disk; before, closing deletes it. */
@@ -156,7 +156,7 @@ public final class Backup {
     private final OutputStream out;
 
     Fresh(String name) throws IOException {
-      target = folder.resolve(name);
+      target = directory.resolve(name);
       temporary = temporary(name);
       channel =
           FileChannel.open(

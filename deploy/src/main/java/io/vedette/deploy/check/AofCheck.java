@@ -80,11 +80,11 @@ public final class AofCheck {
       out.println(e.getMessage());
       throw new CheckFailed();
     }
-    Path folder = file.toAbsolutePath().getParent();
+    Path directory = file.toAbsolutePath().getParent();
     List<AofFile> files = manifest.toLoad();
     boolean increments = false;
     for (AofFile one : files) {
-      Path path = folder.resolve(one.name());
+      Path path = directory.resolve(one.name());
       boolean last = one.equals(files.getLast());
       if (one.kind() == AofFile.Kind.BASE) {
         boolean rdb = Files.isRegularFile(path) && IncrAofCheck.isRdb(path);

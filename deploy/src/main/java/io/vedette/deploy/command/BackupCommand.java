@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR", description = "Backup directory.")
-  private Path folder;
+  private Path directory;
 
   @Option(
       names = "--verify",
@@ -46,19 +46,19 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Backup backup = new Backup(folder, line -> System.out.println("  " + line));
+    Backup backup = new Backup(directory, line -> System.out.println("  " + line));
     try {
       if (verify) {
         int files = backup.verify().files().size();
-        System.out.println("the backup in " + folder + " is valid: " + files + " files");
+        System.out.println("the backup in " + directory + " is valid: " + files + " files");
       } else if (from != null) {
         List<Source> server = List.of(new Source("-", "-", Address.parse(from)));
         backup.make(server, cluster.access());
-        System.out.println("backed up to " + folder);
+        System.out.println("backed up to " + directory);
       } else {
         ClusterInventory roster = cluster.roster();
         backup.make(shards(roster), roster.access());
-        System.out.println("backed up to " + folder);
+        System.out.println("backed up to " + directory);
       }
       return 0;
     } catch (IOException | BackupException | IllegalArgumentException e) {

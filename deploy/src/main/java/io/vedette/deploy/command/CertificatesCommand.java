@@ -27,7 +27,7 @@ final class CertificatesCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "DIR",
       description = "Output directory, which also stores the CA.")
-  private Path folder;
+  private Path directory;
 
   @Parameters(
       index = "1..*",
@@ -54,7 +54,7 @@ final class CertificatesCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      new CertificateDirectories(folder, installed, Duration.ofDays(days))
+      new CertificateDirectories(directory, installed, Duration.ofDays(days))
           .make(hosts)
           .forEach(
               made ->
@@ -62,11 +62,11 @@ final class CertificatesCommand implements Callable<Integer> {
                       made + ": copy its contents to " + installed + " on that host"));
       System.out.println(
           "keep "
-              + folder.resolve("ca.key")
+              + directory.resolve("ca.key")
               + " secret: anyone who has it can issue certificates that the cluster trusts");
       return 0;
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-      throw new ClusterException("cannot create certificates in " + folder + ": " + e, e);
+      throw new ClusterException("cannot create certificates in " + directory + ": " + e, e);
     }
   }
 }

@@ -38,8 +38,8 @@ final class HandoverCommand implements Callable<Integer> {
       System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;
     }
-    Timeout patience = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    List<String> shards = new NodeHandover(roster, patience, System.out::println).run(node);
+    Timeout timeout = Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    List<String> shards = new NodeHandover(roster, timeout, System.out::println).run(node);
     System.out.println(
         shards.isEmpty()
             ? node + " hosts no masters"

@@ -86,15 +86,15 @@ final class JoinCommand implements Callable<Integer> {
     return 0;
   }
 
-  private int joinHost(Path folder) {
-    HostJoin join = new HostJoin(folder, database);
+  private int joinHost(Path directory) {
+    HostJoin join = new HostJoin(directory, database);
     Joined joined = join.write(member, Optional.ofNullable(host));
     String names = String.join(" and ", joined.names());
-    System.out.println("configured host " + joined.host() + " with " + names + " in " + folder);
+    System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
     if (noStart) {
       return 0;
     }
-    HostStart start = new HostStart(join, folder, JoinCommand::tell);
+    HostStart start = new HostStart(join, directory, JoinCommand::tell);
     start.start();
     if (!noWait) {
       start.await(joined);

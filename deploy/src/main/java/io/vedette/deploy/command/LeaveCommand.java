@@ -42,11 +42,11 @@ final class LeaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Timeout patience =
+    Timeout timeout =
         timeoutSeconds == null
             ? Timeout.whileMoving()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    NodeLeave leave = new NodeLeave(cluster.roster(), patience, System.out::println);
+    NodeLeave leave = new NodeLeave(cluster.roster(), timeout, System.out::println);
     if (cancels) {
       leave.cancel(node);
       return 0;

@@ -40,7 +40,7 @@ public final class LocalClusterCommands {
       description = "Start a local cluster in the background and wait until it is ready.",
       mixinStandardHelpOptions = true)
   static final class Up implements Callable<Integer> {
-    @Mixin private ClusterDirectory folder;
+    @Mixin private ClusterDirectory directory;
 
     @Option(names = "--nodes", description = "Number of nodes (default: 3).")
     private Integer nodes;
@@ -85,7 +85,7 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      LocalCluster cluster = folder.cluster();
+      LocalCluster cluster = directory.cluster();
       cluster.awaitDown(Up::tell);
       if (deleteData) {
         cluster.deleteData(Up::tell);
@@ -97,7 +97,7 @@ public final class LocalClusterCommands {
       System.out.println("  " + line);
     }
 
-    private Timeout patience() {
+    private Timeout timeout() {
       return timeoutSeconds == null
           ? Timeout.whileMoving()
           : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
@@ -109,7 +109,7 @@ public final class LocalClusterCommands {
           || !settings.isEmpty()) {
         tell("the options are ignored; to change them, run 'vedette down' first");
       }
-      ClusterStateFile state = cluster.revive(patience(), Up::tell);
+      ClusterStateFile state = cluster.revive(timeout(), Up::tell);
       System.out.println();
       System.out.print(StatusReport.text(ClusterView.look(state.roster())));
       return 0;
@@ -120,7 +120,7 @@ public final class LocalClusterCommands {
       Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
       ClusterOptions options = options(former);
       long start = System.nanoTime();
-      ClusterStateFile state = cluster.up(options, patience(), Up::tell);
+      ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
       out.printf(
           Locale.ROOT,
           "ready after %.1f s: %s with a master and %d replicas in sync%n",
@@ -217,7 +217,7 @@ public final class LocalClusterCommands {
       description = "Stop a local cluster. Its data is kept for the next 'up'.",
       mixinStandardHelpOptions = true)
   static final class Down implements Callable<Integer> {
-    @Mixin private ClusterDirectory folder;
+    @Mixin private ClusterDirectory directory;
 
     @Option(
         names = "--force",
@@ -226,7 +226,7 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
-      LocalCluster cluster = folder.cluster();
+      LocalCluster cluster = directory.cluster();
       int ended = force ? cluster.destroy() : cluster.down(System.out::println);
       System.out.println(
           ended == 0
@@ -243,11 +243,11 @@ public final class LocalClusterCommands {
       hidden = true)
   static final class Train implements Callable<Integer> {
     @Parameters(paramLabel = "DIR")
-    private Path folder;
+    private Path directory;
 
     @Override
     public Integer call() throws IOException {
-      new StartupCacheTraining(folder).run();
+      new StartupCacheTraining(directory).run();
       return 0;
     }
   }

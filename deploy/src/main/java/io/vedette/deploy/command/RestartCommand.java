@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class RestartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
-  @Mixin private ClusterDirectory folder;
+  @Mixin private ClusterDirectory directory;
 
   @Parameters(
       arity = "0..*",
@@ -51,13 +51,13 @@ final class RestartCommand implements Callable<Integer> {
     if (all != names.isEmpty()) {
       throw new ParameterException(spec.commandLine(), "specify either process names or --all");
     }
-    LocalCluster cluster = folder.cluster();
-    Timeout patience =
+    LocalCluster cluster = directory.cluster();
+    Timeout timeout =
         timeoutSeconds == null
             ? Timeout.whileMoving()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     long startNs = System.nanoTime();
-    cluster.restart(names, patience, line -> System.out.println("  " + line));
+    cluster.restart(names, timeout, line -> System.out.println("  " + line));
     System.out.printf(Locale.ROOT, "ready after %.1f s%n", (System.nanoTime() - startNs) / 1e9);
     return 0;
   }

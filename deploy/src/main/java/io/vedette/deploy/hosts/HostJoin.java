@@ -41,14 +41,14 @@ public final class HostJoin {
    */
   public record Joined(String host, List<String> names, List<Address> sentinels) {}
 
-  private final Path folder;
+  private final Path directory;
   private final String database;
 
   /**
-   * @param folder with the shared secret, and a certificate if the others have one
+   * @param directory with the shared secret, and a certificate if the others have one
    */
-  public HostJoin(Path folder, String database) {
-    this.folder = folder.toAbsolutePath().normalize();
+  public HostJoin(Path directory, String database) {
+    this.directory = directory.toAbsolutePath().normalize();
     this.database = database;
   }
 
@@ -104,12 +104,12 @@ public final class HostJoin {
           new JoinedConfiguration(
                   SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
                   host,
-                  folder,
+                  directory,
                   name)
               .lines());
     }
-    if (Files.exists(folder.resolve(KEY)) && !Files.exists(folder.resolve(CLOSED))) {
-      own(folder.resolve(CLOSED), CertificateDirectories.configuration(folder));
+    if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {
+      own(directory.resolve(CLOSED), CertificateDirectories.configuration(directory));
     }
     for (int i = 0; i < ROLES.size(); i++) {
       requireFiles(configurations.get(i));
@@ -126,11 +126,11 @@ public final class HostJoin {
 
   /** The configuration of a process of this host. */
   public Path file(String role) {
-    return folder.resolve(role + ".conf");
+    return directory.resolve(role + ".conf");
   }
 
   private PeerAuthentication admission() throws ConfigException {
-    Path secret = folder.resolve(HostPlan.SECRET);
+    Path secret = directory.resolve(HostPlan.SECRET);
     if (!Files.exists(secret)) {
       throw new ClusterException(
           secret
@@ -182,7 +182,7 @@ public final class HostJoin {
       String[] words = line.split(" ");
       if (words.length == 2
           && (words[0].equals("include") || words[0].endsWith("-file"))
-          && words[1].startsWith(folder + "/")
+          && words[1].startsWith(directory + "/")
           && !Files.exists(Path.of(words[1]))) {
         throw new ClusterException(
             words[1]
@@ -196,7 +196,7 @@ public final class HostJoin {
   private void own(Path file, List<String> lines) throws IOException {
     PrivateFile.write(file, lines);
     PosixFileAttributes secret =
-        Files.readAttributes(folder.resolve(HostPlan.SECRET), PosixFileAttributes.class);
+        Files.readAttributes(directory.resolve(HostPlan.SECRET), PosixFileAttributes.class);
     PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     if (!view.readAttributes().owner().equals(secret.owner())) {
       view.setOwner(secret.owner());

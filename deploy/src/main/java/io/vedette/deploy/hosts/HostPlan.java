@@ -152,8 +152,8 @@ public record HostPlan(
     return of(installed, host);
   }
 
-  private static Path of(String folder, String host) {
-    return Path.of(folder.replace("{host}", host));
+  private static Path of(String directory, String host) {
+    return Path.of(directory.replace("{host}", host));
   }
 
   private String sentinelAddresses() {

@@ -29,25 +29,25 @@ public final class HostStart {
   private static final Duration QUIET = Duration.ofMinutes(10);
 
   private final HostJoin host;
-  private final Path folder;
+  private final Path directory;
   private final Consumer<String> progress;
   private final List<Started> started = new ArrayList<>();
 
   private record Started(String role, ProcessId id, Path log) {}
 
   /**
-   * @param folder of the configurations
+   * @param directory of the configurations
    * @param progress gets a line now and then
    */
-  public HostStart(HostJoin host, Path folder, Consumer<String> progress) {
+  public HostStart(HostJoin host, Path directory, Consumer<String> progress) {
     this.host = host;
-    this.folder = folder.toAbsolutePath().normalize();
+    this.directory = directory.toAbsolutePath().normalize();
     this.progress = progress;
   }
 
   /** As services where the package has made these, else in the background. */
   public void start() {
-    if (folder.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
+    if (directory.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
       ExternalProgram.Output output =
           ExternalProgram.run(
               List.of("systemctl", "enable", "--now", "vedette-node", "vedette-proxy"), START);
@@ -58,7 +58,7 @@ public final class HostStart {
       return;
     }
     for (String role : List.of("node", "proxy")) {
-      Path log = folder.resolve(role + ".log");
+      Path log = directory.resolve(role + ".log");
       ProcessId id =
           Launcher.ofCheckout().start(log, List.of(role, "--config", host.file(role).toString()));
       started.add(new Started(role, id, log));

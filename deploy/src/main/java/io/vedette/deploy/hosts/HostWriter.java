@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 public final class HostWriter {
   private static final Duration CERTIFICATES = Duration.ofDays(825);
 
-  private final Path folder;
+  private final Path directory;
 
-  public HostWriter(Path folder) {
-    this.folder = folder;
+  public HostWriter(Path directory) {
+    this.directory = directory;
   }
 
   /**
@@ -31,35 +31,35 @@ public final class HostWriter {
   public String write(HostPlan plan) {
     try {
       refuseOverwriting();
-      PrivateFile.writeSecret(folder.resolve(HostPlan.SECRET));
+      PrivateFile.writeSecret(directory.resolve(HostPlan.SECRET));
       for (String host : plan.hosts()) {
         if (plan.tls()) {
-          new CertificateDirectories(folder, plan.installedOn(host), CERTIFICATES).make(List.of(host));
+          new CertificateDirectories(directory, plan.installedOn(host), CERTIFICATES).make(List.of(host));
         }
-        Path own = Files.createDirectories(folder.resolve(host));
+        Path own = Files.createDirectories(directory.resolve(host));
         PrivateFile.write(
-            own.resolve(HostPlan.SECRET), Files.readAllLines(folder.resolve(HostPlan.SECRET)));
+            own.resolve(HostPlan.SECRET), Files.readAllLines(directory.resolve(HostPlan.SECRET)));
         PrivateFile.write(own.resolve("node.conf"), plan.node(host));
         PrivateFile.write(own.resolve("proxy.conf"), plan.proxy(host));
         if (plan.hasSentinel(host)) {
           PrivateFile.write(own.resolve("sentinel.conf"), plan.sentinel(host));
         }
       }
-      PrivateFile.write(folder.resolve("password"), List.of(plan.password()));
+      PrivateFile.write(directory.resolve("password"), List.of(plan.password()));
       String overview = HostOverview.of(plan);
-      Files.writeString(folder.resolve("OVERVIEW"), overview);
+      Files.writeString(directory.resolve("OVERVIEW"), overview);
       return overview;
     } catch (IOException | GeneralSecurityException e) {
-      throw new ClusterException("cannot write " + folder + ": " + e, e);
+      throw new ClusterException("cannot write " + directory + ": " + e, e);
     }
   }
 
   private void refuseOverwriting() throws IOException {
-    Files.createDirectories(folder);
-    try (Stream<Path> files = Files.list(folder)) {
+    Files.createDirectories(directory);
+    try (Stream<Path> files = Files.list(directory)) {
       if (files.findAny().isPresent()) {
         throw new ClusterException(
-            folder
+            directory
                 + " is not empty and may contain another cluster's files; choose a new directory"
                 + " with --dir");
       }

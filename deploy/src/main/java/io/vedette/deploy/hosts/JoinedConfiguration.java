@@ -13,10 +13,10 @@ import java.util.Locale;
  *
  * @param theirs of the other process
  * @param host by which others reach the new one
- * @param folder with the new host's configurations
+ * @param directory with the new host's configurations
  * @param name of the new process
  */
-record JoinedConfiguration(SharedConfiguration theirs, String host, Path folder, String name) {
+record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name) {
   private static final String ANYWHERE = "bind * -::*";
 
   List<String> lines() {
@@ -53,6 +53,6 @@ record JoinedConfiguration(SharedConfiguration theirs, String host, Path folder,
 
   /** What lies beside the configuration lies there on the new host, too. */
   private String moved(String line) {
-    return line.replace(theirs.folder() + "/", folder + "/");
+    return line.replace(theirs.directory() + "/", directory + "/");
   }
 }

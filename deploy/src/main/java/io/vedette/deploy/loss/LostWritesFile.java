@@ -26,26 +26,26 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
   private static final int DEPTH = 6;
 
   /** All that copies below a folder have kept, the oldest first. */
-  public static List<LostWritesFile> below(Path folder) {
-    if (!Files.isDirectory(folder)) {
+  public static List<LostWritesFile> below(Path directory) {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> found = Files.walk(folder, DEPTH)) {
+    try (Stream<Path> found = Files.walk(directory, DEPTH)) {
       return found
           .filter(LostWritesFile::isOne)
           .map(LostWritesFile::read)
           .sorted(Comparator.comparing((LostWritesFile file) -> file.head.at()))
           .toList();
     } catch (IOException | UncheckedIOException e) {
-      throw new ClusterException("cannot list " + folder + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot list " + directory + ": " + e.getMessage(), e);
     }
   }
 
   private static boolean isOne(Path file) {
-    Path folder = file.toAbsolutePath().getParent();
+    Path directory = file.toAbsolutePath().getParent();
     return file.toString().endsWith(LostWritesHeader.SUFFIX)
-        && folder != null
-        && folder.endsWith(LostWritesHeader.FOLDER);
+        && directory != null
+        && directory.endsWith(LostWritesHeader.DIRECTORY);
   }
 
   /** Reads a file's head. */
@@ -79,15 +79,15 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
 
   /** Which copy's it is: the last two folders on the way to it. */
   public String copy() {
-    Path folder = path.toAbsolutePath().normalize().getParent().getParent();
-    int names = folder.getNameCount();
-    return names == 0 ? "/" : folder.subpath(Math.max(0, names - 2), names).toString();
+    Path directory = path.toAbsolutePath().normalize().getParent().getParent();
+    int names = directory.getNameCount();
+    return names == 0 ? "/" : directory.subpath(Math.max(0, names - 2), names).toString();
   }
 
   /** The shard that it is of, where a node has it. */
   public String shard() {
-    Path folder = path.toAbsolutePath().normalize().getParent().getParent();
-    return folder.getNameCount() == 0 ? "" : folder.getFileName().toString();
+    Path directory = path.toAbsolutePath().normalize().getParent().getParent();
+    return directory.getNameCount() == 0 ? "" : directory.getFileName().toString();
   }
 
   /** Its name without the ending, by which people choose it. */

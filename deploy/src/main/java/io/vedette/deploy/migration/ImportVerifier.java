@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionException;
 /** Finds keys whose value or expiry differs between source and database. For one thread. */
 final class ImportVerifier {
   /** Both are not asked at the same instant, and times that are left shrink meanwhile. */
-  private static final int MOST_APART_MS = 5_000;
+  private static final int MAX_APART_MS = 5_000;
 
   private final CommandChannel source;
   private final CommandChannel target;
@@ -53,7 +53,7 @@ final class ImportVerifier {
     }
     boolean expire = there.leftMs() >= 0;
     return expire == here.leftMs() >= 0
-        && (!expire || Math.abs(there.leftMs() - here.leftMs()) <= MOST_APART_MS)
+        && (!expire || Math.abs(there.leftMs() - here.leftMs()) <= MAX_APART_MS)
         && (there.isPayload() || here.isPayload()
             ? digest.areEqual(there.payload(), here.payload())
             : Arrays.equals(there.bytes(), here.bytes()));

@@ -50,7 +50,7 @@ public final class Importer implements AutoCloseable {
   private static final int PAUSE_MS = 30_000;
 
   private static final int KEYS_COMPARED = 10_000;
-  private static final int MOST_PASSES = 20;
+  private static final int MAX_PASSES = 20;
   private static final int LOOKS = 5;
   private static final int LOOK_AGAIN_MS = 300;
   private static final int KEYS_SHOWN = 5;
@@ -264,10 +264,10 @@ public final class Importer implements AutoCloseable {
     Set<Integer> databases = source.databases();
     // Else nobody can tell which keys of the database are the source's.
     boolean deletes = !wish.replaces();
-    try (TargetConnections lanes = new TargetConnections(at, access)) {
+    try (TargetConnections connections = new TargetConnections(at, access)) {
       List<ScanImport> scans =
           source.masters().stream()
-              .map(master -> new ScanImport(master.database(), target, lanes, progress, modules))
+              .map(master -> new ScanImport(master.database(), target, connections, progress, modules))
               .toList();
       Thread teller = Thread.ofVirtual().start(() -> tell(expected));
       scans.forEach(scan -> scan.copyAll(databases));
@@ -297,7 +297,7 @@ public final class Importer implements AutoCloseable {
   /** Copies again what changed, until little does; the result is how many keys differed last. */
   private long passes(List<ScanImport> scans, boolean deletes) {
     long changed = Long.MAX_VALUE;
-    for (int i = 0; i < MOST_PASSES && changed > 0; i++) {
+    for (int i = 0; i < MAX_PASSES && changed > 0; i++) {
       long before = changed;
       long found = 0;
       // One that the source has emptied meanwhile still has keys here.

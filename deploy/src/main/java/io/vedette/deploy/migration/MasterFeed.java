@@ -52,10 +52,10 @@ final class MasterFeed implements Closeable {
   /**
    * Asks for everything.
    *
-   * @param folder for what the database takes more slowly than it comes
+   * @param directory for what the database takes more slowly than it comes
    * @throws RefusedException if the server has no replicas, or none like this
    */
-  static MasterFeed begin(Address master, ClientAccess access, Path folder)
+  static MasterFeed begin(Address master, ClientAccess access, Path directory)
       throws IOException, RefusedException {
     ReplicaConnection connection = new ReplicaConnection(master, access);
     PsyncReply reply = connection.askForAll(false);
@@ -63,7 +63,7 @@ final class MasterFeed implements Closeable {
       connection.close();
       throw new RefusedException(ReplicaConnection.reasonOf(reply));
     }
-    MasterFeed feed = new MasterFeed(master, access, new Spool(folder), connection, begin);
+    MasterFeed feed = new MasterFeed(master, access, new Spool(directory), connection, begin);
     Thread.ofPlatform().daemon().name("master-" + master).start(feed::run);
     return feed;
   }

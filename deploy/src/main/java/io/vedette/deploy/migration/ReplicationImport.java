@@ -14,7 +14,7 @@ final class ReplicationImport implements AutoCloseable {
 
   private final Address master;
   private final MasterFeed feed;
-  private final TargetConnections lanes;
+  private final TargetConnections connections;
   private final ImportProgress progress;
   private final boolean isAlone;
   private final ModuleData modules;
@@ -28,13 +28,13 @@ final class ReplicationImport implements AutoCloseable {
   ReplicationImport(
       Address master,
       MasterFeed feed,
-      TargetConnections lanes,
+      TargetConnections connections,
       ImportProgress progress,
       boolean isAlone,
       ModuleData modules) {
     this.master = master;
     this.feed = feed;
-    this.lanes = lanes;
+    this.connections = connections;
     this.progress = progress;
     this.isAlone = isAlone;
     this.modules = modules;
@@ -66,7 +66,7 @@ final class ReplicationImport implements AutoCloseable {
   }
 
   private void copy() throws IOException, InterruptedException {
-    SnapshotImport snapshot = new SnapshotImport(lanes, progress, modules);
+    SnapshotImport snapshot = new SnapshotImport(connections, progress, modules);
     RdbReader reader = new RdbReader(snapshot);
     byte[] piece = new byte[PIECE_BYTES];
     int used = 0;
@@ -88,17 +88,17 @@ final class ReplicationImport implements AutoCloseable {
       used += passed;
       left -= passed;
     }
-    lanes.drain();
+    connections.drain();
     reachedOffset = feed.snapshotOffset();
     StreamImport stream =
         new StreamImport(
-            lanes.first(), modules, isAlone, feed.snapshotOffset(), snapshot.streamDatabase());
+            connections.first(), modules, isAlone, feed.snapshotOffset(), snapshot.streamDatabase());
     stream.take(piece, used, length - used);
     while (true) {
       length = next(piece);
       progress.wrote(stream.take(piece, 0, length));
       if (feed.spool().waitingBytes() == 0) {
-        lanes.first().drain();
+        connections.first().drain();
         reachedOffset = stream.offset();
       }
     }
@@ -117,6 +117,6 @@ final class ReplicationImport implements AutoCloseable {
   @Override
   public void close() {
     feed.close();
-    lanes.close();
+    connections.close();
   }
 }

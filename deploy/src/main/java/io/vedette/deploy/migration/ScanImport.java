@@ -24,7 +24,7 @@ final class ScanImport {
 
   private final CommandChannel source;
   private final CommandChannel target;
-  private final TargetConnections lanes;
+  private final TargetConnections connections;
   private final ImportProgress progress;
   private final ModuleData modules;
   private final ImportVerifier comparison;
@@ -32,13 +32,13 @@ final class ScanImport {
   ScanImport(
       CommandChannel source,
       CommandChannel target,
-      TargetConnections lanes,
+      TargetConnections connections,
       ImportProgress progress,
       ModuleData modules) {
     this.modules = modules;
     this.source = source;
     this.target = target;
-    this.lanes = lanes;
+    this.connections = connections;
     this.progress = progress;
     this.comparison = new ImportVerifier(source, target, modules, new PayloadDigest(true));
   }
@@ -46,10 +46,10 @@ final class ScanImport {
   /** Copies all keys. */
   void copyAll(Set<Integer> databases) {
     for (int database : databases) {
-      lanes.select(database);
+      connections.select(database);
       KeyScanner.each(
           source, database, keys -> DumpedKey.read(source, database, keys).forEach(this::copy));
-      lanes.drain();
+      connections.drain();
     }
   }
 
@@ -66,10 +66,10 @@ final class ScanImport {
   void copyFunctions() {
     if (source.ask(0, List.of(List.of("FUNCTION", "DUMP"))).getFirst()
         instanceof Reply.Text(String payload)) {
-      lanes
+      connections
           .first()
           .send(SnapshotImport.word("FUNCTION"), RESTORE, SnapshotImport.word(payload), REPLACE);
-      lanes.drain();
+      connections.drain();
     }
   }
 
@@ -82,7 +82,7 @@ final class ScanImport {
   long mend(Set<Integer> databases, boolean deletes) {
     long[] changed = new long[1];
     for (int database : databases) {
-      lanes.select(database);
+      connections.select(database);
       KeyScanner.each(
           source,
           database,
@@ -101,7 +101,7 @@ final class ScanImport {
               changed[0] += gone.size();
             });
       }
-      lanes.drain();
+      connections.drain();
     }
     return changed[0];
   }
@@ -132,11 +132,11 @@ final class ScanImport {
       long leftMs = value.leftMs() < 0 ? 0 : Math.max(1, value.leftMs());
       byte[] left = SnapshotImport.word(Long.toString(leftMs));
       if (value.isPayload()) {
-        lanes.of(key).send(RESTORE, key, left, value.bytes(), REPLACE);
+        connections.of(key).send(RESTORE, key, left, value.bytes(), REPLACE);
       } else if (leftMs > 0) {
-        lanes.of(key).send(SET, key, value.bytes(), PX, left);
+        connections.of(key).send(SET, key, value.bytes(), PX, left);
       } else {
-        lanes.of(key).send(SET, key, value.bytes());
+        connections.of(key).send(SET, key, value.bytes());
       }
     } else {
       delete(key);
@@ -144,6 +144,6 @@ final class ScanImport {
   }
 
   private void delete(byte[] key) {
-    lanes.of(key).send(DELETE, key);
+    connections.of(key).send(DELETE, key);
   }
 }

@@ -21,13 +21,13 @@ final class SnapshotImport implements RdbPayloadVisitor {
   private static final byte[] LOAD = word("LOAD");
   private static final byte[] SCRIPT = word("SCRIPT");
 
-  private final TargetConnections lanes;
+  private final TargetConnections connections;
   private final ImportProgress progress;
   private final ModuleData modules;
   private int streamDatabase;
 
-  SnapshotImport(TargetConnections lanes, ImportProgress progress, ModuleData modules) {
-    this.lanes = lanes;
+  SnapshotImport(TargetConnections connections, ImportProgress progress, ModuleData modules) {
+    this.connections = connections;
     this.progress = progress;
     this.modules = modules;
   }
@@ -46,13 +46,13 @@ final class SnapshotImport implements RdbPayloadVisitor {
     if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) {
       streamDatabase = Integer.parseInt(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
-      lanes.first().send(SCRIPT, LOAD, word(value));
+      connections.first().send(SCRIPT, LOAD, word(value));
     }
   }
 
   @Override
   public void selectDatabase(int index) {
-    lanes.select(index);
+    connections.select(index);
   }
 
   @Override
@@ -64,9 +64,9 @@ final class SnapshotImport implements RdbPayloadVisitor {
   public void string(Slice key, Slice value, long expireAtMs) {
     byte[] name = key.toByteArray();
     if (expireAtMs == RdbFormat.NO_EXPIRY) {
-      lanes.of(name).send(SET, name, value.toByteArray());
+      connections.of(name).send(SET, name, value.toByteArray());
     } else {
-      lanes.of(name).send(SET, name, value.toByteArray(), PXAT, word(Long.toString(expireAtMs)));
+      connections.of(name).send(SET, name, value.toByteArray(), PXAT, word(Long.toString(expireAtMs)));
     }
     progress.copied(1);
   }
@@ -84,14 +84,14 @@ final class SnapshotImport implements RdbPayloadVisitor {
       progress.skipped(1);
     } else {
       byte[] until = expireAtMs == RdbFormat.NO_EXPIRY ? NEVER : word(Long.toString(expireAtMs));
-      lanes.of(name).send(RESTORE, name, until, payload, REPLACE, ABSOLUTE);
+      connections.of(name).send(RESTORE, name, until, payload, REPLACE, ABSOLUTE);
       progress.copied(1);
     }
   }
 
   @Override
   public void function(Slice code) {
-    lanes.first().send(FUNCTION, LOAD, REPLACE, code.toByteArray());
+    connections.first().send(FUNCTION, LOAD, REPLACE, code.toByteArray());
   }
 
   @Override

@@ -16,10 +16,10 @@ import java.util.Deque;
  * so they are always taken from it: what exceeds the memory's part lies in a file without a name.
  */
 final class Spool implements Closeable {
-  private static final long MOST_BYTES_IN_MEMORY = 64L << 20;
+  private static final long MAX_BYTES_IN_MEMORY = 64L << 20;
 
-  private final Path folder;
-  private final long mostInMemory;
+  private final Path directory;
+  private final long maxInMemory;
   private final Deque<byte[]> pieces = new ArrayDeque<>();
   private long inMemoryBytes;
   private FileChannel file;
@@ -28,20 +28,20 @@ final class Spool implements Closeable {
   private IOException end;
 
   /**
-   * @param folder where the file may lie
+   * @param directory where the file may lie
    */
-  Spool(Path folder) {
-    this(folder, MOST_BYTES_IN_MEMORY);
+  Spool(Path directory) {
+    this(directory, MAX_BYTES_IN_MEMORY);
   }
 
-  Spool(Path folder, long mostInMemory) {
-    this.folder = folder;
-    this.mostInMemory = mostInMemory;
+  Spool(Path directory, long maxInMemory) {
+    this.directory = directory;
+    this.maxInMemory = maxInMemory;
   }
 
   /** Adds bytes. */
   synchronized void append(byte[] bytes, int length) throws IOException {
-    if (readBytes == writtenBytes && inMemoryBytes + length <= mostInMemory) {
+    if (readBytes == writtenBytes && inMemoryBytes + length <= maxInMemory) {
       pieces.add(Arrays.copyOf(bytes, length));
       inMemoryBytes += length;
     } else {
@@ -55,14 +55,14 @@ final class Spool implements Closeable {
       write(from);
     } catch (IOException e) {
       throw new IOException(
-          "cannot buffer the replication stream in " + folder + " (see --spool): " + e.getMessage(),
+          "cannot buffer the replication stream in " + directory + " (see --spool): " + e.getMessage(),
           e);
     }
   }
 
   private void write(ByteBuffer from) throws IOException {
     if (file == null) {
-      Path path = Files.createTempFile(folder, "vedette-import", ".spool");
+      Path path = Files.createTempFile(directory, "vedette-import", ".spool");
       file =
           FileChannel.open(
               path,

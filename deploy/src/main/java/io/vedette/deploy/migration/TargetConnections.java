@@ -15,12 +15,12 @@ final class TargetConnections implements Closeable {
   private static final int LANES = 4;
   private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);
 
-  private final List<TargetPipeline> lanes = new ArrayList<>();
+  private final List<TargetPipeline> connections = new ArrayList<>();
 
   TargetConnections(Address database, ClientAccess access) {
     try {
       for (int i = 0; i < LANES; i++) {
-        lanes.add(new TargetPipeline(database, access));
+        connections.add(new TargetPipeline(database, access));
       }
     } catch (IOException e) {
       close();
@@ -31,26 +31,26 @@ final class TargetConnections implements Closeable {
 
   /** The connection for commands that concern more than a key. */
   TargetPipeline first() {
-    return lanes.getFirst();
+    return connections.getFirst();
   }
 
   TargetPipeline of(byte[] key) {
-    return lanes.get(Math.floorMod(Arrays.hashCode(key), LANES));
+    return connections.get(Math.floorMod(Arrays.hashCode(key), LANES));
   }
 
   void select(int index) {
     byte[] text = Integer.toString(index).getBytes(StandardCharsets.US_ASCII);
-    lanes.forEach(lane -> lane.send(SELECT, text));
+    connections.forEach(lane -> lane.send(SELECT, text));
   }
 
   /** Returns when everything was executed. */
   void drain() {
-    lanes.forEach(TargetPipeline::drain);
+    connections.forEach(TargetPipeline::drain);
   }
 
   @Override
   public void close() {
-    for (TargetPipeline lane : lanes) {
+    for (TargetPipeline lane : connections) {
       try {
         lane.close();
       } catch (IOException _) {

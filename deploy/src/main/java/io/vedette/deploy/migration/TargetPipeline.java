@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
  * was sent behind has perhaps been executed, so nothing may be sent again. For one thread.
  */
 final class TargetPipeline implements CommandSink, Closeable {
-  private static final int MOST_DUE_BYTES = 1 << 20;
+  private static final int MAX_DUE_BYTES = 1 << 20;
 
   /** Commands leave, and are handed to the thread that reads answers, in batches of this size. */
   private static final int BATCH_BYTES = 64 * 1024;
@@ -34,7 +34,7 @@ final class TargetPipeline implements CommandSink, Closeable {
 
   private final Address database;
   private final RespClient client;
-  private final Semaphore room = new Semaphore(MOST_DUE_BYTES);
+  private final Semaphore room = new Semaphore(MAX_DUE_BYTES);
   private final BlockingQueue<Due> due = new LinkedBlockingQueue<>();
   private final Thread reader;
   private final ReplyBuffer text = new ReplyBuffer();
@@ -65,7 +65,7 @@ final class TargetPipeline implements CommandSink, Closeable {
     if (unsent.isEmpty()) {
       return;
     }
-    int bytes = Math.min(MOST_DUE_BYTES, text.size());
+    int bytes = Math.min(MAX_DUE_BYTES, text.size());
     try {
       room.acquire(bytes);
       check();
@@ -85,11 +85,11 @@ final class TargetPipeline implements CommandSink, Closeable {
   void drain() {
     flush();
     try {
-      room.acquire(MOST_DUE_BYTES);
+      room.acquire(MAX_DUE_BYTES);
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
-    room.release(MOST_DUE_BYTES);
+    room.release(MAX_DUE_BYTES);
     check();
   }
 
@@ -134,7 +134,7 @@ final class TargetPipeline implements CommandSink, Closeable {
   private void fail(ClusterException reason) {
     failure = reason;
     // Whoever waits for room looks at the reason first.
-    room.release(MOST_DUE_BYTES);
+    room.release(MAX_DUE_BYTES);
   }
 
   private void check() {

@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.vedette.deploy.process.RealTools;
@@ -104,7 +104,7 @@ enum ApplicationKind {
     long enough = application.progress() + part;
     await()
         .alias(name() + " goes on")
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(() -> application.progress() >= enough);
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -58,9 +58,9 @@ final class ApplicationProgram implements Application {
   public String finish() {
     try {
       process.outputWriter().append("finish\n").flush();
-      boolean ended = process.waitFor(PATIENCE);
+      boolean ended = process.waitFor(WAIT_TIMEOUT);
       assertThat(ended).as("%s finishes; it said:%n%s", name, said()).isTrue();
-      reader.join(PATIENCE);
+      reader.join(WAIT_TIMEOUT);
       assertThat(process.exitValue()).as("status of %s, which said:%n%s", name, said()).isZero();
       synchronized (said) {
         return said.getLast();

@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ final class ApplicationThreads {
     ended = true;
     for (Thread thread : threads) {
       try {
-        thread.join(PATIENCE);
+        thread.join(WAIT_TIMEOUT);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new AssertionError("interrupted", e);

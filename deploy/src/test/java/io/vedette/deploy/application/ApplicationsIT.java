@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -134,7 +134,7 @@ class ApplicationsIT {
   /** Every copy is online, though perhaps a little behind, since work goes on. */
   private static void awaitReplicas() {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () ->
                 cluster.view().shards().stream()
@@ -177,7 +177,7 @@ class ApplicationsIT {
   /** Until its replica follows, the server confirms nothing. */
   private static void awaitConfirmation() {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {

@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -21,14 +21,14 @@ class EmbeddedServerIT {
 
   /** The JVM warns of what Akka does; of nothing else. */
   @Test
-  void servesSpringInAJvmWithoutOptions(@TempDir Path folder) throws Exception {
+  void servesSpringInAJvmWithoutOptions(@TempDir Path directory) throws Exception {
     String classPath =
         Pattern.compile(File.pathSeparator)
             .splitAsStream(System.getProperty("java.class.path"))
             .filter(entry -> entry.contains("unix-common") || !ABSENT.matcher(entry).matches())
             .collect(Collectors.joining(File.pathSeparator));
-    Path said = folder.resolve("out");
-    Path warned = folder.resolve("err");
+    Path said = directory.resolve("out");
+    Path warned = directory.resolve("err");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Process program =
         new ProcessBuilder(java, "-cp", classPath, EmbeddedServerProgram.class.getName())
@@ -36,7 +36,7 @@ class EmbeddedServerIT {
             .redirectError(warned.toFile())
             .start();
     try {
-      assertThat(program.waitFor(PATIENCE)).isTrue();
+      assertThat(program.waitFor(WAIT_TIMEOUT)).isTrue();
     } finally {
       program.destroyForcibly();
     }

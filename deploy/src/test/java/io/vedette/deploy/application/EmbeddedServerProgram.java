@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +26,7 @@ final class EmbeddedServerProgram {
     System.out.println(startOften());
     try (Vedette redis = Vedette.start()) {
       var place = new RedisStandaloneConfiguration(redis.host(), redis.port());
-      var patient = JedisClientConfiguration.builder().readTimeout(PATIENCE).build();
+      var patient = JedisClientConfiguration.builder().readTimeout(WAIT_TIMEOUT).build();
       System.out.println(
           "Lettuce: "
               + SpringShop.open(
@@ -46,16 +46,16 @@ final class EmbeddedServerProgram {
   }
 
   private static String startOften() throws Exception {
-    Path folder = Files.createTempDirectory("guests");
-    System.setProperty("java.io.tmpdir", folder.toString());
+    Path directory = Files.createTempDirectory("guests");
+    System.setProperty("java.io.tmpdir", directory.toString());
     for (int i = 0; i < STARTS; i++) {
       try (Vedette redis = Vedette.start()) {
         redis.flush();
       }
     }
     // Fails unless it is empty.
-    Files.delete(folder);
-    await().atMost(PATIENCE).until(EmbeddedServerProgram::threads, List::isEmpty);
+    Files.delete(directory);
+    await().atMost(WAIT_TIMEOUT).until(EmbeddedServerProgram::threads, List::isEmpty);
     return STARTS + " servers left no thread and no file";
   }
 

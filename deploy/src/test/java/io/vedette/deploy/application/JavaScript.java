@@ -43,11 +43,11 @@ final class JavaScript {
   private static Path install() {
     RealTools.require("node", "nodejs");
     RealTools.require("npm", "npm");
-    Path folder = TestDirectory.of("applications-javascript");
+    Path directory = TestDirectory.of("applications-javascript");
     try {
-      Files.createDirectories(folder.resolve("scripted"));
+      Files.createDirectories(directory.resolve("scripted"));
       for (String file : FILES) {
-        Files.copy(resources().resolve(file), folder.resolve(file));
+        Files.copy(resources().resolve(file), directory.resolve(file));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -58,14 +58,14 @@ final class JavaScript {
                 "npm",
                 "ci",
                 "--prefix",
-                folder.toString(),
+                directory.toString(),
                 "--ignore-scripts",
                 "--no-audit",
                 "--no-fund"),
             INSTALL);
     RealTools.skipUnless(
         output.status() == 0, "npm cannot install the packages: " + output.text().strip());
-    return folder;
+    return directory;
   }
 
   /** Where the applications in other languages are. */

@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 
 import io.vedette.cluster.client.Address;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +34,7 @@ final class JedisSession implements AutoCloseable {
 
   /** Does something that may be done twice, until it works. */
   <T> T keepTrying(Function<Jedis, T> action) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + WAIT_TIMEOUT.toNanos();
     while (true) {
       try {
         return tryOnce(action);

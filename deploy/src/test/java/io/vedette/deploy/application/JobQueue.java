@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -94,7 +94,7 @@ final class JobQueue implements Application {
     }
     try (JedisSession mourner = new JedisSession(database.at(), errors)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> mourner.keepTrying(jedis -> !jedis.exists(keys.processing(name))));
     }
   }
@@ -126,7 +126,7 @@ final class JobQueue implements Application {
     producers.end();
     try (JedisSession session = new JedisSession(database.at(), errors)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(
               () -> {
                 workers.check();

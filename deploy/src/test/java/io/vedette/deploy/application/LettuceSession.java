@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
@@ -30,7 +30,7 @@ final class LettuceSession implements AutoCloseable {
 
   /** Does something that may be done twice, until it works. */
   <T> T keepTrying(Function<RedisCommands<String, String>, T> action) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + WAIT_TIMEOUT.toNanos();
     while (true) {
       try {
         return tryOnce(action);

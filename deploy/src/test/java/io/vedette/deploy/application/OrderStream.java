@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -104,7 +104,7 @@ final class OrderStream implements Application {
     }
     deaths.incrementAndGet();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () ->
                 session.keepTrying(
@@ -127,7 +127,7 @@ final class OrderStream implements Application {
     shops.end();
     try (LettuceSession session = session()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(
               () -> {
                 consumers.check();

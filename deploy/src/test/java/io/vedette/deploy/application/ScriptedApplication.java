@@ -1,6 +1,6 @@
 package io.vedette.deploy.application;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.process.ExternalProgram;
@@ -92,14 +92,14 @@ enum ScriptedApplication {
   }
 
   private static String file(String name) {
-    Path folder = JavaScript.resources().resolve("scripted");
-    return folder.resolve(name).toString();
+    Path directory = JavaScript.resources().resolve("scripted");
+    return directory.resolve(name).toString();
   }
 
   private static String program(Address at, String... command) {
     List<String> whole = new ArrayList<>(List.of(command));
     whole.add(Integer.toString(at.port()));
-    ExternalProgram.Output output = ExternalProgram.run(whole, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(whole, WAIT_TIMEOUT);
     String text = output.text().strip();
     return output.status() == 0 ? text.lines().reduce("", (before, last) -> last) : text;
   }

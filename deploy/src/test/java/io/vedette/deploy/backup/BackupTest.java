@@ -23,7 +23,7 @@ class BackupTest {
   private static final String ID = "8778f36d3823111af569d59841bdd40b66625078";
   private static final String MARK = "m".repeat(40);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static byte[] rdb() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -68,7 +68,7 @@ class BackupTest {
   }
 
   private BackupManifest backUp(byte[] answer) throws IOException, BackupException {
-    return new Backup(folder, line -> {})
+    return new Backup(directory, line -> {})
         .make(
             List.of(new Backup.Source("shard-0", "0-16383", serverSaying(answer))),
             ClientAccess.OPEN);
@@ -82,8 +82,8 @@ class BackupTest {
         .containsExactly(
             new BackupFile(
                 "shard-0.rdb", "shard-0", "0-16383", rdb.length, Sha256.of(rdb), ID, 77));
-    assertThat(folder.resolve("shard-0.rdb")).hasBinaryContent(rdb);
-    assertThat(new Backup(folder, line -> {}).verify()).isEqualTo(made);
+    assertThat(directory.resolve("shard-0.rdb")).hasBinaryContent(rdb);
+    assertThat(new Backup(directory, line -> {}).verify()).isEqualTo(made);
     assertThatThrownBy(() -> backUp(answer("$" + rdb.length, rdb, "")))
         .hasMessageContaining("already contains a backup");
   }
@@ -91,7 +91,7 @@ class BackupTest {
   @Test
   void aPayloadMayEndWithAMark() throws Exception {
     backUp(answer("$EOF:" + MARK, rdb(), MARK));
-    assertThat(folder.resolve("shard-0.rdb")).hasBinaryContent(rdb());
+    assertThat(directory.resolve("shard-0.rdb")).hasBinaryContent(rdb());
   }
 
   @Test
@@ -109,7 +109,7 @@ class BackupTest {
         }) {
       assertThatThrownBy(() -> backUp(answer))
           .isInstanceOfAny(BackupException.class, IOException.class);
-      try (var files = Files.list(folder)) {
+      try (var files = Files.list(directory)) {
         assertThat(files).isEmpty();
       }
     }
@@ -119,20 +119,20 @@ class BackupTest {
   void anyChangeOfAFileIsNoticed() throws Exception {
     byte[] rdb = rdb();
     backUp(answer("$" + rdb.length, rdb, ""));
-    Backup backup = new Backup(folder, line -> {});
+    Backup backup = new Backup(directory, line -> {});
     for (String name : new String[] {"shard-0.rdb", BackupManifest.NAME}) {
-      byte[] good = Files.readAllBytes(folder.resolve(name));
+      byte[] good = Files.readAllBytes(directory.resolve(name));
       for (int bit = 0; bit < good.length * 8; bit++) {
         byte[] bad = good.clone();
         bad[bit / 8] ^= (byte) (1 << bit % 8);
-        Files.write(folder.resolve(name), bad);
+        Files.write(directory.resolve(name), bad);
         assertThatThrownBy(backup::verify).as("bit %d", bit).isInstanceOf(BackupException.class);
       }
-      Files.write(folder.resolve(name), Arrays.copyOf(good, good.length - 1));
+      Files.write(directory.resolve(name), Arrays.copyOf(good, good.length - 1));
       assertThatThrownBy(backup::verify).isInstanceOf(BackupException.class);
-      Files.write(folder.resolve(name), good);
+      Files.write(directory.resolve(name), good);
     }
-    Files.delete(folder.resolve("shard-0.rdb"));
+    Files.delete(directory.resolve("shard-0.rdb"));
     assertThatThrownBy(backup::verify).hasMessage("shard-0.rdb is missing");
   }
 

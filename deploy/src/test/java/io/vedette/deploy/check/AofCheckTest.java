@@ -21,7 +21,7 @@ class AofCheckTest {
   private static final String SET = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n";
   private static final String MULTI = "*1\r\n$5\r\nMULTI\r\n";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
   private boolean check(Path file, boolean fix, long until, String answer) throws IOException {
@@ -35,7 +35,7 @@ class AofCheckTest {
   }
 
   private Path file(String name, byte[] content) throws IOException {
-    return Files.write(folder.resolve(name), content);
+    return Files.write(directory.resolve(name), content);
   }
 
   private static byte[] bytes(String text) {
@@ -176,7 +176,7 @@ class AofCheckTest {
     assertThat(check(file, true, 0, "y")).isFalse();
     assertThat(printed.toString()).contains("because it is not the last file");
     assertThat(first).hasSize(SET.length() + 1L);
-    Files.delete(folder.resolve("x.2.incr.aof"));
+    Files.delete(directory.resolve("x.2.incr.aof"));
     file("x.1.incr.aof", bytes(SET));
     assertThat(check(file, true, 0, "y")).isFalse();
     assertThat(printed.toString()).contains("Cannot open file");
@@ -188,7 +188,7 @@ class AofCheckTest {
     assertThat(printed.toString()).contains("format error");
     assertThat(check(file("bad.manifest", bytes("file a\n")), false, 0, "")).isFalse();
     assertThat(printed.toString()).contains("invalid format");
-    assertThat(check(folder.resolve("none"), false, 0, "")).isFalse();
+    assertThat(check(directory.resolve("none"), false, 0, "")).isFalse();
     assertThat(check(file("r.aof", bytes("REDIS0010\u00ff1")), false, 0, "")).isFalse();
     assertThat(printed.toString()).contains("RDB preamble of AOF file is not sane, aborting.");
   }

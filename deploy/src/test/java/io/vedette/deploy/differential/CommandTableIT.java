@@ -1,6 +1,6 @@
 package io.vedette.deploy.differential;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -157,7 +157,7 @@ class CommandTableIT {
     private static void awaitReply(RespConnection server, TableLine line, RespReply first) {
       RespReply[] latest = {first};
       await(line.toString())
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .pollInterval(Duration.ofMillis(10))
           .until(
               () -> {

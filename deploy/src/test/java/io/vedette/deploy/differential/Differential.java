@@ -27,7 +27,7 @@ final class Differential implements Closeable {
   private static final Duration EXPIRY = Duration.ofSeconds(20);
 
   private static final int OTHER_PROTOCOL_ONE_IN = 10;
-  private static final int MOST_DIFFERENCES = 5;
+  private static final int MAX_DIFFERENCES = 5;
 
   private final RespConnection redis;
   private final RespConnection vedette;
@@ -70,7 +70,7 @@ final class Differential implements Closeable {
   List<String> run(int commands) throws IOException {
     both("FLUSHALL");
     int nextCheckpoint = CHECKPOINT_COMMANDS;
-    while (history.size() < commands && differences.size() < MOST_DIFFERENCES) {
+    while (history.size() < commands && differences.size() < MAX_DIFFERENCES) {
       if (draw.oneIn(OTHER_PROTOCOL_ONE_IN)) {
         protocol = 5 - protocol;
         both("HELLO", Integer.toString(protocol));
@@ -95,10 +95,10 @@ final class Differential implements Closeable {
     }
   }
 
-  private void runBatch(int most) throws IOException {
+  private void runBatch(int maximum) throws IOException {
     List<byte[][]> batch = new ArrayList<>();
     int bytes = 0;
-    while (batch.size() < Math.min(most, BATCH_COMMANDS) && bytes < BATCH_BYTES) {
+    while (batch.size() < Math.min(maximum, BATCH_COMMANDS) && bytes < BATCH_BYTES) {
       byte[][] command = mix.next(draw);
       batch.add(command);
       bytes += Arrays.stream(command).mapToInt(argument -> argument.length + 10).sum();

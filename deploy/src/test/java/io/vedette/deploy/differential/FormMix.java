@@ -27,7 +27,7 @@ import java.util.function.Function;
 public abstract class FormMix implements CommandMix {
   private static final int SPOILT_ONE_IN = 20;
   private static final int OPTIONAL_ONE_IN = 3;
-  private static final int MOST_REPEATS = 4;
+  private static final int MAX_REPEATS = 4;
 
   private final String name;
   private final NavigableMap<Integer, String[]> forms = new TreeMap<>();
@@ -131,7 +131,7 @@ public abstract class FormMix implements CommandMix {
         addOneOf(command, word.substring(0, word.length() - 1), draw);
       }
     } else if (word.endsWith("...")) {
-      for (int i = draw.below(MOST_REPEATS); i >= 0; i--) {
+      for (int i = draw.below(MAX_REPEATS); i >= 0; i--) {
         addOneOf(command, word.substring(0, word.length() - 3), draw);
       }
     } else {

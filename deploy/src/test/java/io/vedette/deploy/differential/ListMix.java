@@ -69,8 +69,8 @@ final class ListMix extends FormMix {
     } else if (name.equals("LPOS")) {
       for (int i = 3; i < command.length; i++) {
         // 7.0 takes this rank for a positive one.
-        boolean least = "-9223372036854775808".equals(new String(command[i], ISO_8859_1));
-        command[i] = least ? Draw.bytes("-1") : command[i];
+        boolean minimum = "-9223372036854775808".equals(new String(command[i], ISO_8859_1));
+        command[i] = minimum ? Draw.bytes("-1") : command[i];
       }
     }
     return command;

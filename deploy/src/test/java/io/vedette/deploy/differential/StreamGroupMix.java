@@ -37,7 +37,7 @@ final class StreamGroupMix extends FormMix {
           "18446744073709551616-1");
 
   /** From here on a number is a time by the servers' clocks. */
-  private static final long LEAST_TIME = 1_000_000_000_000L;
+  private static final long MIN_TIME = 1_000_000_000_000L;
 
   /** Idle times agree if they are equal in this unit. */
   private static final long IDLE_UNIT_MS = 1_000_000;
@@ -162,7 +162,7 @@ final class StreamGroupMix extends FormMix {
   /** A reply without what depends on the clocks, and without what 7.0 does not tell. */
   private static RespReply withoutTimes(RespReply reply) {
     if (!reply.isAggregate()) {
-      boolean time = reply.type() == ':' && Long.parseLong(reply.text()) >= LEAST_TIME;
+      boolean time = reply.type() == ':' && Long.parseLong(reply.text()) >= MIN_TIME;
       return time ? new RespReply(':', "time", null) : reply;
     }
     List<RespReply> kept = new ArrayList<>();

@@ -118,7 +118,7 @@ class ArchitectureTest {
       }
     }
     assertThat(users).isNotEmpty();
-    for (Path module : Modules.folders()) {
+    for (Path module : Modules.directories()) {
       for (String user : List.copyOf(users)) {
         Path source = module.resolve("src/main/java").resolve(user);
         if (Files.isRegularFile(source) && Files.readString(source).contains(library)) {

@@ -42,8 +42,8 @@ class LocaleTest {
   @Test
   void nothingFollowsTheLocaleOfTheProcess() throws IOException {
     TreeSet<String> found = new TreeSet<>();
-    for (Path folder : classFolders()) {
-      try (Stream<Path> files = Files.walk(folder)) {
+    for (Path directory : classDirectories()) {
+      try (Stream<Path> files = Files.walk(directory)) {
         for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
           found.addAll(callsOf(ClassFile.of().parse(file)));
         }
@@ -53,9 +53,9 @@ class LocaleTest {
   }
 
   /** Where the build put the classes of all modules, main and test. */
-  private static List<Path> classFolders() throws IOException {
+  private static List<Path> classDirectories() throws IOException {
     List<Path> found = new ArrayList<>();
-    for (Path module : Modules.folders()) {
+    for (Path module : Modules.directories()) {
       addClasses(module, "src/main/java", "target/classes", found);
       addClasses(module, "src/test/java", "target/test-classes", found);
     }

@@ -14,7 +14,7 @@ final class Modules {
 
   private Modules() {}
 
-  static List<Path> folders() throws IOException {
+  static List<Path> directories() throws IOException {
     try (Stream<Path> files =
         Files.find(Launcher.checkout(), DEPTH, (file, _) -> file.endsWith("pom.xml"))) {
       return files.map(Path::getParent).sorted().toList();

@@ -16,7 +16,7 @@ class HostPlanTest {
   private static final String INSTALLED = "/etc/vedette";
   private static final String DATA = "/var/lib/{host}";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static HostPlan plan(boolean tls, String... hosts) {
     return new HostPlan(List.of(hosts), 1, tls, "pass", INSTALLED, DATA);
@@ -71,10 +71,10 @@ class HostPlanTest {
 
   @Test
   void secretsAreTheirOwnersAndNothingIsOverwritten() throws IOException {
-    HostWriter writer = new HostWriter(folder.resolve("new"));
+    HostWriter writer = new HostWriter(directory.resolve("new"));
     String told = writer.write(plan(true, "db1", "db2", "db3"));
     assertThat(told).contains("6379", "17000", "db1:26379 --tls").doesNotContain("pass\n");
-    Path host = folder.resolve("new/db3");
+    Path host = directory.resolve("new/db3");
     for (String secret : List.of("control.secret", "host.key", "node.conf", "sentinel.conf")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(host.resolve(secret))))
           .as(secret)

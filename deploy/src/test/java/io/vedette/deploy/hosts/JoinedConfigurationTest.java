@@ -10,12 +10,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JoinedConfigurationTest {
-  private static final Path FOLDER = Path.of("/etc/vedette");
+  private static final Path DIRECTORY = Path.of("/etc/vedette");
 
   private static List<String> joined(String host, String theirHost, String... lines) {
     SharedConfiguration theirs =
         new SharedConfiguration(theirHost, Path.of("/srv/db"), List.of(lines));
-    return new JoinedConfiguration(theirs, host, FOLDER, "node-4").lines();
+    return new JoinedConfiguration(theirs, host, DIRECTORY, "node-4").lines();
   }
 
   @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostWritesReplayTest {
   private static final long NOW_MS = 100_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** Strings by their key, fields of hashes by key and field. */
   private final Map<String, String> data = new TreeMap<>();
@@ -63,7 +63,7 @@ class LostWritesReplayTest {
   }
 
   private LostWritesReplay.Result replay(boolean overwrites) throws IOException {
-    Path path = folder.resolve("one.aof");
+    Path path = directory.resolve("one.aof");
     if (!Files.exists(path)) {
       LostWritesHeader head = new LostWritesHeader(Instant.EPOCH, "host:1", "id", 0, 9, 0, 0);
       Files.write(path, head.toBytes());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SpoolTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void givesBackWhatCameInItsOrder() throws Exception {
@@ -21,7 +21,7 @@ class SpoolTest {
     ByteArrayOutputStream in = new ByteArrayOutputStream();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     byte[] into = new byte[50];
-    try (Spool spool = new Spool(folder, 100)) {
+    try (Spool spool = new Spool(directory, 100)) {
       for (int i = 0; i < 2_000; i++) {
         // At times more comes than goes, and at times less.
         boolean fills = i / 200 % 2 == 0;
@@ -42,7 +42,7 @@ class SpoolTest {
       assertThat(out.toByteArray()).isEqualTo(in.toByteArray());
       assertThatThrownBy(() -> spool.read(into, 1)).hasMessage("over");
     }
-    try (Stream<Path> left = Files.list(folder)) {
+    try (Stream<Path> left = Files.list(directory)) {
       assertThat(left).isEmpty();
     }
   }

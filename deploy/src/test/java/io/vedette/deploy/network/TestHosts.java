@@ -1,6 +1,6 @@
 package io.vedette.deploy.network;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,20 +47,20 @@ final class TestHosts implements AutoCloseable {
   private static final List<String> ROLES = List.of("sentinel", "node", "proxy");
 
   private final String prefix = "vt" + ProcessHandle.current().pid() % 100_000 + "-";
-  private final Path folder;
+  private final Path directory;
   private final Map<String, ProcessId> processes = new HashMap<>();
   private NameServer names;
   private String password;
   private Path authority;
   private ClientAccess access;
 
-  private TestHosts(Path folder) {
-    this.folder = folder;
+  private TestHosts(Path directory) {
+    this.directory = directory;
   }
 
   /** Makes the hosts and configures them. */
-  static TestHosts create(Path folder) throws IOException {
-    TestHosts hosts = new TestHosts(folder);
+  static TestHosts create(Path directory) throws IOException {
+    TestHosts hosts = new TestHosts(directory);
     try {
       hosts.build();
       return hosts;
@@ -114,7 +114,7 @@ final class TestHosts implements AutoCloseable {
   private void ip(String arguments) {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(List.of(arguments.split(" ")));
-    ExternalProgram.Output output = ExternalProgram.run(command, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
     if (output.status() != 0) {
       throw new IllegalStateException("ip " + arguments + ": " + output.text());
     }
@@ -159,11 +159,11 @@ final class TestHosts implements AutoCloseable {
   /** As docs/DEPLOY.md says of hosts that share a file system. */
   private void configure() throws IOException {
     String all = name(1) + "," + name(2) + "," + name(3);
-    Path made = folder.resolve("made");
+    Path made = directory.resolve("made");
     List<String> line = new ArrayList<>(List.of("init", "--hosts", all, "--tls"));
     line.addAll(
         List.of("--dir", made.toString(), "--installed", made.resolve("{host}").toString()));
-    line.addAll(List.of("--data", folder.resolve("data/{host}").toString()));
+    line.addAll(List.of("--data", directory.resolve("data/{host}").toString()));
     assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isZero();
     password = Files.readString(made.resolve("password")).strip();
     authority = made.resolve("ca.crt");
@@ -176,11 +176,11 @@ final class TestHosts implements AutoCloseable {
 
   /** Takes all from a host that does not run, as if another machine stood in its place. */
   void empty(int host) throws IOException {
-    Directories.delete(folder.resolve("data").resolve(name(host)));
+    Directories.delete(directory.resolve("data").resolve(name(host)));
   }
 
   private Path config(int host, String role) {
-    return folder.resolve("made").resolve(name(host)).resolve(role + ".conf");
+    return directory.resolve("made").resolve(name(host)).resolve(role + ".conf");
   }
 
   /** Makes a user of the database, through one host's proxy, for {@link #vedette}. */
@@ -198,7 +198,7 @@ final class TestHosts implements AutoCloseable {
     command.addAll(List.of(arguments));
     command.addAll(List.of("--sentinel", new Address(name(host), SENTINEL_PORT).toString()));
     command.addAll(List.of("--tls", "--cacert", authority.toString(), "--user", OPERATOR));
-    return ExternalProgram.run(command, PATIENCE);
+    return ExternalProgram.run(command, WAIT_TIMEOUT);
   }
 
   /** Starts all processes of these hosts, as after a power cut. */
@@ -315,13 +315,13 @@ final class TestHosts implements AutoCloseable {
   }
 
   private Path log(int host, String role) {
-    return folder.resolve(role + "-" + host + ".log");
+    return directory.resolve(role + "-" + host + ".log");
   }
 
   /** Kills all processes of all hosts, and waits until they are gone. */
   void killAll() {
     processes.values().forEach(process -> process.signal("KILL"));
-    Await.until(PATIENCE, () -> processes.values().stream().noneMatch(ProcessId::isAlive));
+    Await.until(WAIT_TIMEOUT, () -> processes.values().stream().noneMatch(ProcessId::isAlive));
   }
 
   /** Ends all processes and takes the hosts down. */
@@ -335,7 +335,7 @@ final class TestHosts implements AutoCloseable {
       Directories.delete(resolver(host));
     }
     for (String name : List.of("1", "2", "3", Integer.toString(CLIENT), "sw")) {
-      ExternalProgram.run(List.of("ip", "netns", "del", prefix + name), PATIENCE);
+      ExternalProgram.run(List.of("ip", "netns", "del", prefix + name), WAIT_TIMEOUT);
     }
   }
 }

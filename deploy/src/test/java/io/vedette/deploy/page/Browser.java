@@ -1,6 +1,6 @@
 package io.vedette.deploy.page;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -28,25 +28,25 @@ final class Browser {
   private Browser() {}
 
   /** What a page has come to after some time of its own; skips the test without a browser. */
-  static String contentOf(String address, int afterMs, Path folder) throws Exception {
+  static String contentOf(String address, int afterMs, Path directory) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(find());
     command.addAll(FLAGS);
-    command.add("--user-data-dir=" + folder.resolve("profile"));
+    command.add("--user-data-dir=" + directory.resolve("profile"));
     if (System.getProperty("user.name").equals("root")) {
       command.add("--no-sandbox");
     }
     command.add("--virtual-time-budget=" + afterMs);
     command.add("--dump-dom");
     command.add(address);
-    Path content = folder.resolve("content.html");
+    Path content = directory.resolve("content.html");
     Process browser =
         new ProcessBuilder(command)
             .redirectOutput(content.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
-      assertThat(browser.waitFor(PATIENCE)).isTrue();
+      assertThat(browser.waitFor(WAIT_TIMEOUT)).isTrue();
     } finally {
       browser.descendants().forEach(ProcessHandle::destroyForcibly);
       browser.destroyForcibly();
@@ -58,7 +58,7 @@ final class Browser {
     String found =
         Pattern.compile(File.pathSeparator)
             .splitAsStream(System.getenv("PATH"))
-            .map(folder -> Path.of(folder, "chromium"))
+            .map(directory -> Path.of(directory, "chromium"))
             .filter(Files::isExecutable)
             .map(Path::toString)
             .findFirst()

@@ -74,7 +74,7 @@ class DashboardIT {
       };
 
   @Test
-  void showsWhatIsWrongAndTakesTextForText(@TempDir Path folder) throws Exception {
+  void showsWhatIsWrongAndTakesTextForText(@TempDir Path directory) throws Exception {
     ConfigSet config = new ConfigSet(Directives.of(WebDirectives.all()));
     config.put(WebDirectives.PORT, Servers.ports(1));
     WebRoutes routes = new WebRoutes();
@@ -83,7 +83,7 @@ class DashboardIT {
         WebPort.open(config, List.of(LOOPBACK), Tls.Entry.PLAIN, WebUsers.withPassword(""), routes)
             .orElseThrow()) {
       String content =
-          Browser.contentOf("http://" + LOOPBACK + ":" + port.number() + "/", A_WHILE_MS, folder);
+          Browser.contentOf("http://" + LOOPBACK + ":" + port.number() + "/", A_WHILE_MS, directory);
       assertThat(content)
           .contains(
               "1 problem",

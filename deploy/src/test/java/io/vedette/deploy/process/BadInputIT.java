@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -121,17 +121,17 @@ class BadInputIT {
 
   @Test
   void idleConnectionsAreCheapAndOneTooManyIsRefused() throws IOException {
-    int most = Math.min(10_000, openFilesAllowed() - OTHER_FILES);
+    int maximum = Math.min(10_000, openFilesAllowed() - OTHER_FILES);
     try (RespClient client = server.connect()) {
-      client.call("CONFIG", "SET", "maxclients", Integer.toString(most));
+      client.call("CONFIG", "SET", "maxclients", Integer.toString(maximum));
       long before = residentBytes();
-      for (int i = 1; i < most; i++) {
+      for (int i = 1; i < maximum; i++) {
         open();
       }
       assertThat(
               Await.until(
-                  PATIENCE, () -> info(client).contains("connected_clients:" + most + "\r\n")))
-          .as("%d clients connected", most)
+                  WAIT_TIMEOUT, () -> info(client).contains("connected_clients:" + maximum + "\r\n")))
+          .as("%d clients connected", maximum)
           .isTrue();
       assertThat(readToEnd(open())).isEqualTo("-ERR max number of clients reached\r\n");
       assertThat(residentBytes() - before).isLessThan(200L * MB);
@@ -150,7 +150,7 @@ class BadInputIT {
       }
       // What one of them costs it costs for ever: a machine that is busy for a moment is no harm.
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(() -> assertThat(p99Ms(client)).as("p99 in ms").isLessThan(250));
       assertThat(residentBytes() - before).isLessThan(600L * MB);
     }
@@ -174,7 +174,7 @@ class BadInputIT {
       client.call("CONFIG", "SET", "client-output-buffer-limit", "normal 1mb 0 0");
       Socket greedy = open();
       greedy.getOutputStream().write(ascii("GET large\r\nGET large\r\n"));
-      assertThat(Await.until(PATIENCE, () -> info(client).contains("connected_clients:1\r\n")))
+      assertThat(Await.until(WAIT_TIMEOUT, () -> info(client).contains("connected_clients:1\r\n")))
           .isTrue();
     }
   }

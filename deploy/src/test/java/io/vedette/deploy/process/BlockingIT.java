@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,7 +23,7 @@ class BlockingIT {
         RespClient replica = RespClient.connect(real.address(), TIMEOUT_MS)) {
       replica.call("REPLICAOF", ours.address().host(), Integer.toString(ours.address().port()));
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> replica.call("INFO", "replication").text().contains("link_status:up"));
       sendBlocking(producer, worker, 1, "BLPOP", "jobs", "0");
       sendBlocking(producer, mover, 2, "BLMOVE", "jobs", "done", "RIGHT", "LEFT", "0");
@@ -65,7 +65,7 @@ class BlockingIT {
       cluster.kill(cluster.nodeOfMaster(0));
       assertThat(worker.read().toString()).contains("UNBLOCKED");
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> !(producer.call("RPUSH", "other", "c") instanceof Reply.Failure));
       assertThat(worker.call("BLPOP", "other", "60").items().getLast().text()).isEqualTo("c");
     }
@@ -75,13 +75,13 @@ class BlockingIT {
       RespClient observer, RespClient client, int blocked, String... command) throws IOException {
     client.send(command);
     client.flush();
-    await().atMost(PATIENCE).until(() -> isBlocked(observer, blocked));
+    await().atMost(WAIT_TIMEOUT).until(() -> isBlocked(observer, blocked));
   }
 
   private static void awaitBlocked(TestDeployment cluster, int blocked) throws IOException {
     try (RespClient master =
         RespClient.connect(cluster.masterOf(0), TIMEOUT_MS, cluster.state().password())) {
-      await().atMost(PATIENCE).until(() -> isBlocked(master, blocked));
+      await().atMost(WAIT_TIMEOUT).until(() -> isBlocked(master, blocked));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -40,7 +40,7 @@ final class CachingClients {
       assertThat(cache.get("lettuce:kept")).isEqualTo("old");
       assertThat(kept).containsEntry("lettuce:kept", "old");
       writer.sync().set("lettuce:kept", "new");
-      await().atMost(PATIENCE).untilAsserted(() -> assertThat(kept).isEmpty());
+      await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertThat(kept).isEmpty());
       assertThat(cache.get("lettuce:kept")).isEqualTo("new");
     }
   }
@@ -60,7 +60,7 @@ final class CachingClients {
       assertThat(reader.get("jedis:kept")).isEqualTo("old");
       assertThat(cache.getStats().getHitCount()).isEqualTo(1);
       writer.set("jedis:kept", "new");
-      await().atMost(PATIENCE).until(() -> reader.get("jedis:kept").equals("new"));
+      await().atMost(WAIT_TIMEOUT).until(() -> reader.get("jedis:kept").equals("new"));
     }
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static io.vedette.deploy.process.Servers.call;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +70,7 @@ class ClientDisconnectIT {
       send(client, "CLIENT REPLY OFF\r\n" + "INCR muted\r\n".repeat(COMMANDS));
     }
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               assertThat(call(address, "GET", "single").text()).isEqualTo("" + CLIENTS);
@@ -103,7 +103,7 @@ class ClientDisconnectIT {
     }
     Address address = port.address.get();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> assertThat(call(address, "CLIENT", "LIST").text()).doesNotContain("unread"));
   }
@@ -116,7 +116,7 @@ class ClientDisconnectIT {
     call(address, "DEL", "before");
     try (Socket client = connect(port)) {
       send(client, "INCR before\r\nBLPOP queue 0\r\n");
-      await().atMost(PATIENCE).until(() -> call(address, "GET", "before").is("1"));
+      await().atMost(WAIT_TIMEOUT).until(() -> call(address, "GET", "before").is("1"));
       client.shutdownOutput();
       client.setSoTimeout(TIMEOUT_MS);
       assertThat(client.getInputStream().readAllBytes()).asString().isEqualTo(":1\r\n");

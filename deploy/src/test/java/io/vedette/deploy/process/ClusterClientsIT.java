@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -55,7 +55,7 @@ class ClusterClientsIT {
             Set.of(new HostAndPort(node.host(), node.port())),
             DefaultJedisClientConfig.builder().timeoutMillis(TIMEOUT_MS).build(),
             100,
-            PATIENCE,
+            WAIT_TIMEOUT,
             new ConnectionPoolConfig());
     lettuce = RedisClusterClient.create(RedisURI.create(node.host(), node.port()));
     lettuce.setOptions(
@@ -110,20 +110,20 @@ class ClusterClientsIT {
 
     void awaitMore(int writes) {
       int before = written;
-      await().atMost(PATIENCE).until(() -> failure != null || written >= before + writes);
+      await().atMost(WAIT_TIMEOUT).until(() -> failure != null || written >= before + writes);
       assertThat(failure).isNull();
     }
 
     @Override
     public void close() {
       ends = true;
-      await().atMost(PATIENCE).until(() -> !thread.isAlive());
+      await().atMost(WAIT_TIMEOUT).until(() -> !thread.isAlive());
       assertThat(failure).isNull();
     }
   }
 
   private static void run(String... words) {
-    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, List.of(words));
+    ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, List.of(words));
     assertThat(output.status()).as(output.text()).isZero();
   }
 
@@ -156,7 +156,7 @@ class ClusterClientsIT {
     }
     assertThatAllIsThere(one, other);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(heard)
@@ -222,7 +222,7 @@ class ClusterClientsIT {
       writer.awaitMore(500);
     }
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(commands.set("a", "b")).isEqualTo("OK"));
   }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -69,8 +69,8 @@ class ClusterFaultIT {
         writer.awaitMore(200);
         Address master = cluster.masterOf(0);
         // Refused while the sentinel that is asked knows of no replica that has everything.
-        await().atMost(PATIENCE).until(() -> sentinel("SENTINEL", "FAILOVER", SHARD).is("OK"));
-        await().atMost(PATIENCE).until(() -> !cluster.masterOf(0).equals(master));
+        await().atMost(WAIT_TIMEOUT).until(() -> sentinel("SENTINEL", "FAILOVER", SHARD).is("OK"));
+        await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
         cluster.awaitReady();
         assertThat(CopyInfo.ask(master, ClientAccess.OPEN).role()).isEqualTo("slave");
       }
@@ -94,7 +94,7 @@ class ClusterFaultIT {
     String sentinel = cluster.sentinels().getFirst().toString();
     ExternalProgram.Output output =
         Launcher.ofCheckout()
-            .run(PATIENCE, List.of("handover", node.member().name(), "--sentinel", sentinel));
+            .run(WAIT_TIMEOUT, List.of("handover", node.member().name(), "--sentinel", sentinel));
     assertThat(output.text()).contains("handed over " + SHARD);
     assertThat(cluster.nodeOfMaster(0)).isNotEqualTo(node);
     cluster.awaitReady();
@@ -155,7 +155,7 @@ class ClusterFaultIT {
     try {
       writer.awaitMore(200);
       node.id().signal("TERM");
-      await().atMost(PATIENCE).until(() -> !node.id().isAlive());
+      await().atMost(WAIT_TIMEOUT).until(() -> !node.id().isAlive());
       writer.awaitMore(200);
     } finally {
       writer.stop();
@@ -181,12 +181,12 @@ class ClusterFaultIT {
       assertThat(other.call("SELECT", "3")).isEqualTo(new Reply.Text("OK"));
       sentinels.forEach(cluster::pause);
       try {
-        await().atMost(PATIENCE).until(() -> isReadOnly(direct));
+        await().atMost(WAIT_TIMEOUT).until(() -> isReadOnly(direct));
         String refusedSoFar = refusals(direct);
         client.send("SET", "meanwhile", "2");
         client.send("WAIT", "2", "60000");
         client.flush();
-        await().atMost(PATIENCE).until(() -> !refusals(direct).equals(refusedSoFar));
+        await().atMost(WAIT_TIMEOUT).until(() -> !refusals(direct).equals(refusedSoFar));
         other.send("SET", "elsewhere", "3");
         other.flush();
       } finally {
@@ -222,13 +222,13 @@ class ClusterFaultIT {
     Address master = cluster.masterOf(0);
     Running node = cluster.nodeOfMaster(0);
     cluster.kill(node);
-    await().atMost(PATIENCE).until(() -> !cluster.masterOf(0).equals(master));
+    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
     try (RespClient client = cluster.connect()) {
       assertThat(client.call("SET", "while-away", "new")).isEqualTo(new Reply.Text("OK"));
     }
     cluster.restart(node);
     List<String> roles = new ArrayList<>();
-    assertThat(Await.until(PATIENCE, () -> sawAsReplica(master, roles))).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> sawAsReplica(master, roles))).isTrue();
     assertThat(roles).containsOnly("slave");
     cluster.awaitReady();
   }
@@ -254,7 +254,7 @@ class ClusterFaultIT {
 
   @Test
   @Order(4)
-  void aFolderInUseIsRefused() {
+  void aDirectoryInUseIsRefused() {
     List<Running> nodes = cluster.state().members(ProcessRole.NODE);
     assertThat(refusal(nodes.getFirst(), "data/node-1", "data/node-3"))
         .contains("data/node-3", "in use");
@@ -311,7 +311,7 @@ class ClusterFaultIT {
     long abandoned = abandoned();
     cluster.kill(replica);
     cluster.kill(master);
-    await().atMost(PATIENCE).until(() -> abandoned() >= abandoned + 2);
+    await().atMost(WAIT_TIMEOUT).until(() -> abandoned() >= abandoned + 2);
     assertThat(cluster.view().shards().getFirst().epoch()).isEqualTo(epoch);
     String mine = "data/" + master.member().name();
     String other = "data/" + replica.member().name();
@@ -323,7 +323,7 @@ class ClusterFaultIT {
       assertThat(alone.call("GET", "kept")).isEqualTo(new Reply.Text("safe"));
     }
     cluster.restart(replica);
-    await().atMost(PATIENCE).until(() -> CopyInfo.ask(survivor, ClientAccess.OPEN).isMaster());
+    await().atMost(WAIT_TIMEOUT).until(() -> CopyInfo.ask(survivor, ClientAccess.OPEN).isMaster());
     awaitWrite("after");
     try (RespClient client = cluster.connect()) {
       assertThat(client.call("GET", "kept")).isEqualTo(new Reply.Text("safe"));
@@ -338,7 +338,7 @@ class ClusterFaultIT {
   void itServesAgainAfterAllNodesDied() {
     List<Running> nodes = cluster.state().members(ProcessRole.NODE);
     nodes.forEach(cluster::kill);
-    await().atMost(PATIENCE).until(() -> nodes.stream().noneMatch(node -> node.id().isAlive()));
+    await().atMost(WAIT_TIMEOUT).until(() -> nodes.stream().noneMatch(node -> node.id().isAlive()));
     nodes.forEach(cluster::restart);
     cluster.awaitReady();
     awaitWrite("reborn");
@@ -358,7 +358,7 @@ class ClusterFaultIT {
 
   private static void awaitWrite(String value) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(
             () -> {

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -51,7 +51,7 @@ class ClusterRestartIT {
   private static void writeDurably(String prefix) {
     List<String> keys = IntStream.range(0, WRITES).mapToObj(i -> prefix + ":" + i).toList();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(
             () -> {
@@ -86,7 +86,7 @@ class ClusterRestartIT {
   private static void assertAllCopiesAreEqual() {
     List<String> digests = new ArrayList<>();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {
@@ -163,7 +163,7 @@ class ClusterRestartIT {
     Address before = cluster.masterOf(0);
     Running node = cluster.nodeOfMaster(0);
     cluster.kill(node);
-    await().atMost(PATIENCE).until(() -> !cluster.masterOf(0).equals(before));
+    await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
     cluster.restart(node);
     cluster.awaitReady();
     assertNothingIsMissing();

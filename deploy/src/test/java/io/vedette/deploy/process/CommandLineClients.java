@@ -98,9 +98,9 @@ final class CommandLineClients {
   }
 
   /** Plain calls, a pipeline, and an optimistic transaction that is disturbed once. */
-  static void walkWithPython(Address at, Path folder) throws IOException {
+  static void walkWithPython(Address at, Path directory) throws IOException {
     RealTools.requirePythonRedis();
-    Path script = folder.resolve("walk.py");
+    Path script = directory.resolve("walk.py");
     Files.writeString(script, PYTHON_WALK);
     assertThat(
             RealTools.run(List.of(RealTools.PYTHON, script.toString(), Integer.toString(at.port())))

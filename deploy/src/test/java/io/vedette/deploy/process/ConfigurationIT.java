@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.Address;
@@ -30,11 +30,11 @@ class ConfigurationIT {
 
   @Test
   void changesPlacesWithRedisOnItsFiles() throws IOException {
-    Path folder = TestDirectory.of("configuration-places");
+    Path directory = TestDirectory.of("configuration-places");
     int port = Servers.ports(1);
     Path file =
         Files.writeString(
-            folder.resolve("redis.conf"),
+            directory.resolve("redis.conf"),
             """
             # ours
             port %d
@@ -45,7 +45,7 @@ class ConfigurationIT {
             maxclients 500
             """
                 .replace("%d", Integer.toString(port))
-                .replace("%s", folder.toString()));
+                .replace("%s", directory.toString()));
     Map<String, String> expected;
     try (RealRedis redis = RealRedis.startWith(file, port);
         RespClient client = redis.connect()) {
@@ -80,11 +80,11 @@ class ConfigurationIT {
 
   @Test
   void listensWhereItIsToldAndKnowsAllOfRedissDirectives() throws IOException {
-    Path folder = TestDirectory.of("configuration-addresses");
-    Path socket = folder.resolve("redis.sock");
+    Path directory = TestDirectory.of("configuration-addresses");
+    Path socket = directory.resolve("redis.sock");
     try (TestServer ours =
             TestServer.startIn(
-                folder, "--unixsocket", socket.toString(), "--unixsocketperm", "700");
+                directory, "--unixsocket", socket.toString(), "--unixsocketperm", "700");
         RespClient client = ours.connect()) {
       CommandLineClients.walkOverUnixSocket(socket);
       int next = Servers.ports(1);
@@ -125,40 +125,40 @@ class ConfigurationIT {
 
   @Test
   void goesToTheBackgroundWhenItServes() throws IOException {
-    Path folder = TestDirectory.of("configuration-daemon");
+    Path directory = TestDirectory.of("configuration-daemon");
     int port = Servers.ports(1);
-    Path pidFile = folder.resolve("redis.pid");
+    Path pidFile = directory.resolve("redis.pid");
     List<String> arguments =
         List.of(
             "server",
             "--port",
             Integer.toString(port),
             "--dir",
-            folder.toString(),
+            directory.toString(),
             "--daemonize",
             "yes",
             "--pidfile",
             "redis.pid",
             "--logfile",
             "redis.log");
-    ProcessId first = Launcher.ofCheckout().start(folder.resolve("start.log"), arguments);
-    assertThat(Await.until(PATIENCE, () -> !first.isAlive())).isTrue();
+    ProcessId first = Launcher.ofCheckout().start(directory.resolve("start.log"), arguments);
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !first.isAlive())).isTrue();
     ProcessId served = ProcessId.of(Long.parseLong(Files.readString(pidFile).strip()));
     try (RespClient client = Servers.connect(Address.local(port))) {
       assertThat(client.call("PING").text()).isEqualTo("PONG");
       assertThat(Servers.info(client, "server", "process_id"))
           .isEqualTo(Long.toString(served.pid()))
           .isNotEqualTo(Long.toString(first.pid()));
-      ProcessId second = Launcher.ofCheckout().start(folder.resolve("second.log"), arguments);
-      assertThat(Await.until(PATIENCE, () -> !second.isAlive())).isTrue();
-      assertThat(folder.resolve("second.log")).content().containsIgnoringCase("in use");
+      ProcessId second = Launcher.ofCheckout().start(directory.resolve("second.log"), arguments);
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !second.isAlive())).isTrue();
+      assertThat(directory.resolve("second.log")).content().containsIgnoringCase("in use");
       client.send("SHUTDOWN");
       client.flush();
-      assertThat(Await.until(PATIENCE, () -> !served.isAlive())).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !served.isAlive())).isTrue();
     } finally {
       served.signal("KILL");
     }
     assertThat(pidFile).doesNotExist();
-    assertThat(folder.resolve("redis.log")).content().contains("Ready to accept");
+    assertThat(directory.resolve("redis.log")).content().contains("Ready to accept");
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.call;
 import static io.vedette.deploy.process.Servers.connect;
 import static io.vedette.deploy.process.Servers.follow;
@@ -60,7 +60,7 @@ class ConfirmedWritesIT {
       assertUnconfirmed(call(at, "GET", "unconfirmed"));
       assertThat(call(at, "GET", "confirmed")).isEqualTo(new Reply.Text("1"));
       replica.resume();
-      await().atMost(PATIENCE).until(() -> call(at, "SET", "confirmed", "2").equals(OK));
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "SET", "confirmed", "2").equals(OK));
       assertThat(call(at, "GET", "unconfirmed")).isEqualTo(new Reply.Text("1"));
     }
   }
@@ -99,10 +99,10 @@ class ConfirmedWritesIT {
       set("confirm-timeout-ms", "200");
       replica.pause();
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> call(at, "SET", "key", "1").equals(OK) && confirmsLess(at));
       replica.resume();
-      await().atMost(PATIENCE).until(() -> !confirmsLess(at));
+      await().atMost(WAIT_TIMEOUT).until(() -> !confirmsLess(at));
     }
   }
 

@@ -68,10 +68,10 @@ final class Content {
   }
 
   /** A copy of a server's folder for another one to start from. */
-  static Path copyOf(Path folder, String name) {
+  static Path copyOf(Path directory, String name) {
     Path copy = TestDirectory.of(name);
     try {
-      Directories.copy(folder, copy);
+      Directories.copy(directory, copy);
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,26 +22,26 @@ class DiskFaultIT {
   @Test
   void nothingIsAcknowledgedByAFailedFsyncAndTheWayBackIsAutomatic() throws Exception {
     Strace.require();
-    Path folder = TestDirectory.of("fault-fsync");
+    Path directory = TestDirectory.of("fault-fsync");
     String[] directives = {"--appendonly", "yes", "--appendfsync", "always", "--save", ""};
     List<String> acknowledged = new ArrayList<>();
-    TestServer server = TestServer.startIn(folder, directives);
+    TestServer server = TestServer.startIn(directory, directives);
     try {
       try (RespClient client = server.connect()) {
         assertThat(client.call("SET", "before", "1").is("OK")).isTrue();
         acknowledged.add("before");
       }
       boolean refused = false;
-      try (Strace strace = Strace.attach(server.process(), folder, "fdatasync:error=EIO:when=1")) {
+      try (Strace strace = Strace.attach(server.process(), directory, "fdatasync:error=EIO:when=1")) {
         refused = writeOnce(server, "during", acknowledged);
         assertThat(strace.output()).contains("EIO").contains("INJECTED");
       }
       assertThat(refused).as("the write whose fsync failed is not acknowledged").isTrue();
-      assertThat(Await.until(PATIENCE, () -> !writeOnce(server, "after", acknowledged)))
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !writeOnce(server, "after", acknowledged)))
           .as(server.log())
           .isTrue();
       server.kill();
-      try (TestServer again = TestServer.startIn(folder, directives);
+      try (TestServer again = TestServer.startIn(directory, directives);
           RespClient client = again.connect()) {
         for (String key : acknowledged) {
           assertThat(client.call("EXISTS", key)).as(key).isEqualTo(new Reply.Number(1));
@@ -70,19 +70,19 @@ class DiskFaultIT {
   @Test
   void aSlowDiskDelaysNoReads() throws Exception {
     Strace.require();
-    Path folder = TestDirectory.of("fault-slow");
+    Path directory = TestDirectory.of("fault-slow");
     try (TestServer server =
             TestServer.startIn(
-                folder, "--appendonly", "yes", "--appendfsync", "everysec", "--save", "");
+                directory, "--appendonly", "yes", "--appendfsync", "everysec", "--save", "");
         RespClient client = server.connect()) {
       assertThat(client.call("SET", "a", "1").is("OK")).isTrue();
       awaitDisk(client);
       try (Strace strace =
               Strace.attach(
-                  server.process(), folder, "fdatasync:delay_exit=" + FSYNC_DELAY_MS * 1000);
+                  server.process(), directory, "fdatasync:delay_exit=" + FSYNC_DELAY_MS * 1000);
           RespClient waiter = server.connect()) {
         // A machine that is busy may hold a read up as well, but not every time.
-        await().atMost(PATIENCE).until(() -> slowestReadMs(client, waiter) < FSYNC_DELAY_MS / 2);
+        await().atMost(WAIT_TIMEOUT).until(() -> slowestReadMs(client, waiter) < FSYNC_DELAY_MS / 2);
         assertThat(strace.output()).contains("DELAYED");
       }
     }
@@ -112,8 +112,8 @@ class DiskFaultIT {
 
   @Test
   void aFullDiskStopsWritesAndNotReadsUntilThereIsRoom() throws Exception {
-    Path folder = TestDirectory.of("fault-full");
-    Path disk = Files.createDirectory(folder.resolve("disk"));
+    Path directory = TestDirectory.of("fault-full");
+    Path disk = Files.createDirectory(directory.resolve("disk"));
     RealTools.skipUnless(
         RealTools.run(List.of("mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", disk.toString()))
                 .status()
@@ -155,7 +155,7 @@ class DiskFaultIT {
           .isEqualTo("MISCONF Errors writing to the AOF file: No space left on device");
       assertThat(client.call("GET", "key:0").is(VALUE)).as("reads go on").isTrue();
       Files.delete(ballast);
-      assertThat(Await.until(PATIENCE, () -> !writeOnce(server, "room", acknowledged)))
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !writeOnce(server, "room", acknowledged)))
           .as(server.log())
           .isTrue();
       awaitDisk(client);

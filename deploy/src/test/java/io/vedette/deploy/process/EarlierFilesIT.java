@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EarlierFilesIT {
   /** A copy of what a release wrote, since a start changes it. */
   private static Path copy(String released) throws IOException {
-    Path folder = TestDirectory.of("earlier-files/" + released);
+    Path directory = TestDirectory.of("earlier-files/" + released);
     Directories.copy(
         Launcher.checkout().resolve("deploy/src/test/resources/released").resolve(released),
-        folder);
-    return folder;
+        directory);
+    return directory;
   }
 
   @ParameterizedTest
@@ -76,7 +76,7 @@ class EarlierFilesIT {
           for (ShardView shard : shards) {
             Address master = shard.master().address();
             await()
-                .atMost(PATIENCE)
+                .atMost(WAIT_TIMEOUT)
                 .untilAsserted(
                     () ->
                         assertThat(Servers.call(master, "INFO", "cluster").text())
@@ -105,7 +105,7 @@ class EarlierFilesIT {
     Launcher launcher = Launcher.ofCheckout();
     LocalCluster cluster = new LocalCluster(dir, launcher);
     try {
-      ExternalProgram.Output up = launcher.run(PATIENCE, List.of("up", "--dir", dir.toString()));
+      ExternalProgram.Output up = launcher.run(WAIT_TIMEOUT, List.of("up", "--dir", dir.toString()));
       assertThat(up.status()).as(up.text()).isZero();
       ClusterStateFile state = ClusterStateFile.load(dir).orElseThrow();
       check.run(state, state.proxy());

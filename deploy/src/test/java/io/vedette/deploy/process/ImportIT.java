@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,7 +23,7 @@ class ImportIT {
   private static String importFrom(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
     words.addAll(List.of(options));
-    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, words);
+    ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, words);
     assertThat(output.status()).as(output.text()).isZero();
     return output.text();
   }
@@ -66,7 +66,7 @@ class ImportIT {
       here.require("SET", "written", "here");
       there.require("CONFIG", "SET", "min-replicas-to-write", "0");
       there.require("REPLICAOF", "127.0.0.1", Integer.toString(server.address().port()));
-      await().atMost(PATIENCE).until(() -> there.call("GET", "written").is("here"));
+      await().atMost(WAIT_TIMEOUT).until(() -> there.call("GET", "written").is("here"));
     }
   }
 
@@ -88,7 +88,7 @@ class ImportIT {
           CompletableFuture.supplyAsync(
               () -> importFrom("redis://" + redis.address(), server.address(), "--once"));
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> !Servers.info(there, "stats", "total_forks").equals("0"));
       there.require(
           "EVAL",
@@ -138,7 +138,7 @@ class ImportIT {
       second.require("CLUSTER", "SET-CONFIG-EPOCH", "2");
       first.require("CLUSTER", "MEET", "127.0.0.1", Integer.toString(other.address().port()));
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(
               () ->
                   first.call("CLUSTER", "SLOTS").items().size() == 2

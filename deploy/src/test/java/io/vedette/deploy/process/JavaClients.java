@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,7 +104,7 @@ final class JavaClients {
     String prefix = "lettuce:" + protocol + ":";
     RedisURI uri = RedisURI.builder().withHost(at.host()).withPort(at.port()).build();
     uri.setClientName("walk");
-    uri.setTimeout(PATIENCE);
+    uri.setTimeout(WAIT_TIMEOUT);
     try (RedisClient client = RedisClient.create(uri)) {
       client.setOptions(
           ClientOptions.builder()

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class JoinIT {
   private static final String NAME = "node-9";
 
-  private final Path folder = TestDirectory.of("join-newcomer");
+  private final Path directory = TestDirectory.of("join-newcomer");
   private TestDeployment cluster;
   private int port;
   private ProcessId newcomer = ProcessId.NONE;
@@ -70,12 +70,12 @@ class JoinIT {
   private void configure(Running contact) throws IOException {
     Path secret = cluster.cluster().dir().resolve("config/control.secret");
     PrivateFile.write(
-        folder.resolve("node.conf"),
+        directory.resolve("node.conf"),
         List.of(
             "name " + NAME,
             "port-base " + port,
             "control-port " + (port + 1),
-            "dir " + folder.resolve("data"),
+            "dir " + directory.resolve("data"),
             "control-secret-file " + secret,
             "join " + contact.member().controlAddress()));
   }
@@ -84,13 +84,13 @@ class JoinIT {
     newcomer =
         Launcher.ofCheckout()
             .start(
-                folder.resolve("log"),
-                List.of("node", "--config", folder.resolve("node.conf").toString()));
+                directory.resolve("log"),
+                List.of("node", "--config", directory.resolve("node.conf").toString()));
   }
 
   private void end(String signal) {
     newcomer.signal(signal);
-    await().atMost(PATIENCE).until(() -> !newcomer.isAlive());
+    await().atMost(WAIT_TIMEOUT).until(() -> !newcomer.isAlive());
   }
 
   /** What the sentinel knows, of whoever there is. */
@@ -100,7 +100,7 @@ class JoinIT {
 
   private void awaitState(String state) {
     await(state)
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreException(NoSentinelReachableException.class)
         .until(
             () -> {
@@ -113,7 +113,7 @@ class JoinIT {
 
   /** The sentinel starts again meanwhile. */
   private void awaitCopy() {
-    await().atMost(PATIENCE).ignoreException(NoSentinelReachableException.class).until(this::hasCopy);
+    await().atMost(WAIT_TIMEOUT).ignoreException(NoSentinelReachableException.class).until(this::hasCopy);
   }
 
   private boolean hasCopy() {
@@ -133,7 +133,7 @@ class JoinIT {
             .map(line -> line.startsWith("nodes ") ? "nodes " + (replicas + 1) : line)
             .toList());
     sentinel.id().signal("TERM");
-    await().atMost(PATIENCE).until(() -> !sentinel.id().isAlive());
+    await().atMost(WAIT_TIMEOUT).until(() -> !sentinel.id().isAlive());
     cluster.restart(sentinel);
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,13 +18,13 @@ class LeaveIT {
   private static ExternalProgram.Output leave(TestDeployment cluster, String node) {
     return Launcher.ofCheckout()
         .run(
-            PATIENCE,
+            WAIT_TIMEOUT,
             List.of("leave", node, "--sentinel", cluster.sentinels().getFirst().toString()));
   }
 
   private static void awaitCopies(TestDeployment cluster, String node, int copies) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               ClusterView view = ClusterView.look(cluster.state().roster());
@@ -51,7 +51,7 @@ class LeaveIT {
       awaitCopies(cluster, name, 0);
       cluster.restart(node);
       // It is refused until the node is there.
-      await().atMost(PATIENCE).until(() -> client.call("CONFIG", "SET", "replicas", "2").is("OK"));
+      await().atMost(WAIT_TIMEOUT).until(() -> client.call("CONFIG", "SET", "replicas", "2").is("OK"));
       awaitCopies(cluster, name, 2);
       writer.awaitMore(100);
       writer.stop();

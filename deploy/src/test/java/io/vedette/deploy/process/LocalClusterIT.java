@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -56,7 +56,7 @@ class LocalClusterIT {
   /** Where a machine stalled during the start, masters are spread anew after a minute. */
   @Test
   void everyShardHasAMasterAndItsReplicasInSync() {
-    await().atMost(PATIENCE).untilAsserted(() -> assertWhole(cluster.view()));
+    await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertWhole(cluster.view()));
   }
 
   private static void assertWhole(ClusterView view) {
@@ -96,14 +96,14 @@ class LocalClusterIT {
       assertThat(client.call("CLIENT", "CONFIRM", "disk").is("OK")).isTrue();
       assertThat(client.call("SET", "policy", "disk").toString()).contains("MISCONF");
       client.require("ACL", "SETUSER", "ledger", "on", "nopass", "~*", "+@all");
-      await().atMost(PATIENCE).until(() -> user.call("AUTH", "ledger", "any").is("OK"));
+      await().atMost(WAIT_TIMEOUT).until(() -> user.call("AUTH", "ledger", "any").is("OK"));
       assertThat(user.call("SET", "policy", "none").is("OK")).isTrue();
       client.require("CONFIG", "SET", "confirm-writes-users", "ledger=disk");
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> user.call("SET", "policy", "disk").toString().contains("MISCONF"));
       client.require("CONFIG", "SET", "confirm-writes-users", "");
-      await().atMost(PATIENCE).until(() -> user.call("SET", "policy", "none").is("OK"));
+      await().atMost(WAIT_TIMEOUT).until(() -> user.call("SET", "policy", "none").is("OK"));
     }
   }
 
@@ -148,7 +148,7 @@ class LocalClusterIT {
     // Another test's process may just have left, and sentinels take three seconds to notice.
     assertThat(
             Await.until(
-                PATIENCE,
+                WAIT_TIMEOUT,
                 () ->
                     ClusterView.look(ClusterInventory.of(cluster.sentinels(), ClientAccess.OPEN))
                         .missing()
@@ -175,19 +175,19 @@ class LocalClusterIT {
     Address proxy = Address.local(Servers.ports(1));
     ProcessId node = startNodeWithProxy("node-4", proxy);
     try {
-      assertThat(Await.until(PATIENCE, () -> Await.answersPing(proxy))).isTrue();
-      assertThat(Await.until(PATIENCE, () -> answers(proxy, "SET", "through-node-4", "1")))
+      assertThat(Await.until(WAIT_TIMEOUT, () -> Await.answersPing(proxy))).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> answers(proxy, "SET", "through-node-4", "1")))
           .isTrue();
       try (RespClient client = cluster.connect()) {
         assertThat(client.call("GET", "through-node-4")).isEqualTo(new Reply.Text("1"));
       }
       ProcessId rival = startNodeWithProxy("node-5", proxy);
-      assertThat(Await.until(PATIENCE, () -> !rival.isAlive())).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !rival.isAlive())).isTrue();
       assertThat(Launcher.endOf(logOf("node-5"))).contains("cannot listen", "in use");
     } finally {
       node.signal("TERM");
     }
-    assertThat(Await.until(PATIENCE, () -> !node.isAlive())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !node.isAlive())).isTrue();
   }
 
   private static boolean answers(Address at, String... command) {

@@ -20,8 +20,8 @@ class LocaleIT {
     Launcher launcher =
         Launcher.ofCheckout()
             .withJvmOptions("-Duser.language=" + part[0] + " -Duser.country=" + part[1]);
-    Path folder = TestDirectory.of("locale-" + locale);
-    try (TestServer server = TestServer.startIn(launcher, folder)) {
+    Path directory = TestDirectory.of("locale-" + locale);
+    try (TestServer server = TestServer.startIn(launcher, directory)) {
       try (RespClient client = server.connect()) {
         assertThat(client.call("set", "bit", "1").text()).isEqualTo("OK");
         assertThat(client.call("incrbyfloat", "bit", "0.5").text()).isEqualTo("1.5");
@@ -35,12 +35,12 @@ class LocaleIT {
         assertThat(client.call("WAITAOF", "1", "0", "60000").items().getFirst().text())
             .isEqualTo("1");
       }
-      assertThat(head(folder.resolve("dump.rdb"))).matches("REDIS00[01][0-9]");
+      assertThat(head(directory.resolve("dump.rdb"))).matches("REDIS00[01][0-9]");
       assertThat(server.log()).matches("[\\x00-\\x7F]*");
       server.kill();
     }
     for (String appendOnly : new String[] {"no", "yes"}) {
-      try (TestServer again = TestServer.startIn(launcher, folder, "--appendonly", appendOnly);
+      try (TestServer again = TestServer.startIn(launcher, directory, "--appendonly", appendOnly);
           RespClient client = again.connect()) {
         assertThat(client.call("GET", "bit").text()).as(appendOnly).isEqualTo("1.5");
       }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.call;
 import static io.vedette.deploy.process.Servers.follow;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,16 +32,16 @@ class LostWritesIT {
   private static final String FILLER = "x".repeat(1 << 20);
   private static final int SMALL = 50;
 
-  private static ExternalProgram.Output lostWrites(Path folder, Address at, String... words) {
+  private static ExternalProgram.Output lostWrites(Path directory, Address at, String... words) {
     List<String> arguments = new ArrayList<>(List.of("lost-writes"));
     arguments.addAll(List.of(words));
-    arguments.addAll(List.of("--dir", folder.toString(), "--at", at.toString()));
-    return Launcher.ofCheckout().run(PATIENCE, arguments);
+    arguments.addAll(List.of("--dir", directory.toString(), "--at", at.toString()));
+    return Launcher.ofCheckout().run(WAIT_TIMEOUT, arguments);
   }
 
-  private static LostWritesFile awaitFile(Path folder) {
-    await().atMost(PATIENCE).until(() -> !LostWritesFile.below(folder).isEmpty());
-    return LostWritesFile.below(folder).getLast();
+  private static LostWritesFile awaitFile(Path directory) {
+    await().atMost(WAIT_TIMEOUT).until(() -> !LostWritesFile.below(directory).isEmpty());
+    return LostWritesFile.below(directory).getLast();
   }
 
   @Test
@@ -72,7 +72,7 @@ class LostWritesIT {
     follow(next.address(), old.address());
     assertThat(call(old.address(), "SET", "balance", "100")).isEqualTo(OK);
     assertThat(call(old.address(), "SET", "stock", "7")).isEqualTo(OK);
-    await().atMost(PATIENCE).until(() -> call(next.address(), "GET", "stock").is("7"));
+    await().atMost(WAIT_TIMEOUT).until(() -> call(next.address(), "GET", "stock").is("7"));
     assertThat(call(next.address(), "REPLICAOF", "NO", "ONE")).isEqualTo(OK);
     assertThat(call(old.address(), "SET", "balance", "90")).isEqualTo(OK);
     assertThat(call(old.address(), "SET", "stock", "6")).isEqualTo(OK);
@@ -83,21 +83,21 @@ class LostWritesIT {
   }
 
   private static void assertShownAndPlayedBack(TestServer old, TestServer next) throws IOException {
-    LostWritesFile file = awaitFile(old.folder());
+    LostWritesFile file = awaitFile(old.directory());
     assertThat(file.head().writes()).isEqualTo(4);
     assertThat(file.head().missingBytes()).isZero();
-    assertThat(lostWrites(old.folder(), next.address(), "show").text())
+    assertThat(lostWrites(old.directory(), next.address(), "show").text())
         .containsPattern("newer +SET balance 90 +\\(current 75\\)")
         .containsPattern("older +SET stock 6 +\\(current 7\\)")
         .containsPattern("gone +SET order paid")
         .containsPattern("adds +INCR visits +\\(current 5\\)")
         .contains("4 writes: 1 gone, 1 older, 1 newer, 1 adds");
-    ExternalProgram.Output replay = lostWrites(old.folder(), next.address(), "replay", "--all");
+    ExternalProgram.Output replay = lostWrites(old.directory(), next.address(), "replay", "--all");
     assertThat(replay.status()).as(replay.text()).isEqualTo(1);
     assertThat(call(next.address(), "MGET", "balance", "stock", "order", "visits").items())
         .extracting(Reply::text)
         .containsExactly("75", "6", "paid", "6");
-    replay = lostWrites(old.folder(), next.address(), "replay", "--all", "--yes");
+    replay = lostWrites(old.directory(), next.address(), "replay", "--all", "--yes");
     assertThat(replay.status()).as(replay.text()).isZero();
     assertThat(call(next.address(), "MGET", "balance", "stock", "order", "visits").items())
         .extracting(Reply::text)
@@ -126,12 +126,12 @@ class LostWritesIT {
       }
       cluster.pause(old);
       others.forEach(cluster::resume);
-      await().atMost(PATIENCE).until(() -> !cluster.masterOf(0).equals(master));
+      await().atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(master));
       cluster.resume(old);
-      Path folder = cluster.cluster().dir();
+      Path directory = cluster.cluster().dir();
       await()
-          .atMost(PATIENCE)
-          .until(() -> LostWritesFile.below(folder).stream().anyMatch(file -> isOf(file, old)));
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> LostWritesFile.below(directory).stream().anyMatch(file -> isOf(file, old)));
       cluster.awaitReady();
       Set<String> gone = new TreeSet<>();
       try (RespClient client = cluster.connect()) {
@@ -143,11 +143,11 @@ class LostWritesIT {
       }
       assertThat(gone).hasSizeGreaterThanOrEqualTo(SMALL);
       Set<String> kept = new TreeSet<>();
-      LostWritesFile.below(folder).stream()
+      LostWritesFile.below(directory).stream()
           .filter(file -> isOf(file, old))
           .forEach(file -> file.each(write -> kept.addAll(write.keys())));
       assertThat(kept).isEqualTo(gone);
-      ExternalProgram.Output replay = lostWrites(folder, cluster.proxy(), "replay", "--all");
+      ExternalProgram.Output replay = lostWrites(directory, cluster.proxy(), "replay", "--all");
       assertThat(replay.status()).as(replay.text()).isZero();
       assertThat(call(cluster.proxy(), "GET", "key-" + FILLERS))
           .isEqualTo(new Reply.Text("key-" + FILLERS));

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -50,9 +50,9 @@ class ManyShardsIT {
   }
 
   /** A connection within a trunk has no descriptor of its own. */
-  static void awaitTrunks(TestDeployment database, int shard) {
+  static void awaitMuxes(TestDeployment database, int shard) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               Address at = database.masterOf(shard);
@@ -65,9 +65,9 @@ class ManyShardsIT {
             });
   }
 
-  private static void awaitTrunks() {
+  private static void awaitMuxes() {
     for (int shard = 0; shard < SHARDS; shard++) {
-      awaitTrunks(cluster, shard);
+      awaitMuxes(cluster, shard);
     }
   }
 
@@ -76,7 +76,7 @@ class ManyShardsIT {
   void longValuesGoThereAndBackAndToReplicas() throws IOException {
     try (RespClient client = cluster.connect()) {
       client.require("DBSIZE");
-      awaitTrunks();
+      awaitMuxes();
       String value = "0123456789".repeat(500_000);
       for (String key : List.of(FIRST, THIRD)) {
         client.require("SET", key, key + value);
@@ -95,7 +95,7 @@ class ManyShardsIT {
     try (RespClient master = Servers.connect(cluster.masterOf(0));
         RespClient held = cluster.connect();
         RespClient other = cluster.connect()) {
-      master.require("CLIENT", "PAUSE", Long.toString(2 * PATIENCE.toMillis()), "WRITE");
+      master.require("CLIENT", "PAUSE", Long.toString(2 * WAIT_TIMEOUT.toMillis()), "WRITE");
       for (int i = 0; i < writes; i++) {
         held.send("SET", FIRST + i, value);
       }
@@ -130,6 +130,6 @@ class ManyShardsIT {
         assertThat(client.call("GET", key)).isEqualTo(new Reply.Text(key));
       }
     }
-    awaitTrunks();
+    awaitMuxes();
   }
 }

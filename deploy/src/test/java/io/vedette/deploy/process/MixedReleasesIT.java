@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +32,7 @@ class MixedReleasesIT {
   @Test
   void aClusterIsReplacedProcessByProcess() throws Exception {
     Path dir = TestDirectory.of("mixed-releases");
-    ExternalProgram.Output up = earlier.run(PATIENCE, up(dir));
+    ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
     assertThat(up.status()).as(up.text()).isZero();
     cluster = TestDeployment.of(dir);
     try {
@@ -79,7 +79,7 @@ class MixedReleasesIT {
   /** Ends a process as an operator does, and starts this release in its place. */
   private void replace(Running process) {
     process.id().signal("TERM");
-    await().atMost(PATIENCE).until(() -> !process.id().isAlive());
+    await().atMost(WAIT_TIMEOUT).until(() -> !process.id().isAlive());
     cluster.restart(process, current);
     awaitService();
   }
@@ -90,7 +90,7 @@ class MixedReleasesIT {
    */
   private void awaitService() {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () ->
                 cluster.view().missing().stream()
@@ -102,7 +102,7 @@ class MixedReleasesIT {
     Running node = cluster.nodeOfMaster(0);
     Address before = cluster.masterOf(0);
     cluster.kill(node);
-    await(what).atMost(PATIENCE).until(() -> !cluster.masterOf(0).equals(before));
+    await(what).atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
     cluster.restart(node, build);
     awaitService();
     write(what);

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +60,7 @@ class MultiShardBlockingIT {
 
     private void run() {
       try (RespClient client = cluster.connect()) {
-        client.setReadTimeoutMs((int) PATIENCE.toMillis());
+        client.setReadTimeoutMs((int) WAIT_TIMEOUT.toMillis());
         while (true) {
           Reply reply = client.call(pop("0"));
           if (reply.items().size() != 2) {
@@ -120,12 +120,12 @@ class MultiShardBlockingIT {
         boss.give(client);
         cluster.awaitReady();
       }
-      await().atMost(PATIENCE).until(() -> jobsLeft(client) == 0);
+      await().atMost(WAIT_TIMEOUT).until(() -> jobsLeft(client) == 0);
       for (int i = 0; i < WORKERS; i++) {
         client.require("LPUSH", QUEUES.get(i % QUEUES.size()), END);
       }
       for (Worker worker : workers) {
-        worker.thread.join(PATIENCE.toMillis());
+        worker.thread.join(WAIT_TIMEOUT.toMillis());
         assertThat(worker.thread.isAlive()).isFalse();
       }
       errors = workers.stream().mapToInt(worker -> worker.errors.size()).sum();
@@ -166,7 +166,7 @@ class MultiShardBlockingIT {
         leaving.setSoTimeout(TIMEOUT_MS);
         leaving.getOutputStream().write(wait.getBytes(StandardCharsets.US_ASCII));
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_TIMEOUT)
             .until(() -> client.require("CLIENT", "LIST").text().contains(" flags=b "));
         leaving.shutdownOutput();
         assertThat(leaving.getInputStream().readAllBytes()).isEmpty();

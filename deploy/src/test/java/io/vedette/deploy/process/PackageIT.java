@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -65,7 +65,7 @@ class PackageIT {
             .start();
     try {
       Address address = Address.local(port);
-      assertThat(Await.until(PATIENCE, () -> Await.answersPing(address) || !server.isAlive()))
+      assertThat(Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !server.isAlive()))
           .isTrue();
       assertThat(run("ping", Integer.toString(port)).ofSuccess()).isEqualTo("PONG");
       assertThat(server.isAlive()).as(Files.readString(userHome.resolve("server.log"))).isTrue();
@@ -78,7 +78,7 @@ class PackageIT {
             .containsPattern("multiplexing_api:(io_uring|epoll)");
       }
       server.destroy();
-      assertThat(Await.until(PATIENCE, () -> !server.isAlive())).as("leaves on SIGTERM").isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !server.isAlive())).as("leaves on SIGTERM").isTrue();
     } finally {
       server.destroyForcibly();
     }

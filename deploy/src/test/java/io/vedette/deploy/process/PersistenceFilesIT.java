@@ -21,9 +21,9 @@ class PersistenceFilesIT {
   @Test
   void redisAcceptsOurFiles() throws IOException {
     RealTools.require("redis-check-aof", "redis-tools");
-    Path folder = TestDirectory.of("files-ours");
+    Path directory = TestDirectory.of("files-ours");
     Map<String, String> expected;
-    try (TestServer ours = TestServer.startIn(folder, AOF_ONLY);
+    try (TestServer ours = TestServer.startIn(directory, AOF_ONLY);
         RespClient client = ours.connect()) {
       Content.write(client, "before:");
       rewrite(client);
@@ -35,23 +35,23 @@ class PersistenceFilesIT {
       ours.kill();
     }
     assertThat(expected).hasSizeGreaterThan(400);
-    RealTools.run(List.of("redis-check-rdb", folder.resolve("dump.rdb").toString())).ofSuccess();
+    RealTools.run(List.of("redis-check-rdb", directory.resolve("dump.rdb").toString())).ofSuccess();
     String checked =
-        RealTools.run(List.of("redis-check-aof", folder.resolve(MANIFEST).toString())).ofSuccess();
+        RealTools.run(List.of("redis-check-aof", directory.resolve(MANIFEST).toString())).ofSuccess();
     assertThat(checked).contains("All AOF files and manifest are valid");
-    checkWithOurTools(folder);
+    checkWithOurTools(directory);
 
-    try (RealRedis redis = RealRedis.startIn(Content.copyOf(folder, "files-to-redis"), AOF_ONLY);
+    try (RealRedis redis = RealRedis.startIn(Content.copyOf(directory, "files-to-redis"), AOF_ONLY);
         RespClient client = redis.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
     Path dump = TestDirectory.of("dump-to-redis");
-    Files.copy(folder.resolve("dump.rdb"), dump.resolve("dump.rdb"));
+    Files.copy(directory.resolve("dump.rdb"), dump.resolve("dump.rdb"));
     try (RealRedis redis = RealRedis.startIn(dump);
         RespClient client = redis.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
-    try (TestServer again = TestServer.startIn(folder, AOF_ONLY);
+    try (TestServer again = TestServer.startIn(directory, AOF_ONLY);
         RespClient client = again.connect()) {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
@@ -59,13 +59,13 @@ class PersistenceFilesIT {
 
   @Test
   void weAcceptTheFilesOfRedis() throws IOException {
-    Path folder = TestDirectory.of("files-redis");
+    Path directory = TestDirectory.of("files-redis");
     Map<String, String> expected;
     Map<String, String> saved;
     try (RealRedis redis =
             // Ends by a kill: what was answered is in the file.
             RealRedis.startIn(
-                folder,
+                directory,
                 "--appendonly",
                 "yes",
                 "--appendfsync",
@@ -79,8 +79,8 @@ class PersistenceFilesIT {
       assertThat(client.call("SAVE").text()).isEqualTo("OK");
       saved = Content.of(client);
     }
-    checkWithOurTools(folder);
-    Path copy = Content.copyOf(folder, "files-to-us");
+    checkWithOurTools(directory);
+    Path copy = Content.copyOf(directory, "files-to-us");
     try (TestServer ours = TestServer.startIn(copy, AOF_ONLY);
         RespClient client = ours.connect()) {
       assertThat(Content.of(client)).isEqualTo(saved);
@@ -96,7 +96,7 @@ class PersistenceFilesIT {
       assertThat(Content.of(client)).isEqualTo(expected);
     }
     Path dump = TestDirectory.of("dump-to-us");
-    Files.copy(folder.resolve("dump.rdb"), dump.resolve("dump.rdb"));
+    Files.copy(directory.resolve("dump.rdb"), dump.resolve("dump.rdb"));
     try (TestServer ours = TestServer.startIn(dump, "--save", "");
         RespClient client = ours.connect()) {
       assertThat(Content.of(client)).isEqualTo(saved);
@@ -126,8 +126,8 @@ class PersistenceFilesIT {
     }
   }
 
-  private static void backUp(Path folder, Address from, String password) {
-    String dir = folder.toString();
+  private static void backUp(Path directory, Address from, String password) {
+    String dir = directory.toString();
     assertThat(
             VedetteCommand.execute(
                 "backup", dir, "--from", from.toString(), "--password", password))
@@ -135,10 +135,10 @@ class PersistenceFilesIT {
     assertThat(VedetteCommand.execute("backup", "--verify", dir)).isZero();
   }
 
-  private static void checkWithOurTools(Path folder) {
-    assertThat(VedetteCommand.execute("check-aof", folder.resolve(MANIFEST).toString())).isZero();
-    assertThat(VedetteCommand.execute("check-rdb", folder.resolve("dump.rdb").toString()))
+  private static void checkWithOurTools(Path directory) {
+    assertThat(VedetteCommand.execute("check-aof", directory.resolve(MANIFEST).toString())).isZero();
+    assertThat(VedetteCommand.execute("check-rdb", directory.resolve("dump.rdb").toString()))
         .as("dump.rdb")
-        .isEqualTo(Files.exists(folder.resolve("dump.rdb")) ? 0 : 1);
+        .isEqualTo(Files.exists(directory.resolve("dump.rdb")) ? 0 : 1);
   }
 }

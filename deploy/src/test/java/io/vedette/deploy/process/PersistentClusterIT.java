@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -102,11 +102,11 @@ class PersistentClusterIT {
         new ProcessBuilder("sh", "-c", script, "node", "--config", dir + "/config/node-1.conf")
             .redirectOutput(log.toFile())
             .start();
-    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("running"));
+    await().atMost(WAIT_TIMEOUT).until(() -> Files.readString(log).contains("running"));
     ProcessId down =
         Launcher.ofCheckout()
             .start(dir.resolve("down.log"), List.of("down", "--dir", dir.toString()));
-    await().atMost(PATIENCE).until(() -> Files.readString(log).contains("saving"));
+    await().atMost(WAIT_TIMEOUT).until(() -> Files.readString(log).contains("saving"));
     down.signal("KILL");
     return ProcessId.of(node.pid());
   }
@@ -146,6 +146,6 @@ class PersistentClusterIT {
   private ExternalProgram.Output run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--dir", dir.toString()));
-    return Launcher.ofCheckout().run(PATIENCE, all);
+    return Launcher.ofCheckout().run(WAIT_TIMEOUT, all);
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -86,7 +86,7 @@ class PortAccessIT {
     }
     List<Map<String, String>> found = new ArrayList<>();
     for (Address port : ports()) {
-      await().atMost(PATIENCE).until(() -> knows(port, "guest", "pw"));
+      await().atMost(WAIT_TIMEOUT).until(() -> knows(port, "guest", "pw"));
       found.add(whoMay(port));
     }
     Map<String, List<String>> table = manual();
@@ -241,7 +241,7 @@ class PortAccessIT {
         RespClient ann = connect(cluster.proxy())) {
       admin.require("ACL", "SETUSER", "ann", "on", ">pw", "~a*", "+@all");
       // The proxy's threads hear of a user one by one.
-      await().atMost(PATIENCE).until(() -> ann.call("AUTH", "ann", "pw").is("OK"));
+      await().atMost(WAIT_TIMEOUT).until(() -> ann.call("AUTH", "ann", "pw").is("OK"));
       assertThat(ann.call("EVAL", "return redis.call('SET', KEYS[1], 1)", "1", "a").text())
           .isEqualTo("OK");
       assertThat(ann.call("EVAL", "return redis.call('SET', 'b', 1)", "0").text())

@@ -33,13 +33,13 @@ class PowerLossIT {
   @BeforeAll
   static void start() {
     RealTools.require("mkfs.xfs", "xfsprogs");
-    Path folder = TestDirectory.of("power-loss");
-    try (LoopDisk probe = LoopDisk.mount(folder.resolve("probe"))) {
+    Path directory = TestDirectory.of("power-loss");
+    try (LoopDisk probe = LoopDisk.mount(directory.resolve("probe"))) {
       assertThat(probe.root()).isDirectory();
     } catch (ClusterException e) {
       Assumptions.abort(e.getMessage());
     }
-    cluster = PowerLossCluster.start(folder, Launcher.ofCheckout(), System.out::println);
+    cluster = PowerLossCluster.start(directory, Launcher.ofCheckout(), System.out::println);
   }
 
   @AfterAll

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,7 +36,7 @@ class PubSubIT {
       operator.call("REPLICAOF", master.host(), Integer.toString(master.port()));
       operator.call("CONFIG", "SET", "notify-keyspace-events", "KEA");
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> operator.call("INFO", "replication").text().contains("link_status:up"));
       subscriber.call("SUBSCRIBE", "news", "__keyevent@0__:set");
       subscriber.read();
@@ -56,7 +56,7 @@ class PubSubIT {
       subscriber.call("SUBSCRIBE", "flood");
       String message = "x".repeat(100_000);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .pollInterval(Duration.ofMillis(1))
           .until(() -> publisher.call("PUBLISH", "flood", message).equals(new Reply.Number(0)));
       assertThat(publisher.call("PING")).isEqualTo(new Reply.Text("PONG"));
@@ -118,7 +118,7 @@ class PubSubIT {
       throws IOException {
     subscriber.setReadTimeoutMs(SILENCE_MS);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {
@@ -131,7 +131,7 @@ class PubSubIT {
   /** A connection to the shard's master once that accepts messages. */
   private static RespClient newMaster(TestDeployment cluster, int shard) throws IOException {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
         .until(
             () -> {

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,17 +29,17 @@ public final class RealRedis implements AutoCloseable {
   }
 
   /** The same in a folder that may hold data already. */
-  static RealRedis startIn(Path folder, String... directives) {
-    return Servers.onFreePort(port -> startOn(port, folder, directives));
+  static RealRedis startIn(Path directory, String... directives) {
+    return Servers.onFreePort(port -> startOn(port, directory, directives));
   }
 
-  private static RealRedis startOn(int port, Path folder, String... directives) {
+  private static RealRedis startOn(int port, Path directory, String... directives) {
     Address address = Address.local(port);
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--port", Integer.toString(address.port())));
-    arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", folder.toString()));
+    arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", directory.toString()));
     arguments.addAll(List.of(directives));
-    return start(folder, address, arguments);
+    return start(directory, address, arguments);
   }
 
   /** Starts it with a configuration file, which must say this port, and logs beside the file. */
@@ -47,11 +47,11 @@ public final class RealRedis implements AutoCloseable {
     return start(configuration.getParent(), Address.local(port), List.of(configuration.toString()));
   }
 
-  private static RealRedis start(Path folder, Address address, List<String> arguments) {
+  private static RealRedis start(Path directory, Address address, List<String> arguments) {
     RealTools.require("redis-server", "redis-server");
     List<String> command = new ArrayList<>(List.of("redis-server"));
     command.addAll(arguments);
-    Path log = folder.resolve("redis.log");
+    Path log = directory.resolve("redis.log");
     try {
       Process process =
           new ProcessBuilder(command)
@@ -59,7 +59,7 @@ public final class RealRedis implements AutoCloseable {
               .redirectOutput(log.toFile())
               .start();
       RealRedis redis = new RealRedis(process, address);
-      Await.until(PATIENCE, () -> Await.answersPing(address) || !process.isAlive());
+      Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !process.isAlive());
       if (!process.isAlive() || !Await.answersPing(address)) {
         redis.close();
         throw new AssertionError("no redis-server: " + Launcher.endOf(log));
@@ -80,7 +80,7 @@ public final class RealRedis implements AutoCloseable {
 
   /** Waits until its process is gone, and with it all that it still had to write. */
   void awaitEnd() {
-    assertThat(Await.until(PATIENCE, () -> !process.isAlive())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).isTrue();
   }
 
   @Override

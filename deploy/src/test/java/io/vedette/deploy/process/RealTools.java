@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.process.ExternalProgram;
@@ -23,7 +23,7 @@ public final class RealTools {
         command.startsWith("/")
             ? Files.isExecutable(Path.of(command))
             : List.of(System.getenv("PATH").split(":")).stream()
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, command)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, command)));
     skipUnless(present, command + " is not installed (package " + debianPackage + ")");
   }
 
@@ -57,7 +57,7 @@ public final class RealTools {
 
   /** Runs a command to its end, with patience. */
   static Output run(List<String> command) {
-    ExternalProgram.Output output = ExternalProgram.run(command, PATIENCE);
+    ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
     return new Output(output.status(), output.text().strip());
   }
 }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static io.vedette.deploy.process.Servers.awaitEqual;
 import static io.vedette.deploy.process.Servers.awaitLink;
@@ -87,7 +87,7 @@ class RecoveryIT {
       first.terminate();
       Reply none = new Reply.Number(0);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> call(replica.address(), "EXISTS", "counter"), none::equals);
       try (TestServer again = first.again()) {
         awaitLink(replica.address());
@@ -145,7 +145,7 @@ class RecoveryIT {
     try (RespClient client = RespClient.connect(replica, TIMEOUT_MS)) {
       assertThat(client.call("REPLICAOF", "127.0.0.1", "1").is("OK")).isTrue();
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> info(client, "replication", "master_link_status").equals("down"));
     }
   }
@@ -191,7 +191,7 @@ class RecoveryIT {
    */
   private static void awaitSynced(TestServer server) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () -> {
               try (RespClient client = server.connect()) {
@@ -203,17 +203,17 @@ class RecoveryIT {
   @Test
   void eachLoadsWhatTheOtherWrote() throws Exception {
     String digest;
-    Path folder;
+    Path directory;
     try (TestServer ours = TestServer.start("recovery-ours", AOF)) {
       write(ours.address(), "ours", 200);
       digest = digest(ours.address());
-      folder = ours.folder();
+      directory = ours.directory();
     }
     try (RealRedis redis =
         RealRedis.start(
             "recovery-theirs",
             "--dir",
-            folder.toString(),
+            directory.toString(),
             "--appendonly",
             "yes",
             "--aof-timestamp-enabled",
@@ -234,7 +234,7 @@ class RecoveryIT {
         // It closes the connection as its answer.
       }
     }
-    String[] directives = aofAnd("--dir", folder.toString());
+    String[] directives = aofAnd("--dir", directory.toString());
     try (TestServer ours = TestServer.start("recovery-again", directives)) {
       assertThat(digest(ours.address())).isEqualTo(digest);
       write(ours.address(), "ours again", 50);

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,7 +32,7 @@ class RedisSentinelIT {
 
   private final List<AutoCloseable> running = new ArrayList<>();
   private final List<Address> sentinels = new ArrayList<>();
-  private Path folder;
+  private Path directory;
   private int firstPort;
   private RealRedis master;
 
@@ -46,7 +46,7 @@ class RedisSentinelIT {
   /** A master and its replicas, which know from their files who they are. */
   private void startServers(String name) throws IOException {
     RealTools.require("redis-server", "redis-server");
-    folder = TestDirectory.of(name);
+    directory = TestDirectory.of(name);
     firstPort = Servers.ports(2 * SERVERS);
     for (int i = 0; i < SERVERS; i++) {
       RealRedis server = startServer(i);
@@ -60,7 +60,7 @@ class RedisSentinelIT {
 
   private RealRedis startServer(int index) throws IOException {
     int port = firstPort + index;
-    Path home = Files.createDirectories(folder.resolve("redis-" + index));
+    Path home = Files.createDirectories(directory.resolve("redis-" + index));
     Path file = home.resolve("redis.conf");
     if (!Files.exists(file)) {
       String text = "port " + port + "\nbind 127.0.0.1\nsave \"\"\ndir \"" + home + "\"\n";
@@ -74,13 +74,13 @@ class RedisSentinelIT {
 
   private Path sentinelFile(int index) throws IOException {
     int port = firstPort + SERVERS + index;
-    Path file = folder.resolve("sentinel-" + index + ".conf");
+    Path file = directory.resolve("sentinel-" + index + ".conf");
     Files.write(
         file,
         List.of(
             "port " + port,
             "bind 127.0.0.1",
-            "dir \"" + folder + "\"",
+            "dir \"" + directory + "\"",
             "sentinel monitor " + MASTER + " 127.0.0.1 " + firstPort + " 2",
             "sentinel down-after-milliseconds " + MASTER + " 2000"));
     sentinels.add(Address.local(port));
@@ -94,7 +94,7 @@ class RedisSentinelIT {
     AutoCloseable sentinel =
         () -> {
           process.signal("KILL");
-          await().atMost(PATIENCE).until(() -> !process.isAlive());
+          await().atMost(WAIT_TIMEOUT).until(() -> !process.isAlive());
         };
     running.add(sentinel);
     return sentinel;
@@ -114,7 +114,7 @@ class RedisSentinelIT {
 
   /** Asks until the answer is there: a sentinel that starts refuses connections. */
   private static void awaitTrue(Callable<Boolean> condition) {
-    await().atMost(PATIENCE).ignoreExceptions().until(condition);
+    await().atMost(WAIT_TIMEOUT).ignoreExceptions().until(condition);
   }
 
   private void awaitAcquaintance() {
@@ -192,7 +192,7 @@ class RedisSentinelIT {
 
   private static void awaitWrite(JedisSentinelPool pool, String key) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(5))
         .ignoreExceptionsInstanceOf(JedisException.class)
@@ -222,8 +222,8 @@ class RedisSentinelIT {
     int successor = Integer.parseInt(mastersToldOf().iterator().next());
     ours.close();
     theirs.close();
-    startTheirs(folder.resolve("sentinel-0.conf"));
-    startOurs(folder.resolve("sentinel-1.conf"));
+    startTheirs(directory.resolve("sentinel-0.conf"));
+    startOurs(directory.resolve("sentinel-1.conf"));
     startServer(0);
     awaitAcquaintance();
     assertThat(mastersToldOf()).containsExactly(Integer.toString(successor));
@@ -232,7 +232,7 @@ class RedisSentinelIT {
 
   @Test
   void aDaemonKeepsItsUsersAndOutlastsAFileThatCannotBeWritten() throws Exception {
-    folder = TestDirectory.of("redis-sentinel-daemon");
+    directory = TestDirectory.of("redis-sentinel-daemon");
     firstPort = Servers.ports(SERVERS + 1);
     Path file = sentinelFile(0);
     Files.write(
@@ -240,10 +240,10 @@ class RedisSentinelIT {
         List.of("daemonize yes", "protected-mode yes", "pidfile pid", "logfile log"),
         StandardOpenOption.APPEND);
     ExternalProgram.Output start =
-        Launcher.ofCheckout().run(PATIENCE, List.of("sentinel", file.toString()));
+        Launcher.ofCheckout().run(WAIT_TIMEOUT, List.of("sentinel", file.toString()));
     assertThat(start.status()).as(start.text()).isZero();
     ProcessId daemon =
-        ProcessId.of(Long.parseLong(Files.readString(folder.resolve("pid")).strip()));
+        ProcessId.of(Long.parseLong(Files.readString(directory.resolve("pid")).strip()));
     running.add(() -> daemon.signal("KILL"));
     Address at = sentinels.getFirst();
 
@@ -253,9 +253,9 @@ class RedisSentinelIT {
     Servers.call(at, "SENTINEL", "MONITOR", "named", "localhost", "" + firstPort, "1");
     assertThat(Servers.call(at, "SENTINEL", "PRIMARIES").items()).hasSize(2);
     assertThat(Files.readString(file)).contains("user reader on", "loglevel warning");
-    assertThat(Files.readString(folder.resolve("log"))).contains(":X ", "# +monitor master named");
+    assertThat(Files.readString(directory.resolve("log"))).contains(":X ", "# +monitor master named");
 
-    Path aside = Files.move(file, folder.resolve("aside"));
+    Path aside = Files.move(file, directory.resolve("aside"));
     assertThat(Servers.call(at, "SENTINEL", "REMOVE", "named").toString())
         .contains("Failed to save");
     Files.move(aside, file);

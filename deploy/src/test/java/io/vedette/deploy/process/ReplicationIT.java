@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static io.vedette.deploy.process.Servers.awaitEqual;
 import static io.vedette.deploy.process.Servers.awaitLink;
@@ -108,7 +108,7 @@ class ReplicationIT {
                   });
       follow(redis.address(), vedette.address());
       ended.set(true);
-      await().atMost(PATIENCE).until(() -> !writer.isAlive());
+      await().atMost(WAIT_TIMEOUT).until(() -> !writer.isAlive());
     }
     awaitEqual(vedette.address(), redis.address());
     awaitInfo(vedette.address(), "slave0", ".*state=online.*");
@@ -121,9 +121,9 @@ class ReplicationIT {
       master.call("SET", "a", "1");
       master.call("CONFIG", "SET", "requirepass", "secret");
       call(replica, "REPLICAOF", "127.0.0.1", Integer.toString(redis.address().port()));
-      await().atMost(PATIENCE).until(() -> vedette.log().contains("NOAUTH"));
+      await().atMost(WAIT_TIMEOUT).until(() -> vedette.log().contains("NOAUTH"));
       call(replica, "CONFIG", "SET", "masterauth", "wrong");
-      await().atMost(PATIENCE).until(() -> vedette.log().contains("WRONGPASS"));
+      await().atMost(WAIT_TIMEOUT).until(() -> vedette.log().contains("WRONGPASS"));
       call(replica, "CONFIG", "SET", "masterauth", "secret");
       awaitLink(replica);
     } finally {
@@ -151,7 +151,7 @@ class ReplicationIT {
 
   private static void awaitInfo(Address at, String field, String pattern) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(() -> assertThat(info(at, "replication").get(field)).matches(pattern));
   }
 
@@ -160,7 +160,7 @@ class ReplicationIT {
     follow(redis.address(), vedette.address());
     assertThat(call(vedette.address(), "SET", "k", "v")).isEqualTo(new Reply.Text("OK"));
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               Map<String, String> master = info(vedette.address(), "replication");
@@ -219,13 +219,13 @@ class ReplicationIT {
       client.call("CONFIG", "RESETSTAT");
       call(redis.address(), "INCR", "n");
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(info(client, "commandstats", "cmdstat_incr")).startsWith("calls=1,"));
       assertThat(client.call("CLIENT", "KILL", "TYPE", "MASTER")).isEqualTo(new Reply.Number(1));
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(client.call("CLIENT", "LIST", "TYPE", "MASTER").text())
@@ -268,7 +268,7 @@ class ReplicationIT {
         RespClient other = vedette.connect()) {
       // Those that have just left are clients until the server has heard of it.
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> other.call("CLIENT", "LIST", "TYPE", "normal").text().lines().count() == 2);
       sentinel.call("CLIENT", "SETNAME", "sentinel-01234567-cmd");
       sentinel.send("MULTI");
@@ -293,7 +293,7 @@ class ReplicationIT {
           .isThrownBy(() -> other.call("PING"));
     }
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(() -> CopyInfo.ask(vedette.address(), ClientAccess.OPEN).follows());
   }
 
@@ -325,7 +325,7 @@ class ReplicationIT {
         writeALittle(masterAt);
         int resumed = round;
         await()
-            .atMost(PATIENCE)
+            .atMost(WAIT_TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(count(info(masterAt, "stats"), "sync_partial_ok"))

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -59,14 +59,14 @@ class ReshardIT {
     List<String> words = new ArrayList<>(List.of("reshard"));
     words.addAll(List.of(options));
     words.addAll(List.of("--sentinel", cluster.sentinels().getFirst().toString()));
-    ExternalProgram.Output output = Launcher.ofCheckout().run(PATIENCE, words);
+    ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, words);
     assertThat(output.status()).as(output.text()).isZero();
   }
 
   private static ClusterView awaitShards(int count) {
     ClusterView[] seen = new ClusterView[1];
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
               seen[0] = ClusterView.look(cluster.state().roster());

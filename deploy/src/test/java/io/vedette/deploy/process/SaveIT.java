@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.digest;
 import static io.vedette.deploy.process.Servers.info;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +52,7 @@ class SaveIT {
   }
 
   private void awaitDump() {
-    assertThat(Await.until(PATIENCE, () -> Files.exists(dump))).as("a dump").isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> Files.exists(dump))).as("a dump").isTrue();
   }
 
   /** The dump is whole, and redis-server reads the same data out of it. */
@@ -81,7 +81,7 @@ class SaveIT {
       awaitDump();
       assertDumpHolds(digest);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(client.call("INFO", "persistence").text())
@@ -103,7 +103,7 @@ class SaveIT {
         digest = digest(client);
         client.send("SAVE");
         client.flush();
-        assertThat(Await.until(PATIENCE, () -> isSaving() || Files.exists(dump))).isTrue();
+        assertThat(Await.until(WAIT_TIMEOUT, () -> isSaving() || Files.exists(dump))).isTrue();
         other.send("SET", "k", "v" + tried);
         other.flush();
         isAskedBeforeTheEnd = !Files.exists(dump);
@@ -163,7 +163,7 @@ class SaveIT {
       String digest = digest(client);
       client.send("SHUTDOWN");
       client.flush();
-      assertThat(Await.until(PATIENCE, () -> !server.process().isAlive())).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !server.process().isAlive())).isTrue();
       assertDumpHolds(digest);
     }
   }
@@ -208,7 +208,7 @@ class SaveIT {
       assertThat(client.call("SET", "k", "v").text()).as("who asked knows").isEqualTo("OK");
       assertThat(client.call("BGSAVE").text()).isEqualTo("Background saving started");
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(client.call("SET", "k", "v").text())
@@ -229,7 +229,7 @@ class SaveIT {
                 "save-lagging-replica", "--replicaof", server.address().host(), server.port());
         RespClient other = server.connect()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .until(() -> info(other, "replication", "slave0").contains("state=online"));
       replica.pause();
       client.call("SET", "not", "there yet");

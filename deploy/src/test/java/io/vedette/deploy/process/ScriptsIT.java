@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.awaitEqual;
 import static io.vedette.deploy.process.Servers.call;
 import static io.vedette.deploy.process.Servers.connect;
@@ -77,22 +77,22 @@ class ScriptsIT {
 
   @Test
   void filesHoldFunctionsForEither() throws IOException {
-    Path folder = TestDirectory.of("scripts-files");
+    Path directory = TestDirectory.of("scripts-files");
     // Ends by a kill: what was answered is in the file.
     String[] kept = {"--appendonly", "yes", "--appendfsync", "always"};
     String sha;
-    try (TestServer writer = TestServer.startIn(folder, kept)) {
+    try (TestServer writer = TestServer.startIn(directory, kept)) {
       call(writer.address(), "FUNCTION", "LOAD", LIBRARY);
       sha = call(writer.address(), "SCRIPT", "LOAD", "return 'known'").text();
       call(writer.address(), "FCALL", "hit", "1", "n", "2");
       call(writer.address(), "SAVE");
     }
-    try (TestServer reader = TestServer.startIn(folder, kept)) {
+    try (TestServer reader = TestServer.startIn(directory, kept)) {
       assertThat(call(reader.address(), "FCALL", "hit", "1", "n", "2").text()).isEqualTo("4");
       assertThat(call(reader.address(), "EVALSHA", sha, "0").text()).isEqualTo("known");
       endAmidAScript(reader);
     }
-    try (RealRedis reader = RealRedis.startIn(folder, "--appendonly", "yes")) {
+    try (RealRedis reader = RealRedis.startIn(directory, "--appendonly", "yes")) {
       assertThat(call(reader.address(), "FCALL", "hit", "1", "n", "2").text()).isEqualTo("6");
     }
   }
@@ -104,13 +104,13 @@ class ScriptsIT {
     try (RespClient running = connect(at)) {
       running.send("EVAL", "redis.call('incr', 'n') while true do end", "0");
       running.flush();
-      await().atMost(PATIENCE).until(() -> call(at, "GET", "n").text().startsWith("BUSY "));
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "n").text().startsWith("BUSY "));
       assertThat(call(at, "SCRIPT", "KILL").text()).startsWith("UNKILLABLE ");
       assertThat(call(at, "SHUTDOWN").text()).startsWith("BUSY ");
       try (RespClient other = connect(at)) {
         other.send("SHUTDOWN", "NOSAVE");
         other.flush();
-        await().atMost(PATIENCE).until(() -> !server.process().isAlive());
+        await().atMost(WAIT_TIMEOUT).until(() -> !server.process().isAlive());
       }
     }
   }
@@ -122,7 +122,7 @@ class ScriptsIT {
     try (RespClient running = connect(at)) {
       running.send("EVAL", "while true do end", "0");
       running.flush();
-      await().atMost(PATIENCE).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
       assertThat(call(at, "SCRIPT", "KILL").text()).isEqualTo("OK");
       assertThat(running.read().text()).startsWith("ERR Script killed by user with SCRIPT KILL");
     }
@@ -155,7 +155,7 @@ class ScriptsIT {
       cluster.restart(proxy);
       // PING is its own: it answers before it knows where the shards are.
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> call(cluster.proxy(), "DBSIZE") instanceof Reply.Number);
       try (RespClient other = cluster.connect()) {

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,8 +52,8 @@ class SecuredClusterIT {
   /** So many that trunks are made. */
   private static final int SHARDS = 4;
 
-  private static final Path FOLDER = TestDirectory.of("closed-certificates");
-  private static final Path HOST = FOLDER.resolve("host");
+  private static final Path DIRECTORY = TestDirectory.of("closed-certificates");
+  private static final Path HOST = DIRECTORY.resolve("host");
 
   private static TestDeployment cluster;
   private static SSLSocketFactory client;
@@ -77,13 +77,13 @@ class SecuredClusterIT {
   }
 
   private static void certify(String... hosts) {
-    List<String> line = new ArrayList<>(List.of("certificates", FOLDER.toString()));
+    List<String> line = new ArrayList<>(List.of("certificates", DIRECTORY.toString()));
     line.addAll(List.of(hosts));
     assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isZero();
   }
 
   private static SSLSocketFactory sockets(boolean proving) throws IOException {
-    Path own = FOLDER.resolve("client");
+    Path own = DIRECTORY.resolve("client");
     return new ClientIdentity(
             Optional.of(own.resolve("ca.crt")),
             Optional.of(own.resolve("host.crt")).filter(_ -> proving),
@@ -181,7 +181,7 @@ class SecuredClusterIT {
     try (Jedis proxy = connect(cluster.proxy(), "first")) {
       proxy.aclSetUser("default", "resetpass", ">second");
     }
-    assertThat(Await.until(PATIENCE, () -> cluster.view().missing().isEmpty())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> cluster.view().missing().isEmpty())).isTrue();
     DrillReport report =
         new Drill(
                 cluster.cluster(),
@@ -216,8 +216,8 @@ class SecuredClusterIT {
         RespClient.connect(replica.member().address(), TIMEOUT_MS, cluster.state().access())) {
       assertThat(copy.call("GET", key)).isEqualTo(new Reply.Text("value"));
     }
-    ManyShardsIT.awaitTrunks(cluster, 0);
-    Path backup = FOLDER.resolve("backup");
+    ManyShardsIT.awaitMuxes(cluster, 0);
+    Path backup = DIRECTORY.resolve("backup");
     String dir = cluster.cluster().dir().toString();
     assertThat(VedetteCommand.execute("backup", backup.toString(), "--dir", dir)).isZero();
     assertThat(new Backup(backup, _ -> {}).verify().files()).hasSize(SHARDS);

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lettuce.core.protocol.ProtocolVersion;
@@ -102,12 +102,12 @@ class ServerIT {
   void outlivesItsTerminalAndLeavesOnSigint() throws IOException {
     Launcher script =
         Launcher.ofCheckout().behind("sh", "-c", "trap '' INT; exec \"$@\"", "script");
-    Path folder = TestDirectory.of("server-signals");
-    try (TestServer another = TestServer.startIn(script, folder)) {
-      assertThat(Await.until(PATIENCE, () -> another.log().contains("Ready to accept"))).isTrue();
+    Path directory = TestDirectory.of("server-signals");
+    try (TestServer another = TestServer.startIn(script, directory)) {
+      assertThat(Await.until(WAIT_TIMEOUT, () -> another.log().contains("Ready to accept"))).isTrue();
       another.process().signal("HUP");
       another.process().signal("INT");
-      assertThat(Await.until(PATIENCE, () -> !another.process().isAlive())).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !another.process().isAlive())).isTrue();
       assertThat(another.log()).contains("Received SIGINT", "ready to exit");
     }
   }
@@ -147,8 +147,8 @@ class ServerIT {
 
   @Test
   void refusesAnUnknownDirectiveWithFileAndLine() throws IOException {
-    Path folder = TestDirectory.of("server-unknown-directive");
-    Path file = folder.resolve("redis.conf");
+    Path directory = TestDirectory.of("server-unknown-directive");
+    Path file = directory.resolve("redis.conf");
     Files.writeString(file, "# comment\nport " + Servers.ports(1) + "\nno-such-directive yes\n");
     assertThat(refusal("server-unknown-directive-log", List.of("server", file.toString())))
         .contains("redis.conf")
@@ -161,7 +161,7 @@ class ServerIT {
     Path log = TestDirectory.of(name).resolve("server.log");
     ProcessId process = Launcher.ofCheckout().start(log, arguments);
     try {
-      assertThat(Await.until(PATIENCE, () -> !process.isAlive())).as("refuses to start").isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).as("refuses to start").isTrue();
     } finally {
       process.signal("KILL");
     }

@@ -21,10 +21,10 @@ public final class Servers {
    * condition holds, and a machine that has much else to do may need ten times as long as an idle
    * one.
    */
-  public static final Duration PATIENCE = Duration.ofMinutes(2);
+  public static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
 
   /** The same for a socket's reads. */
-  public static final int TIMEOUT_MS = (int) PATIENCE.toMillis();
+  public static final int TIMEOUT_MS = (int) WAIT_TIMEOUT.toMillis();
 
   /** How often a port may be somebody else's by the time that a process binds it. */
   private static final int PORTS_TRIED = 3;
@@ -106,7 +106,7 @@ public final class Servers {
   /** Waits until both hold the same, and something. */
   static void awaitEqual(Address master, Address replica) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -123,7 +123,7 @@ public final class Servers {
   /** Waits until a replica is in sync with its master. */
   static void awaitLink(Address replica) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
         .until(() -> "up".equals(info(replica, "replication").get("master_link_status")));
   }
@@ -132,7 +132,7 @@ public final class Servers {
   static void rewrite(RespClient client) throws IOException {
     assertThat(client.call("BGREWRITEAOF").text()).contains("file rewriting ");
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () -> {
               Map<String, String> info = info(client, "persistence");

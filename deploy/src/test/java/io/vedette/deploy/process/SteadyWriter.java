@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,12 +50,12 @@ final class SteadyWriter {
   /** Waits for so many further acknowledged writes. */
   void awaitMore(int writes) {
     int until = count + writes;
-    assertThat(Await.until(PATIENCE, () -> count >= until || !thread.isAlive())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> count >= until || !thread.isAlive())).isTrue();
   }
 
   /** Waits until it was answered an error. */
   void awaitRefusal() {
-    assertThat(Await.until(PATIENCE, () -> wasRefused || !thread.isAlive())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> wasRefused || !thread.isAlive())).isTrue();
   }
 
   /** Ends it; the results may be read then. */

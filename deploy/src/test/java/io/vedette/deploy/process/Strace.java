@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.Await;
@@ -35,8 +35,8 @@ final class Strace implements AutoCloseable {
    *
    * @param injection as in {@code fdatasync:error=EIO:when=1}, which counts for each thread
    */
-  static Strace attach(ProcessId target, Path folder, String injection) throws IOException {
-    File log = folder.resolve("strace.log").toFile();
+  static Strace attach(ProcessId target, Path directory, String injection) throws IOException {
+    File log = directory.resolve("strace.log").toFile();
     List<String> command =
         List.of(
             "strace",
@@ -50,7 +50,7 @@ final class Strace implements AutoCloseable {
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
     Strace strace = new Strace(process, log.toPath());
-    assertThat(Await.until(PATIENCE, () -> strace.output().contains("attached")))
+    assertThat(Await.until(WAIT_TIMEOUT, () -> strace.output().contains("attached")))
         .as(strace.output())
         .isTrue();
     return strace;
@@ -70,7 +70,7 @@ final class Strace implements AutoCloseable {
   public void close() {
     process.destroy();
     try {
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(WAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.call;
 import static io.vedette.deploy.process.Servers.connect;
 import static io.vedette.deploy.process.Servers.follow;
@@ -97,7 +97,7 @@ class StreamReplicationIT {
     populate(master);
     follow(replica, master);
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(difference(content(replica, untold), content(master, untold)))
@@ -111,7 +111,7 @@ class StreamReplicationIT {
       }
       List<String> expected = content(master, untold);
       await()
-          .atMost(PATIENCE)
+          .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(difference(content(replica, untold), expected))

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Survival {
   private static final String DISK = "disk";
   private static final int WRITERS = 4;
-  private static final int MOST_TRANSACTIONS = 1500;
-  private static final Duration MOST_A_RUN = Duration.ofSeconds(90);
+  private static final int MAX_TRANSACTIONS = 1500;
+  private static final Duration MAX_PER_RUN = Duration.ofSeconds(90);
   private static final Duration EVERYSEC_LOSS = Duration.ofSeconds(2);
 
   /** A server is struck when its oldest write of the run is so old, so that much was promised. */
@@ -35,29 +35,29 @@ final class Survival {
     void strike(TestServer server) throws Exception;
   }
 
-  private final Path folder;
+  private final Path directory;
   private final String policy;
   private final Random random;
   private TestServer server;
 
   /**
-   * @param folder of the server's files
+   * @param directory of the server's files
    * @param policy {@code appendfsync}, or {@code disk}: that confirms writes, whatever the other
    *     says
    * @param seed chooses the moments
    */
-  Survival(Path folder, String policy, long seed) {
-    this.folder = folder;
+  Survival(Path directory, String policy, long seed) {
+    this.directory = directory;
     this.policy = policy;
     this.random = new Random(seed);
   }
 
   /** Strikes so many times. */
-  void prove(int runs, Blow blow) {
-    assertTimeoutPreemptively(MOST_A_RUN.multipliedBy(runs), () -> strike(runs, blow));
+  void prove(int runs, Blow injector) {
+    assertTimeoutPreemptively(MAX_PER_RUN.multipliedBy(runs), () -> strike(runs, injector));
   }
 
-  private void strike(int runs, Blow blow) throws Exception {
+  private void strike(int runs, Blow injector) throws Exception {
     boolean confirms = policy.equals(DISK);
     String[] directives = {
       "--appendonly",
@@ -69,17 +69,17 @@ final class Survival {
       "--save",
       ""
     };
-    server = TestServer.startIn(folder, directives);
+    server = TestServer.startIn(directory, directives);
     try {
       long survived = 0;
       for (int run = 0; run < runs; run++) {
         List<CountingWriter> writers = load();
         long struckAt = System.nanoTime();
-        blow.strike(server);
+        injector.strike(server);
         for (CountingWriter writer : writers) {
           writer.awaitEnd();
         }
-        server = TestServer.startIn(folder, directives);
+        server = TestServer.startIn(directory, directives);
         long promised = losesNothing() ? struckAt : struckAt - EVERYSEC_LOSS.toNanos();
         try (RespClient client = server.connect()) {
           long before = survived;
@@ -103,12 +103,12 @@ final class Survival {
     for (int i = 0; i < WRITERS; i++) {
       writers.add(CountingWriter.start("w" + i, server.address(), count));
     }
-    int rewriteAt = random.nextInt(MOST_TRANSACTIONS);
-    int strikeAfter = 1 + random.nextInt(MOST_TRANSACTIONS / 4);
+    int rewriteAt = random.nextInt(MAX_TRANSACTIONS);
+    int strikeAfter = 1 + random.nextInt(MAX_TRANSACTIONS / 4);
     long ageNanos = losesNothing() ? 0 : EVERYSEC_AGE.toNanos();
     assertThat(
             Await.until(
-                PATIENCE,
+                WAIT_TIMEOUT,
                 () -> count.get() >= rewriteAt && oldestAgeNanos(writers.getFirst()) >= ageNanos))
         .isTrue();
     int strikeAt = count.get() + strikeAfter;
@@ -117,7 +117,7 @@ final class Survival {
         client.call("BGREWRITEAOF");
       }
     }
-    assertThat(Await.until(PATIENCE, () -> count.get() >= strikeAt)).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> count.get() >= strikeAt)).isTrue();
     return writers;
   }
 

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -96,7 +96,7 @@ public final class TestDeployment implements AutoCloseable {
   public ClusterView view() {
     ClusterView[] latest = new ClusterView[1];
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> {
           latest[0] = ClusterView.look(state.roster());
           return latest[0].shards().size() == state.shards();
@@ -122,13 +122,13 @@ public final class TestDeployment implements AutoCloseable {
   /** Kills it and waits until it is gone. */
   public void kill(Running process) {
     process.id().signal("KILL");
-    assertThat(Await.until(PATIENCE, () -> !process.id().isAlive())).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !process.id().isAlive())).isTrue();
   }
 
   /** Stops it where it is; returns when no thread of it runs any more. */
   void pause(Running process) {
     process.id().signal("STOP");
-    assertThat(Await.until(PATIENCE, process.id()::isHalted)).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, process.id()::isHalted)).isTrue();
   }
 
   void resume(Running process) {

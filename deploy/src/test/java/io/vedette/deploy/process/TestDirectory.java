@@ -14,10 +14,10 @@ public final class TestDirectory {
   private TestDirectory() {}
 
   public static Path of(String name) {
-    Path folder = Launcher.checkout().resolve("deploy/target/process-tests").resolve(name);
+    Path directory = Launcher.checkout().resolve("deploy/target/process-tests").resolve(name);
     try {
-      Directories.delete(folder);
-      return Files.createDirectories(folder);
+      Directories.delete(directory);
+      return Files.createDirectories(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,24 +39,24 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** The same in a folder that may hold data already. */
-  static TestServer startIn(Path folder, String... directives) {
-    return startIn(Launcher.ofCheckout(), folder, directives);
+  static TestServer startIn(Path directory, String... directives) {
+    return startIn(Launcher.ofCheckout(), directory, directives);
   }
 
   /** The same with a launcher of the test's own. */
-  static TestServer startIn(Launcher launcher, Path folder, String... directives) {
-    return Servers.onFreePort(port -> startOn(port, launcher, folder, directives));
+  static TestServer startIn(Launcher launcher, Path directory, String... directives) {
+    return Servers.onFreePort(port -> startOn(port, launcher, directory, directives));
   }
 
   private static TestServer startOn(
-      int port, Launcher launcher, Path folder, String... directives) {
+      int port, Launcher launcher, Path directory, String... directives) {
     List<String> arguments = new ArrayList<>();
     arguments.add("server");
     arguments.addAll(
         List.of(
-            "--port", Integer.toString(port), "--bind", "127.0.0.1", "--dir", folder.toString()));
+            "--port", Integer.toString(port), "--bind", "127.0.0.1", "--dir", directory.toString()));
     arguments.addAll(List.of(directives));
-    return start(launcher, Address.local(port), folder.resolve("server.log"), arguments);
+    return start(launcher, Address.local(port), directory.resolve("server.log"), arguments);
   }
 
   /** Starts it with a configuration file, which must say this port, and logs beside the file. */
@@ -75,7 +75,7 @@ public final class TestServer implements AutoCloseable {
     ProcessId process = launcher.start(log, arguments);
     TestServer server = new TestServer(address, process, log, arguments, launcher);
     boolean ready =
-        Await.until(PATIENCE, () -> Await.answersPing(server.address) || !process.isAlive());
+        Await.until(WAIT_TIMEOUT, () -> Await.answersPing(server.address) || !process.isAlive());
     if (!ready || !process.isAlive()) {
       server.close();
       throw new AssertionError("no server: " + Launcher.endOf(log));
@@ -111,7 +111,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Where its files are. */
-  Path folder() {
+  Path directory() {
     return log.getParent();
   }
 
@@ -132,13 +132,13 @@ public final class TestServer implements AutoCloseable {
 
   /** Waits until its process is gone, and with it all that it still had to write. */
   void awaitEnd(String why) {
-    assertThat(Await.until(PATIENCE, () -> !process.isAlive())).as(why).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).as(why).isTrue();
   }
 
   /** Stops it where it is; returns when no thread of it runs any more. */
   void pause() {
     process.signal("STOP");
-    assertThat(Await.until(PATIENCE, process::isHalted)).as("stops").isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, process::isHalted)).as("stops").isTrue();
   }
 
   void resume() {
@@ -147,7 +147,7 @@ public final class TestServer implements AutoCloseable {
 
   /** Waits until it has logged this: a reply may come before the line that tells of it. */
   void awaitLog(String text) {
-    assertThat(Await.until(PATIENCE, () -> log().contains(text))).as(text).isTrue();
+    assertThat(Await.until(WAIT_TIMEOUT, () -> log().contains(text))).as(text).isTrue();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static io.vedette.deploy.process.Servers.TIMEOUT_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -209,7 +209,7 @@ class TransfersIT {
     int seen = sums.get();
     int exchanges = history.size();
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .until(
             () ->
                 transfers.get() > before + 200

@@ -1,6 +1,6 @@
 package io.vedette.deploy.process;
 
-import static io.vedette.deploy.process.Servers.PATIENCE;
+import static io.vedette.deploy.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,7 +35,7 @@ final class WatchedCluster {
    */
   static void awaitWhatTheFilesName(List<Running> processes) {
     await()
-        .atMost(PATIENCE)
+        .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(() -> assertTellsWhatTheFilesName(processes));
   }
@@ -70,7 +70,7 @@ final class WatchedCluster {
   static void awaitTrouble(Running process, String trouble) {
     String page = "http://127.0.0.1:" + process.member().httpPort() + "/cluster.json";
     try (HttpClient client = HttpClient.newHttpClient()) {
-      await().atMost(PATIENCE).until(() -> ask(client, page).contains(trouble));
+      await().atMost(WAIT_TIMEOUT).until(() -> ask(client, page).contains(trouble));
     }
   }
 
@@ -84,7 +84,7 @@ final class WatchedCluster {
 
   private static String ask(HttpClient client, String uri)
       throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(uri)).timeout(PATIENCE).build();
+    HttpRequest request = HttpRequest.newBuilder(URI.create(uri)).timeout(WAIT_TIMEOUT).build();
     HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
     return answer.statusCode() + " " + answer.body();
   }

@@ -68,7 +68,7 @@ public final class CopyAssembly {
   private final CopyEnvironment environment;
 
   /** The subsystems, in the order in which their hooks run. */
-  private final List<Subsystem> parts = new ArrayList<>();
+  private final List<Subsystem> subsystems = new ArrayList<>();
 
   private final Replication replication;
   private final FileSnapshots snapshots;
@@ -101,17 +101,17 @@ public final class CopyAssembly {
     ConfirmSubsystem confirm = add(new ConfirmSubsystem(copy));
 
     // Replication and persistence.
-    ReplicationSubsystem replicationPart =
+    ReplicationSubsystem replicationSubsystem =
         add(
             new ReplicationSubsystem(
                 copy, place, observation, environment.sockets(), adapters.replication()));
-    replication = replicationPart.replication();
-    SnapshotSubsystem snapshotPart =
+    replication = replicationSubsystem.replication();
+    SnapshotSubsystem snapshotSubsystem =
         add(
             new SnapshotSubsystem(
-                copy, place, replication, replicationPart.snapshots(), adapters.snapshotFiles()));
-    snapshots = snapshotPart.snapshots();
-    RdbSaver saves = snapshotPart.saves();
+                copy, place, replication, replicationSubsystem.snapshots(), adapters.snapshotFiles()));
+    snapshots = snapshotSubsystem.snapshots();
+    RdbSaver saves = snapshotSubsystem.saves();
     AofSubsystem aof = add(new AofSubsystem(copy, place, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
     add(new LostWritesSubsystem(copy, place, replication, aof));
@@ -141,7 +141,7 @@ public final class CopyAssembly {
               new ControlSubsystem(
                   copy,
                   membership,
-                  replicationPart,
+                  replicationSubsystem,
                   confirm,
                   access,
                   environment.accounts(),
@@ -203,7 +203,7 @@ public final class CopyAssembly {
 
     // Dependencies on subsystems that were created later.
     confirm.connect(replication, appendOnly, aof::confirms);
-    replicationPart.connect(turn, saves, aof);
+    replicationSubsystem.connect(turn, saves, aof);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {
@@ -225,14 +225,14 @@ public final class CopyAssembly {
               () -> control.control().role() == CopyRole.MASTER);
       control.onTopology(transactions::onTopology);
       // Their hooks run before those of the command path.
-      parts.addAll(parts.indexOf(slots) + 1, List.of(cluster, transactions));
+      subsystems.addAll(subsystems.indexOf(slots) + 1, List.of(cluster, transactions));
     }
-    copy.install(parts);
+    copy.install(subsystems);
   }
 
-  private <P extends Subsystem> P add(P part) {
-    parts.add(part);
-    return part;
+  private <P extends Subsystem> P add(P subsystem) {
+    subsystems.add(subsystem);
+    return subsystem;
   }
 
   private PeerConnector peerConnector() {

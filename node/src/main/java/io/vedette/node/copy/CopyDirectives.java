@@ -34,7 +34,7 @@ public final class CopyDirectives {
   /** These and those that a kind of process adds. */
   public static Directives with(List<Directive<?>> more) {
     List<Directive<?>> all = new ArrayList<>();
-    CopySubsystems.all().forEach(part -> all.addAll(part.directives()));
+    CopySubsystems.all().forEach(subsystem -> all.addAll(subsystem.directives()));
     all.addAll(TlsDirectives.all());
     all.addAll(WebDirectives.all());
     all.add(Watchdog.EXIT);

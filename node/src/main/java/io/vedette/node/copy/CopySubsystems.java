@@ -31,26 +31,26 @@ import java.util.stream.Stream;
 public final class CopySubsystems {
   private static final List<SubsystemDescriptor> DATA =
       List.of(
-          KeyspaceSubsystem.SUBSYSTEM,
-          AccessSubsystem.SUBSYSTEM,
-          ClientSubsystem.SUBSYSTEM,
-          DiagnosticsSubsystem.SUBSYSTEM,
-          ConfirmSubsystem.SUBSYSTEM,
-          ReplicationSubsystem.SUBSYSTEM,
-          SnapshotSubsystem.SUBSYSTEM,
-          AofSubsystem.SUBSYSTEM,
-          LostWritesSubsystem.SUBSYSTEM,
-          RecoverySubsystem.SUBSYSTEM,
-          MemorySubsystem.SUBSYSTEM,
-          PubSubSubsystem.SUBSYSTEM,
-          TrackingSubsystem.SUBSYSTEM,
-          ShutdownSubsystem.SUBSYSTEM);
+          KeyspaceSubsystem.DESCRIPTOR,
+          AccessSubsystem.DESCRIPTOR,
+          ClientSubsystem.DESCRIPTOR,
+          DiagnosticsSubsystem.DESCRIPTOR,
+          ConfirmSubsystem.DESCRIPTOR,
+          ReplicationSubsystem.DESCRIPTOR,
+          SnapshotSubsystem.DESCRIPTOR,
+          AofSubsystem.DESCRIPTOR,
+          LostWritesSubsystem.DESCRIPTOR,
+          RecoverySubsystem.DESCRIPTOR,
+          MemorySubsystem.DESCRIPTOR,
+          PubSubSubsystem.DESCRIPTOR,
+          TrackingSubsystem.DESCRIPTOR,
+          ShutdownSubsystem.DESCRIPTOR);
 
   private static final List<SubsystemDescriptor> COMMANDS =
-      List.of(CommandPipeline.SUBSYSTEM, ScriptSubsystem.SUBSYSTEM, ServerSubsystem.SUBSYSTEM);
+      List.of(CommandPipeline.DESCRIPTOR, ScriptSubsystem.DESCRIPTOR, ServerSubsystem.DESCRIPTOR);
 
   private static final List<SubsystemDescriptor> CLUSTER =
-      List.of(SlotsSubsystem.SUBSYSTEM, TransactionSubsystem.SUBSYSTEM);
+      List.of(SlotsSubsystem.DESCRIPTOR, TransactionSubsystem.DESCRIPTOR);
 
   private CopySubsystems() {}
 

@@ -289,11 +289,11 @@ public final class Clients {
    * The copy stays master, but was appointed anew, perhaps with other slots: proxies must say that
    * they know it before anything else of theirs is executed.
    */
-  public void appointedAnew() {
+  public void reappointed() {
     for (ClientInputQueue client : byId.values()) {
       ProxySocket proxy = client.session().proxy();
       if (proxy != null) {
-        proxy.appointedAnew();
+        proxy.reappointed();
       }
     }
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * list behind the parts that have a say in it.
  */
 public final class CommandPipeline implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(List.of(DebugAccess.ENABLE_DEBUG_COMMAND));
 
   private final CommandPreconditions gate;

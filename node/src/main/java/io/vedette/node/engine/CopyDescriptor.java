@@ -5,8 +5,8 @@ import java.nio.file.Path;
 /**
  * Where a copy is.
  *
- * @param folder of its files at its start
+ * @param directory of its files at its start
  * @param port that it is known by
  * @param isMember whether it belongs to a cluster, whose sentinels decide its role
  */
-public record CopyDescriptor(Path folder, int port, boolean isMember) {}
+public record CopyDescriptor(Path directory, int port, boolean isMember) {}

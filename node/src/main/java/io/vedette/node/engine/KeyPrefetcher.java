@@ -12,10 +12,10 @@ final class KeyPrefetcher {
   /** So many keys at once, a power of two: all that is touched stays in the processor's cache. */
   private static final int KEYS = 16;
 
-  private static final int FEWEST_KEYS_OF_A_COMMAND = 4;
+  private static final int MIN_KEYS_OF_A_COMMAND = 4;
 
   /** What is touched for more would not stay until it is used. */
-  private static final int MOST_KEYS_OF_A_COMMAND = 512;
+  private static final int MAX_KEYS_OF_A_COMMAND = 512;
 
   /** A smaller database lies in the cache as it is. */
   private static final int MIN_SIZE = 8_000;
@@ -51,8 +51,8 @@ final class KeyPrefetcher {
     int first = spec.firstKey();
     int step = spec.keyStep();
     int places = batch.argumentCount(command) - first;
-    if (places >= step * FEWEST_KEYS_OF_A_COMMAND) {
-      int end = first + Math.min(places, step * MOST_KEYS_OF_A_COMMAND);
+    if (places >= step * MIN_KEYS_OF_A_COMMAND) {
+      int end = first + Math.min(places, step * MAX_KEYS_OF_A_COMMAND);
       for (int i = first; i < end; i += step) {
         add(batch, command, i, data);
       }

@@ -67,7 +67,7 @@ public final class ScriptScheduler {
   }
 
   /** Whether it is this client's script. */
-  public boolean isOf(ClientInputQueue asked) {
+  public boolean isRunningFor(ClientInputQueue asked) {
     return paused != null && asked == client;
   }
 

@@ -30,7 +30,7 @@ public final class ShardCopyContext {
   private final ServerContext server;
   private final HeldReplies held;
   private final Authenticator authenticator;
-  private List<Subsystem> parts = List.of();
+  private List<Subsystem> subsystems = List.of();
   private CopyState state;
 
   /**
@@ -67,12 +67,12 @@ public final class ShardCopyContext {
 
   /** Sets the subsystems, in the order in which their hooks run. Called once. */
   public void install(List<Subsystem> all) {
-    parts = List.copyOf(all);
+    subsystems = List.copyOf(all);
   }
 
   /** Returns the subsystems, in the order in which their hooks run. */
-  public List<Subsystem> parts() {
-    return parts;
+  public List<Subsystem> subsystems() {
+    return subsystems;
   }
 
   /**

@@ -64,7 +64,7 @@ public final class ShardCore {
   private final ProxiedUsers acting;
 
   /** What the running client's commands use; a client whose script is paused keeps its own. */
-  private ExecutionContext lane;
+  private ExecutionContext execContext;
 
   /** Bytes of replies that the running client was sent since its commands go on. */
   private long sentInRun;
@@ -100,7 +100,7 @@ public final class ShardCore {
     KeyspaceEvents events = of.events();
     this.postponement = new PostponePolicy(copy, pause, turn, gate, locks);
     this.acting = new ProxiedUsers(commands);
-    this.lane = ExecutionContext.of(keyspace, server, events, this::runQueued);
+    this.execContext = ExecutionContext.of(keyspace, server, events, this::runQueued);
     turn.own(this, ExecutionContext.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
@@ -109,14 +109,14 @@ public final class ShardCore {
 
   /** Has the commands that follow use another lane; the answer is the one before. */
   ExecutionContext exchange(ExecutionContext other) {
-    ExecutionContext before = lane;
-    lane = other;
+    ExecutionContext before = execContext;
+    execContext = other;
     return before;
   }
 
   /** Executes the client's input as far as it goes and sends the replies. */
   public void run(ClientInputQueue client) {
-    if (client.isGone() || turn.isOf(client)) {
+    if (client.isGone() || turn.isRunningFor(client)) {
       return;
     }
     long startedNs = clock.monotonicNs();
@@ -125,7 +125,7 @@ public final class ShardCore {
       calls.takeWrote();
       calls.takeShown();
     }
-    lane.reply().protocol(client.session().protocol());
+    execContext.reply().protocol(client.session().protocol());
     sentInRun = 0;
     enter(client.session());
     if (execute(client, false)) {
@@ -178,7 +178,7 @@ public final class ShardCore {
         session.postponed(true);
         break;
       }
-      if (spec != null && spec.changesClient() && held.isConfirming() && !lane.reply().isEmpty()) {
+      if (spec != null && spec.changesClient() && held.isConfirming() && !execContext.reply().isEmpty()) {
         // What it was told so far may have to wait for others than what comes behind this.
         flush(client);
         continue;
@@ -199,7 +199,7 @@ public final class ShardCore {
 
   private void leave(ClientInputQueue client, long startedNs) {
     Session session = client.session();
-    ReplyBuffer reply = lane.reply();
+    ReplyBuffer reply = execContext.reply();
     if (client.current() == null && client.violation() != null && !session.closeAfterReply()) {
       reply.error("ERR " + client.violation());
       session.closeAfterReply(true);
@@ -242,7 +242,7 @@ public final class ShardCore {
 
   /** Flushes when much has gathered; says whether the client must first take what it got. */
   private boolean mustWait(ClientInputQueue client) {
-    ReplyBuffer reply = lane.reply();
+    ReplyBuffer reply = execContext.reply();
     if (reply.size() >= FLUSH_BYTES || reply.totalBytes() >= 8 * FLUSH_BYTES) {
       flush(client);
     }
@@ -250,7 +250,7 @@ public final class ShardCore {
   }
 
   private void flush(ClientInputQueue client) {
-    ReplyBuffer reply = lane.reply();
+    ReplyBuffer reply = execContext.reply();
     boolean wrote = calls.takeWrote();
     long written = stream.writtenOffset();
     long shown = calls.takeShown();
@@ -298,7 +298,7 @@ public final class ShardCore {
     if (spec != null) {
       session.began(spec, nowMs);
     }
-    ReplyBuffer reply = lane.reply();
+    ReplyBuffer reply = execContext.reply();
     int before = reply.size();
     String refusal = gate.refusal(spec, session, batch, command);
     if (refusal == null && turn.isPaused()) {
@@ -318,7 +318,7 @@ public final class ShardCore {
     } else if (session.transaction() != null && !TransactionCommands.runsAtOnce(spec)) {
       queue(session, batch, command, spec, reply);
     } else {
-      Execution execution = lane.execution();
+      Execution execution = execContext.execution();
       ahead.touch(spec, batch, command, keyspace.database(session.db()));
       calls.call(execution, session, batch, command, spec, nowMs, true);
       if (execution.waiting() != null) {
@@ -345,7 +345,7 @@ public final class ShardCore {
       blocking.begin(session, batch, command, spec, wait);
     } else {
       blocking.beginFor(session, id, batch, command, spec, wait);
-      lane.reply().simple(ProxyCommands.WAITING);
+      execContext.reply().simple(ProxyCommands.WAITING);
     }
   }
 
@@ -369,7 +369,7 @@ public final class ShardCore {
     try {
       session.transaction().queue(spec, batch, command);
       if (session.actsFor() != null) {
-        session.transaction().isOf(session.actsFor());
+        session.transaction().setUser(session.actsFor());
       }
       reply.queued();
     } catch (CommandError e) {
@@ -385,7 +385,7 @@ public final class ShardCore {
     if (session.replyMode() == ReplyMode.SKIP_NEXT) {
       session.replyMode(ReplyMode.SKIP);
     } else {
-      lane.reply().truncate(before);
+      execContext.reply().truncate(before);
       if (session.replyMode() == ReplyMode.SKIP) {
         session.replyMode(ReplyMode.ON);
       }
@@ -394,7 +394,7 @@ public final class ShardCore {
 
   /** EXEC: what was queued, with nothing between. */
   private void runQueued(Transaction transaction) {
-    Execution execution = lane.execution();
+    Execution execution = execContext.execution();
     CommandBatch outerBatch = execution.batch();
     int outerCommand = execution.commandIndex();
     CommandSpec outerSpec = execution.spec();

@@ -34,7 +34,7 @@ public sealed interface ShardMessage {
    *
    * @param <P> its type
    */
-  record ToPart<P extends Subsystem>(Class<P> part, Consumer<P> what) implements ShardMessage {}
+  record ToSubsystem<P extends Subsystem>(Class<P> subsystem, Consumer<P> what) implements ShardMessage {}
 
   /**
    * The process ends: the copy gives up its lease for good, then runs what follows, which is to

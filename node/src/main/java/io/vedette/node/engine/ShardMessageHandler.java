@@ -19,7 +19,7 @@ public final class ShardMessageHandler {
   private final DeferredDuringScript afterScript = new DeferredDuringScript();
   private final Clients clients;
   private final WriteStream stream;
-  private final List<Subsystem> parts;
+  private final List<Subsystem> subsystems;
   private final Map<Class<?>, Subsystem> recipients = new HashMap<>();
   private final Runnable[] behindEach;
   private int ticksToCheck = TICKS_A_SECOND;
@@ -38,10 +38,10 @@ public final class ShardMessageHandler {
     this.turn = turn;
     this.clients = copy.clients();
     this.stream = stream;
-    this.parts = copy.parts();
-    parts.forEach(part -> recipients.put(part.getClass(), part));
+    this.subsystems = copy.subsystems();
+    subsystems.forEach(subsystem -> recipients.put(subsystem.getClass(), subsystem));
     this.behindEach =
-        parts.stream().map(Subsystem::behindEach).filter(Objects::nonNull).toArray(Runnable[]::new);
+        subsystems.stream().map(Subsystem::behindEach).filter(Objects::nonNull).toArray(Runnable[]::new);
     start.begin();
     endTurn();
   }
@@ -70,8 +70,8 @@ public final class ShardMessageHandler {
     return turn.isPaused()
         && switch (message) {
           case ShardMessage.DataTask _ -> true;
-          case ShardMessage.Ended ended -> turn.isOf(ended.client());
-          case ShardMessage.Disconnected gone -> turn.isOf(gone.client());
+          case ShardMessage.Ended ended -> turn.isRunningFor(ended.client());
+          case ShardMessage.Disconnected gone -> turn.isRunningFor(gone.client());
           default -> false;
         };
   }
@@ -85,12 +85,12 @@ public final class ShardMessageHandler {
       }
       case ShardMessage.Task task -> task.task().run();
       case ShardMessage.DataTask task -> task.task().run();
-      case ShardMessage.ToPart<?> told -> tell(told);
+      case ShardMessage.ToSubsystem<?> told -> tell(told);
       case ShardMessage.Connected connected -> clients.connected(connected.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
       case ShardMessage.Disconnected gone -> run(clients.disconnected(gone.client()));
       case ShardMessage.Retire retire -> {
-        parts.forEach(Subsystem::retire);
+        subsystems.forEach(Subsystem::retire);
         retire.then().run();
       }
       case ShardMessage.Tick _ -> {
@@ -99,7 +99,7 @@ public final class ShardMessageHandler {
           ticksToCheck = TICKS_A_SECOND;
           clients.closeIdleAndSlow(copy.clock().wallMs());
         }
-        parts.forEach(Subsystem::tick);
+        subsystems.forEach(Subsystem::tick);
       }
     }
     core.serveWoken();
@@ -112,8 +112,8 @@ public final class ShardMessageHandler {
     }
   }
 
-  private <P extends Subsystem> void tell(ShardMessage.ToPart<P> told) {
-    told.what().accept(told.part().cast(recipients.get(told.part())));
+  private <P extends Subsystem> void tell(ShardMessage.ToSubsystem<P> told) {
+    told.what().accept(told.subsystem().cast(recipients.get(told.subsystem())));
   }
 
   private void run(ClientInputQueue client) {

@@ -29,7 +29,7 @@ public final class HeapSizer {
   private static final long ROOM_BYTES = 256L << 20;
 
   /** What the program is at work with, garbage included, however much lies outside of the heap. */
-  private static final long LEAST_BYTES = 64L << 20;
+  private static final long MIN_BYTES = 64L << 20;
 
   /**
    * Smaller heaps have no goal: to follow the collector takes 50 ms of processor time to begin
@@ -175,7 +175,7 @@ public final class HeapSizer {
    * @param limitBytes that it may grow to
    */
   static long of(long aliveBytes, long outsideBytes, long limitBytes) {
-    long left = Math.min(limitBytes, Math.max(LEAST_BYTES, limitBytes - outsideBytes));
+    long left = Math.min(limitBytes, Math.max(MIN_BYTES, limitBytes - outsideBytes));
     return aliveBytes >= left ? left : Math.min(left, aliveBytes + aliveBytes / 2 + ROOM_BYTES);
   }
 }

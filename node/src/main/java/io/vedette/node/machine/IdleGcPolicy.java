@@ -7,7 +7,7 @@ package io.vedette.node.machine;
  */
 final class IdleGcPolicy {
   /** Less is not worth looking at everything that is alive. */
-  static final long LEAST_BYTES = 12L << 20;
+  static final long MIN_BYTES = 12L << 20;
 
   /**
    * Looks between two collections. Nor is garbage collected that would be there again within as
@@ -32,13 +32,13 @@ final class IdleGcPolicy {
    * @return whether to collect now; {@link #collected} is to follow
    */
   boolean isDue(long rateBytes, long usedBytes, long dataBytes) {
-    boolean areMostGone = formerDataBytes - 2 * dataBytes > LEAST_BYTES;
+    boolean areMostGone = formerDataBytes - 2 * dataBytes > MIN_BYTES;
     looksToPause = areMostGone ? 0 : Math.max(0, looksToPause - 1);
     keptBytes = Math.min(keptBytes, usedBytes - dataBytes);
     long garbageBytes = usedBytes - dataBytes - keptBytes;
     return looksToPause == 0
         && garbageBytes > rateBytes * PAUSE_LOOKS
-        && garbageBytes > Math.max(LEAST_BYTES, dataBytes / 8);
+        && garbageBytes > Math.max(MIN_BYTES, dataBytes / 8);
   }
 
   /** A collection has ended with so much in use. */

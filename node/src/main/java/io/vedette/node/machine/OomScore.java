@@ -10,7 +10,7 @@ import java.util.List;
  * Not safe for concurrent use.
  */
 public final class OomScore {
-  private static final int MOST = 1000;
+  private static final int MAX_SCORE = 1000;
 
   /** The words of the directive. */
   public enum Mode {
@@ -50,6 +50,6 @@ public final class OomScore {
           case YES, RELATIVE -> inherited + value;
           case ABSOLUTE -> value;
         };
-    Files.writeString(file, Integer.toString(Math.clamp(score, -MOST, MOST)));
+    Files.writeString(file, Integer.toString(Math.clamp(score, -MAX_SCORE, MAX_SCORE)));
   }
 }

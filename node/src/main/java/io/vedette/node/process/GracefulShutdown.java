@@ -131,7 +131,7 @@ public final class GracefulShutdown {
     notReady = copies.size();
     for (Copy copy : copies) {
       copy.shard.tell(
-          new ShardMessage.ToPart<>(
+          new ShardMessage.ToSubsystem<>(
               ShutdownSubsystem.class,
               shutdown -> shutdown.prepare(request, failure -> prepared(ours, failure))));
     }
@@ -171,7 +171,7 @@ public final class GracefulShutdown {
     inProgress = false;
     attempt++;
     for (Copy copy : copies) {
-      copy.shard.tell(new ShardMessage.ToPart<>(ShutdownSubsystem.class, ShutdownSubsystem::stay));
+      copy.shard.tell(new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::stay));
     }
     requesters.forEach(Runnable::run);
     requesters.clear();

@@ -141,7 +141,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         outbox.onCheck(check, ShardClock.SYSTEM.leaseMs());
         tell(check.shard(), check);
       }
-      case Fence seal -> tell(seal.shard(), seal);
+      case Fence fence -> tell(fence.shard(), fence);
       case CatchUp asked -> tell(asked.shard(), asked);
       case Published published ->
           copies.keySet().stream()
@@ -185,7 +185,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   /** What a copy is told by a sentinel. */
   static ShardMessage word(ToMember message) {
-    return new ShardMessage.ToPart<>(ControlSubsystem.class, control -> control.on(message));
+    return new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message));
   }
 
   private void onTopology(TopologyUpdate update) throws Exception {

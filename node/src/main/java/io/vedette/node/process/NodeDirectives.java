@@ -36,7 +36,7 @@ public final class NodeDirectives {
 
   /** From so many copies on an event loop, connections to and from it share sockets. */
   static final Directive<Integer> TRUNK_MIN_COPIES =
-      Directive.integer("trunk-min-copies", 32, MuxPorts.FEWEST_COPIES, Integer.MAX_VALUE).immutable();
+      Directive.integer("trunk-min-copies", 32, MuxPorts.MIN_COPIES, Integer.MAX_VALUE).immutable();
 
   private NodeDirectives() {}
 

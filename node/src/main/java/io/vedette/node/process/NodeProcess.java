@@ -91,20 +91,20 @@ public final class NodeProcess {
       DrillSubsystem.prepare();
     }
     PeerAuthentication admission = NodeDirectives.admission(config);
-    DataDirectoryLock folder =
+    DataDirectoryLock directory =
         DataDirectoryLock.claim(
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
     List<Endpoint> sentinels =
-        new SentinelDiscovery(new JoinQuery(identity.control(), admission), Optional.of(folder.path()))
+        new SentinelDiscovery(new JoinQuery(identity.control(), admission), Optional.of(directory.path()))
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, admission);
     ControlTransport wire =
         ControlTransport.open(
             identity.control(), config.get(NodeDirectives.BIND), identity.incarnation(), admission);
     SharedConfiguration.offer(wire.questions(), identity.host(), line.file());
-    wire.users().join(sentinels, LwwStore.in(folder.path().resolve("users")));
-    followDatabase(config, wire, sentinels, LwwStore.in(folder.path().resolve("settings")));
+    wire.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
+    followDatabase(config, wire, sentinels, LwwStore.in(directory.path().resolve("settings")));
     proxy.ifPresent(open -> open.port().join(wire));
     EventLoops loops =
         new EventLoops(
@@ -152,7 +152,7 @@ public final class NodeProcess {
         () -> {
           proxy.ifPresent(open -> open.port().close());
           leave(system);
-          ended(loops, folder);
+          ended(loops, directory);
         });
     Watchdog.ofProcess().watch(threads, config.get(Watchdog.EXIT));
     Systemd.serves(System.getenv(), threads);
@@ -194,10 +194,10 @@ public final class NodeProcess {
     return Behaviors.stopped();
   }
 
-  private static void ended(EventLoops loops, DataDirectoryLock folder) {
+  private static void ended(EventLoops loops, DataDirectoryLock directory) {
     loops.shutDown(SHUTDOWN_MS);
     try {
-      folder.close();
+      directory.close();
     } catch (IOException e) {
       LoggerFactory.getLogger("Node")
           .warn("Could not release the lock on the data directory: {}", e.getMessage());
@@ -248,7 +248,7 @@ public final class NodeProcess {
     return shard % host.loops().count();
   }
 
-  private static boolean wantsTrunks(
+  private static boolean wantsMuxes(
       ShardCopyLauncher.Host host, NodeIdentity identity, Topology topology, int loop) {
     long copies =
         IntStream.range(0, topology.shards().size())
@@ -274,8 +274,8 @@ public final class NodeProcess {
               (parent, shard, index, role) -> {
                 int loop = loopOf(host, index);
                 host.loops()
-                    .doors(loop)
-                    .takeTrunks(wantsTrunks(host, identity, role.topology(), loop));
+                    .muxPorts(loop)
+                    .takeMuxes(wantsMuxes(host, identity, role.topology(), loop));
                 // Not the topology's word: this may be an earlier process's port.
                 int number = identity.copy(index).port();
                 CopyPort listener = new CopyPort(host, shard.name(), number);

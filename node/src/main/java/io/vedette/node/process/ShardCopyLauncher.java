@@ -92,21 +92,21 @@ public final class ShardCopyLauncher {
       throws IOException {
     this.host = host;
     this.loop = loop;
-    this.place = new CopyDescriptor(folder(host.config(), membership), port, membership.isPresent());
+    this.place = new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
     this.membership = membership;
     this.serves = serves;
     this.users = AccessDirectives.users(host.config());
   }
 
   /** The folder of the copy's files, without what a crash left in it. */
-  private static Path folder(ConfigSet config, Optional<CopyMembership> membership) throws IOException {
-    Path folder =
+  private static Path directory(ConfigSet config, Optional<CopyMembership> membership) throws IOException {
+    Path directory =
         membership.isEmpty()
             ? config.get(ServerDirectives.DIR)
             : Files.createDirectories(
                 Path.of(config.get(NodeDirectives.DIR)).resolve(membership.get().shard()));
-    TemporaryFiles.removeLeftovers(folder);
-    return folder;
+    TemporaryFiles.removeLeftovers(directory);
+    return directory;
   }
 
   /**
@@ -138,7 +138,7 @@ public final class ShardCopyLauncher {
             copy.connections,
             loops.transport(),
             loops.loop(loop),
-            loops.doors(loop),
+            loops.muxPorts(loop),
             shard,
             host.config().get(ClientDirectives.TCP_BACKLOG));
     opening.open(listener, shard);
@@ -164,7 +164,7 @@ public final class ShardCopyLauncher {
             new Process(),
             connections,
             new MasterLink.Sockets(
-                host.loops().dialer(loop), host.loops().doors(loop)::takesTrunks),
+                host.loops().dialer(loop), host.loops().muxPorts(loop)::takesMuxes),
             new UserReplication(users, this::changed),
             host.memory(),
             facts(),

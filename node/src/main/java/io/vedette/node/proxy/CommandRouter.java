@@ -53,7 +53,7 @@ final class CommandRouter implements CommandDispatch {
     this.pubSub = new PubSubRoutes(core);
     this.scripts = new ScriptBroadcast(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
-    core.homes(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
+    core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
     core.across(new TransactionForwarder(core));
   }
 
@@ -270,13 +270,13 @@ final class CommandRouter implements CommandDispatch {
     request.clear();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     ProxyCore.append(request, batch, command);
-    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
+    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     Kind kind = spec.isWrite() ? Kind.BLOCKING : Kind.BLOCKING_READ;
     PendingCommand pending = session.begin(kind, request.size());
     pending.waitId = id;
     pending.blockReplies = 1;
-    lane.add(pending, request.bytes(), 0, request.size());
-    session.mayWaitAt(lane);
+    upstream.add(pending, request.bytes(), 0, request.size());
+    session.mayWaitAt(upstream);
     return true;
   }
 
@@ -295,19 +295,19 @@ final class CommandRouter implements CommandDispatch {
   private void send(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     Kind kind = RouteTable.kindOf(spec);
-    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
+    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
     int value = batch.longArgument(command);
     if (value > 0) {
       int at = batch.offset(command, value) - start;
       PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);
-      lane.add(pending, batch.bytes(), start, length);
+      upstream.add(pending, batch.bytes(), start, length);
     } else if (length > 0) {
-      lane.add(session.begin(kind, length), batch.bytes(), start, length);
+      upstream.add(session.begin(kind, length), batch.bytes(), start, length);
     } else {
       ReplyBuffer request = core.request(batch, command);
-      lane.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());
+      upstream.add(session.begin(kind, request.size()), request.bytes(), 0, request.size());
     }
   }
 

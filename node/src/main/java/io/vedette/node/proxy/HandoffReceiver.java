@@ -3,7 +3,7 @@ package io.vedette.node.proxy;
 import io.netty.channel.unix.Socket;
 import io.vedette.protocol.transport.SocketHandoffChannel;
 import io.vedette.protocol.transport.SocketHandoffChannel.Arrival;
-import io.vedette.protocol.transport.SocketHandoffChannel.Door;
+import io.vedette.protocol.transport.SocketHandoffChannel.Listener;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -19,14 +19,14 @@ final class HandoffReceiver {
   private HandoffReceiver() {}
 
   /** Begins to expect them; ends when the other process has no more. */
-  static void expect(Door door, ProxyPort port) {
-    Thread.ofPlatform().daemon().name("arrivals").start(() -> take(door, port));
+  static void expect(Listener acceptor, ProxyPort port) {
+    Thread.ofPlatform().daemon().name("arrivals").start(() -> take(acceptor, port));
   }
 
-  private static void take(Door door, ProxyPort port) {
+  private static void take(Listener acceptor, ProxyPort port) {
     int count = 0;
-    try (door) {
-      Optional<SocketHandoffChannel> come = door.await(BEGIN_MS);
+    try (acceptor) {
+      Optional<SocketHandoffChannel> come = acceptor.await(BEGIN_MS);
       if (come.isPresent()) {
         try (SocketHandoffChannel way = come.get()) {
           for (Optional<Arrival> next = way.receive(); next.isPresent(); next = way.receive()) {

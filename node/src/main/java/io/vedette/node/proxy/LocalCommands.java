@@ -243,7 +243,7 @@ final class LocalCommands {
     }
     ReplyBuffer request = core.request(call.batch(), call.command());
     core.shard(0)
-        .lane(call.session().protocol())
+        .upstream(call.session().protocol())
         .add(call.session().begin(Kind.READ, request.size()), request.bytes(), 0, request.size());
   }
 

@@ -127,12 +127,12 @@ public final class ProxyDirectives {
   public static ProxyConfig config(ConfigSet values, PeerAuthentication admission)
       throws ConfigException, IOException {
     Endpoint control = new Endpoint(host(values), values.get(CONTROL_PORT));
-    Optional<Path> folder =
+    Optional<Path> directory =
         values.get(DIR).isEmpty()
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
     List<Endpoint> sentinels =
-        new SentinelDiscovery(new JoinQuery(control, admission), folder).sentinels(values, SENTINELS);
+        new SentinelDiscovery(new JoinQuery(control, admission), directory).sentinels(values, SENTINELS);
     try {
       return new ProxyConfig(
           values.get(NAME),

@@ -92,8 +92,8 @@ public final class ProxyGuardian {
     MembershipAdapter.join(
         system, wire, config.name(), List.of(ControlPlane.PROXY_ACTOR), config.sentinels());
     wire.yieldAfter(
-        successorsDoor -> {
-          port.share(successorsDoor);
+        takeoverListener -> {
+          port.share(takeoverListener);
           web.share();
         });
     LOG.info(

@@ -338,13 +338,13 @@ final class ProxyLoop implements ProxyCore.Shell {
     return gone;
   }
 
-  private void letClientsGo(HandoffSender farewell, Promise<Void> gone) {
+  private void letClientsGo(HandoffSender handoff, Promise<Void> gone) {
     clock();
-    new PeriodicTask("client connection handoff", () -> farewell.tick(clients, core.nowMs())).run();
+    new PeriodicTask("client connection handoff", () -> handoff.tick(clients, core.nowMs())).run();
     if (clients.isEmpty()) {
       gone.trySuccess(null);
     } else {
-      loop.schedule(() -> letClientsGo(farewell, gone), TICK_MS, TimeUnit.MILLISECONDS);
+      loop.schedule(() -> letClientsGo(handoff, gone), TICK_MS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -382,12 +382,12 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   @Override
-  public UpstreamSocket connect(SocketOwner lane) {
+  public UpstreamSocket connect(SocketOwner upstream) {
     // With fewer shards no node has reason to say yes.
     boolean mayShare =
-        lane.sharesSockets() && core.routing().topology().shards().size() >= MuxPorts.FEWEST_COPIES;
-    UpstreamChannelHandler connection = new UpstreamChannelHandler(this, lane);
-    connection.dial(dialer, mayShare ? handshake.trunkLogin() : Optional.empty());
+        upstream.sharesSockets() && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;
+    UpstreamChannelHandler connection = new UpstreamChannelHandler(this, upstream);
+    connection.dial(dialer, mayShare ? handshake.muxLogin() : Optional.empty());
     return connection;
   }
 

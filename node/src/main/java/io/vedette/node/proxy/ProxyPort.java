@@ -67,7 +67,7 @@ public final class ProxyPort implements AutoCloseable {
   private final Map<EventLoop, ProxyLoop> loops = new ConcurrentHashMap<>();
   private final List<Channel> channels = new ArrayList<>();
   private volatile int number;
-  private volatile String successorsDoor = "";
+  private volatile String takeoverListener = "";
   private volatile boolean isEnding;
   private volatile Topology topology = Topology.none();
 
@@ -215,7 +215,7 @@ public final class ProxyPort implements AutoCloseable {
    * @param door where that process takes connections; empty if it does not
    */
   void share(String door) {
-    successorsDoor = door;
+    takeoverListener = door;
     channels.forEach(SharedPort::allow);
   }
 
@@ -304,7 +304,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** The same when another process listens there, so that there is no hurry. */
   void closeAfterSuccession() {
-    String door = successorsDoor;
+    String door = takeoverListener;
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     if (!door.isEmpty()) {
       try (SocketHandoffChannel way = SocketHandoffChannel.to(Path.of(door))) {

@@ -2,7 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.protocol.process.Systemd;
 import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.SocketHandoffChannel.Door;
+import io.vedette.protocol.transport.SocketHandoffChannel.Listener;
 import io.vedette.protocol.transport.Transport;
 import io.vedette.protocol.wire.PeerAuthentication;
 import io.vedette.protocol.wire.TakeoverClient;
@@ -28,11 +28,11 @@ final class ProxyTakeover {
   private static final long MASTERS_MS = 20_000;
 
   private final ProcessHandle former;
-  private final Optional<Door> door;
+  private final Optional<Listener> acceptor;
 
-  private ProxyTakeover(ProcessHandle former, Optional<Door> door) {
+  private ProxyTakeover(ProcessHandle former, Optional<Listener> acceptor) {
     this.former = former;
-    this.door = door;
+    this.acceptor = acceptor;
   }
 
   /**
@@ -42,17 +42,17 @@ final class ProxyTakeover {
    * @throws IOException if it does not agree; the message is for the operator
    */
   static Optional<ProxyTakeover> begin(ProxyConfig config, PeerAuthentication admission) throws IOException {
-    Optional<Door> door = SocketHandoffChannel.open(Transport.best());
-    String path = door.map(open -> open.path().toString()).orElse("");
+    Optional<Listener> acceptor = SocketHandoffChannel.open(Transport.best());
+    String path = acceptor.map(open -> open.path().toString()).orElse("");
     Optional<ProcessHandle> former = Optional.empty();
     try {
       former = TakeoverClient.replace(config.control(), config.bind(), admission, path);
     } finally {
-      if (former.isEmpty() && door.isPresent()) {
-        door.get().close();
+      if (former.isEmpty() && acceptor.isPresent()) {
+        acceptor.get().close();
       }
     }
-    return former.map(process -> new ProxyTakeover(process, door));
+    return former.map(process -> new ProxyTakeover(process, acceptor));
   }
 
   /**
@@ -71,7 +71,7 @@ final class ProxyTakeover {
     }
     port.listenInPlaceOfAnother();
     web.listen(true);
-    door.ifPresent(open -> HandoffReceiver.expect(open, port));
+    acceptor.ifPresent(open -> HandoffReceiver.expect(open, port));
     Systemd.takesOver(System.getenv());
     former.destroy();
   }

@@ -65,7 +65,7 @@ final class ScriptBroadcast {
     byte[] bytes = request.toByteArray();
     for (int i = 0; i < core.routing().shards(); i++) {
       if (i != shard) {
-        session.sharedLane(core.shard(i)).addInternal(Kind.SCRIPT, bytes);
+        session.sharedUpstream(core.shard(i)).addInternal(Kind.SCRIPT, bytes);
       }
     }
   }

@@ -34,7 +34,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
   private static final int INITIAL_OUT_BYTES = 4096;
 
   private final ProxyLoop loop;
-  private final SocketOwner lane;
+  private final SocketOwner upstream;
   private ShardTarget target;
   private final ReplyScanner scanner = new ReplyScanner();
   private Runnable hangUp;
@@ -59,16 +59,16 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
   private boolean ready;
   private boolean closed;
 
-  UpstreamChannelHandler(ProxyLoop loop, SocketOwner lane) {
+  UpstreamChannelHandler(ProxyLoop loop, SocketOwner upstream) {
     this.loop = loop;
-    this.lane = lane;
-    this.target = lane.target();
+    this.upstream = upstream;
+    this.target = upstream.target();
   }
 
-  /** Begins to connect; see {@link Dialer.Call#trunkLogin}. */
-  void dial(Dialer dialer, Optional<byte[]> trunkLogin) {
+  /** Begins to connect; see {@link Dialer.Call#muxLogin}. */
+  void dial(Dialer dialer, Optional<byte[]> muxLogin) {
     int timeoutMs = (int) UpstreamConnection.CONNECT_TIMEOUT_MS;
-    hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", trunkLogin), this);
+    hangUp = dialer.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
   }
 
   @Override
@@ -81,9 +81,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
     ReplyBuffer lines = loop.core().request();
     lines.clear();
     handshakeReplies =
-        lane.wantsMaster()
-            ? loop.handshake().write(lines, target, lane.protocol())
-            : loop.handshake().login(lines, lane.protocol());
+        upstream.wantsMaster()
+            ? loop.handshake().write(lines, target, upstream.protocol())
+            : loop.handshake().login(lines, upstream.protocol());
     greet(lines);
   }
 
@@ -92,7 +92,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
     ready = false;
     shakesAgain = true;
     refused = false;
-    target = lane.target();
+    target = upstream.target();
     ReplyBuffer lines = loop.core().request();
     lines.clear();
     handshakeReplies = loop.handshake().writeAgain(lines, target);
@@ -100,7 +100,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
   }
 
   private void greet(ReplyBuffer lines) {
-    greetings = lane.greet(lines);
+    greetings = upstream.greet(lines);
     handshakeReplies += greetings;
     send(lines);
   }
@@ -141,14 +141,14 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
   private void receiveLong(ByteBuf bytes) throws ProtocolException {
     PagedBytes reply = arriving;
     ReceiveBuffers.fill(bytes, reply);
-    lane.onProgress();
+    upstream.onProgress();
     if (reply.isComplete()) {
       arriving = null;
       int more = reply.surplus();
       makeRoom(more);
       reply.copyTo(reply.length(), in, limit, more);
       limit += more;
-      if (!lane.onReply(reply)) {
+      if (!upstream.onReply(reply)) {
         throw new ProtocolException("received a reply with no pending request");
       }
       reply.release();
@@ -169,7 +169,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
 
   private void takeReplies() throws ProtocolException {
     if (ready) {
-      lane.onProgress();
+      upstream.onProgress();
     }
     while (start < limit && !closed) {
       int end = scanner.scan(in, start, limit);
@@ -181,7 +181,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
       start = end;
       if (!ready && in[from] != '>') {
         onHandshakeReply(from, end);
-      } else if (!lane.onReply(in, from, end)) {
+      } else if (!upstream.onReply(in, from, end)) {
         throw new ProtocolException("received a reply with no pending request");
       }
     }
@@ -194,7 +194,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
 
   private void onHandshakeReply(int from, int end) {
     boolean isOfUse =
-        handshakeReplies > greetings ? in[from] != '-' : lane.onGreeted(in, from, end);
+        handshakeReplies > greetings ? in[from] != '-' : upstream.onGreeted(in, from, end);
     if (!isOfUse && shakesAgain && UpstreamHandshake.mayPass(in, from, end)) {
       refused = true;
     } else if (!isOfUse) {
@@ -212,9 +212,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
     }
     ready = true;
     if (refused) {
-      lane.onStillRefused(this);
+      upstream.onStillRefused(this);
     } else {
-      lane.onReady(this);
+      upstream.onReady(this);
     }
   }
 
@@ -238,16 +238,16 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implemen
   public void channelInactive(ChannelHandlerContext context) {
     loop.clock();
     if (ready) {
-      lane.onSocketLost(this);
+      upstream.onSocketLost(this);
     } else {
-      lane.onConnectFailed(this);
+      upstream.onConnectFailed(this);
     }
   }
 
   @Override
   public void failed(String reason) {
     loop.clock();
-    lane.onConnectFailed(this);
+    upstream.onConnectFailed(this);
   }
 
   @Override

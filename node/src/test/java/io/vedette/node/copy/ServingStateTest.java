@@ -130,7 +130,7 @@ class ServingStateTest {
     control.onHealthCheck(
         new HealthCheck(new Endpoint("s2", 9000), "shard-0", 1, 5, nowMs(), 60_000), nowMs());
     assertThat(state.keepsExpired()).isFalse();
-    control.onSeal(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
+    control.onFence(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
     assertThat(state.keepsExpired()).as("handing over").isTrue();
   }
 
@@ -140,7 +140,7 @@ class ServingStateTest {
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));
     control.onTopology(new Topology(new TopologyVersion(5, 1), List.of(shard)), 0);
-    control.onSeal(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
+    control.onFence(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
     assertThat(state.awaitsSuccessor()).as("others are refused").isFalse();
     rig.slots = guide();
     assertThat(state.awaitsSuccessor()).isTrue();

@@ -157,10 +157,10 @@ public final class ShardRig {
     observation = new DiagnosticsSubsystem(copy).observation();
     observe = observation.settings();
     confirm = new ConfirmSubsystem(copy);
-    ReplicationSubsystem replicationPart =
+    ReplicationSubsystem replicationSubsystem =
         new ReplicationSubsystem(copy, place, observation, null, Optional.of(port()));
-    replication = replicationPart.replication();
-    snapshots = replicationPart.snapshots();
+    replication = replicationSubsystem.replication();
+    snapshots = replicationSubsystem.snapshots();
     log = replication.log();
     memoryPart =
         new MemorySubsystem(
@@ -185,7 +185,7 @@ public final class ShardRig {
     turn = new ScriptScheduler(script.scripts(), calls, hasty, copy.ports());
     core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
     confirm.connect(replication, Durability.NONE, _ -> {});
-    List<Subsystem> parts = new ArrayList<>(List.of(confirm, replicationPart, memoryPart, serving));
+    List<Subsystem> parts = new ArrayList<>(List.of(confirm, replicationSubsystem, memoryPart, serving));
     if (shard == null) {
       transactions = null;
     } else {

@@ -32,12 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a server tells the machine around it. */
 class SurroundingsTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void tellsTheSystemLogAndTheServiceManager() throws Exception {
     assumeTrue(Epoll.isAvailable(), "nothing to hear messages with");
-    Path socket = folder.resolve("log");
+    Path socket = directory.resolve("log");
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
     try {
@@ -57,7 +57,7 @@ class SurroundingsTest {
   @Test
   void aWatchdogHearsThatAllThreadsGetOn() throws Exception {
     assumeTrue(Epoll.isAvailable(), "nothing to hear messages with");
-    Path socket = folder.resolve("watchdog");
+    Path socket = directory.resolve("watchdog");
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
@@ -96,7 +96,7 @@ class SurroundingsTest {
 
   @Test
   void aLogThatIsNotThereIsToldNothing() {
-    String nowhere = folder.resolve("nowhere").toString();
+    String nowhere = directory.resolve("nowhere").toString();
     assertThat(UnixDatagrams.send(nowhere, "hello")).isFalse();
     assertThat(UnixDatagrams.send("x".repeat(200), "hello")).isFalse();
   }
@@ -112,7 +112,7 @@ class SurroundingsTest {
 
   @Test
   void scoresAreAddedToTheInheritedOneAndTakenBack() throws IOException {
-    Path file = Files.writeString(folder.resolve("score"), "100\n");
+    Path file = Files.writeString(directory.resolve("score"), "100\n");
     OomScore score = new OomScore(file);
     List<Integer> values = List.of(0, 200, 800);
     score.adjust(OomScore.Mode.NO, values, true);
@@ -124,7 +124,7 @@ class SurroundingsTest {
     score.adjust(OomScore.Mode.NO, values, false);
     assertThat(file).hasContent("100");
     assertThatThrownBy(
-            () -> new OomScore(folder.resolve("none")).adjust(OomScore.Mode.YES, values, false))
+            () -> new OomScore(directory.resolve("none")).adjust(OomScore.Mode.YES, values, false))
         .isInstanceOf(IOException.class);
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever a client says, the proxy answers it or asks a shard, and goes on with the others. */
 @Timeout(value = 10, threadMode = ThreadMode.SEPARATE_THREAD)
 class EveryCommandTest {
-  private static final int MOST_ARGUMENTS = 7;
+  private static final int MAX_ARGUMENTS = 7;
   private static final RouteTable ROUTES = new RouteTable(CommandTable.standard());
 
   private final ProxyHarness proxy = new ProxyHarness();
@@ -37,7 +37,7 @@ class EveryCommandTest {
     QueueMode mode = ROUTES.queueModeOf(spec);
     boolean isDeferred = mode == QueueMode.DEFERRED || mode == QueueMode.DEFERRED_IF_SHARDED;
     for (String filler : new String[] {" 1", " -1", " x", " STORE", " GET"}) {
-      for (int arguments = 0; arguments <= MOST_ARGUMENTS; arguments++) {
+      for (int arguments = 0; arguments <= MAX_ARGUMENTS; arguments++) {
         String command = name + filler.repeat(arguments);
         ProxyHarness.FakeClient client = proxy.client();
         assertThat(isTaken(client, command)).as(command).isTrue();

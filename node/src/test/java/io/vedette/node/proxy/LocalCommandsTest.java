@@ -229,11 +229,11 @@ class LocalCommandsTest {
     java.util.Arrays.fill(many, "GET a");
     client.send(many);
     assertThat(client.reading).isFalse();
-    UpstreamConnection lane = (UpstreamConnection) proxy.link(0).lane;
-    assertThat(lane.inFlightCount()).isEqualTo(first + 1);
+    UpstreamConnection upstream = (UpstreamConnection) proxy.link(0).upstream;
+    assertThat(upstream.inFlightCount()).isEqualTo(first + 1);
     proxy.link(0).reply("$-1");
     assertThat(client.reading).isFalse();
-    assertThat(lane.inFlightCount() + lane.unsentCount()).isEqualTo(first + 2);
+    assertThat(upstream.inFlightCount() + upstream.unsentCount()).isEqualTo(first + 2);
     proxy.link(0).reply("$-1", "$-1");
     assertThat(client.reading).isTrue();
   }

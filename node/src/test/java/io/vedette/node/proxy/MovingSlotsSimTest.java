@@ -22,7 +22,7 @@ class MovingSlotsSimTest {
   private static final String QUEUE = "queue";
 
   /** Characters of replies: what waits for masters must fit into the harness's parking. */
-  private static final int MOST_AWAITED = 200;
+  private static final int MAX_AWAITED = 200;
 
   /** Characters of earlier replies in the text of a failure. */
   private static final int SHOWN = 60;
@@ -118,7 +118,7 @@ class MovingSlotsSimTest {
 
     @Override
     void act() {
-      if (expected.length() - heard.length() > MOST_AWAITED) {
+      if (expected.length() - heard.length() > MAX_AWAITED) {
         return;
       }
       String[] commands = new String[1 + random.nextInt(6)];

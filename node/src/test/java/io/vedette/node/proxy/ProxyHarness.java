@@ -208,7 +208,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** The newest connection to the shard of that index. */
   public FakeLink link(int shard) {
     return links.stream()
-        .filter(link -> link.lane.shard().index() == shard)
+        .filter(link -> link.upstream.shard().index() == shard)
         .reduce((first, second) -> second)
         .orElseThrow();
   }
@@ -216,14 +216,14 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** The newest connection for messages to the shard of that index. */
   public FakeLink messages(int shard) {
     return links.stream()
-        .filter(link -> link.lane instanceof SubscriptionConnection && link.lane.shard().index() == shard)
+        .filter(link -> link.upstream instanceof SubscriptionConnection && link.upstream.shard().index() == shard)
         .reduce((first, second) -> second)
         .orElseThrow();
   }
 
   @Override
-  public UpstreamSocket connect(SocketOwner lane) {
-    FakeLink link = new FakeLink(lane);
+  public UpstreamSocket connect(SocketOwner upstream) {
+    FakeLink link = new FakeLink(upstream);
     links.add(link);
     return link;
   }
@@ -277,7 +277,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
   /** A connection to a shard; the test plays the shard. */
   public final class FakeLink implements UpstreamSocket {
-    public final SocketOwner lane;
+    public final SocketOwner upstream;
     public ShardTarget target;
     public boolean ready;
 
@@ -287,14 +287,14 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public boolean closed;
     private final StringBuilder received = new StringBuilder();
 
-    public FakeLink(SocketOwner lane) {
-      this.lane = lane;
-      this.target = lane.target();
+    public FakeLink(SocketOwner upstream) {
+      this.upstream = upstream;
+      this.target = upstream.target();
     }
 
     public void accept() {
       ready = true;
-      lane.onReady(this);
+      upstream.onReady(this);
       iterate();
     }
 
@@ -323,11 +323,11 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     /** Sends replies as they are, each a complete one. */
     public void reply(byte[] replies) throws ProtocolException {
-      lane.onProgress();
+      upstream.onProgress();
       int at = 0;
       while (at < replies.length) {
         int end = new ReplyScanner().scan(replies, at, replies.length);
-        if (end < 0 || !lane.onReply(replies, at, end)) {
+        if (end < 0 || !upstream.onReply(replies, at, end)) {
           throw new IllegalStateException("not a reply to anything");
         }
         at = end;
@@ -337,7 +337,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     /** Sends replies, each a complete one, {@code |} standing for the line end. */
     public void reply(String... replies) {
-      lane.onProgress();
+      upstream.onProgress();
       for (String reply : replies) {
         byte[] bytes = (reply.replace("|", "\r\n") + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
         try {
@@ -347,7 +347,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
         } catch (ProtocolException e) {
           throw new IllegalArgumentException(e);
         }
-        if (!lane.onReply(bytes, 0, bytes.length)) {
+        if (!upstream.onReply(bytes, 0, bytes.length)) {
           throw new IllegalStateException("a reply to nothing: " + reply);
         }
       }
@@ -358,7 +358,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public void refuse() {
       if (shakesAgain) {
         ready = true;
-        lane.onStillRefused(this);
+        upstream.onStillRefused(this);
         iterate();
       } else {
         lose();
@@ -368,9 +368,9 @@ public final class ProxyHarness implements ProxyCore.Shell {
     /** The connection breaks. */
     public void lose() {
       if (ready) {
-        lane.onSocketLost(this);
+        upstream.onSocketLost(this);
       } else {
-        lane.onConnectFailed(this);
+        upstream.onConnectFailed(this);
       }
       iterate();
     }
@@ -389,7 +389,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     public void shakeHands() {
       ready = false;
       shakesAgain = true;
-      target = lane.target();
+      target = upstream.target();
     }
 
     @Override

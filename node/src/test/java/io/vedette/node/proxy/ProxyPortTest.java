@@ -137,8 +137,8 @@ class ProxyPortTest {
   /** Here both are in one process, which is the same to the kernel. */
   @Test
   void anotherProxyTakesThePortAndTheClientsWithAllThatTheyChose() throws Exception {
-    Optional<SocketHandoffChannel.Door> door = SocketHandoffChannel.open(Transport.best());
-    assumeThat(door).as("a transport that can give sockets away").isPresent();
+    Optional<SocketHandoffChannel.Listener> acceptor = SocketHandoffChannel.open(Transport.best());
+    assumeThat(acceptor).as("a transport that can give sockets away").isPresent();
     ProxyPort old = ProxyPorts.open(0, 2);
     old.onTopology(ProxyPorts.topology(shards, 1));
     try (SocketClient client = new SocketClient(old.port());
@@ -153,9 +153,9 @@ class ProxyPortTest {
       assertThat(amid.ask("MULTI")).isEqualTo("+OK");
       young.onTopology(ProxyPorts.topology(shards, 2));
       assertThat(young.awaitMasters(10_000)).isTrue();
-      old.share(door.get().path().toString());
+      old.share(acceptor.get().path().toString());
       young.listenInPlaceOfAnother();
-      HandoffReceiver.expect(door.get(), young);
+      HandoffReceiver.expect(acceptor.get(), young);
       FutureTask<Void> ending =
           new FutureTask<>(
               () -> {

@@ -187,7 +187,7 @@ final class SimShards {
   }
 
   private void serve(ProxyHarness.FakeLink link) {
-    int index = link.lane.shard().index();
+    int index = link.upstream.shard().index();
     Connection connection = connections.computeIfAbsent(link, _ -> new Connection());
     if (index >= masters.size()) {
       link.closed = true;
@@ -211,8 +211,8 @@ final class SimShards {
       connection.inbox.addAll(List.of(text.split(", ")));
     }
     List<String> replies = new ArrayList<>();
-    int most = 1 + random.nextInt(8);
-    for (int i = 0; i < most && !connection.inbox.isEmpty(); i++) {
+    int maximum = 1 + random.nextInt(8);
+    for (int i = 0; i < maximum && !connection.inbox.isEmpty(); i++) {
       replies.add(answer(master, connection, connection.inbox.remove().split(" ")));
     }
     replies.addAll(connection.pushes);

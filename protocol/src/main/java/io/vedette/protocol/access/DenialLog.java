@@ -91,8 +91,8 @@ public final class DenialLog {
   }
 
   /** The latest ones, no more than so many. */
-  public synchronized List<Entry> latest(long most) {
-    return latestFirst.stream().limit(most).toList();
+  public synchronized List<Entry> latest(long maximum) {
+    return latestFirst.stream().limit(maximum).toList();
   }
 
   public synchronized int size() {

@@ -48,7 +48,7 @@ final class KeyAccess {
 
   private static int of(KeySpec keys) {
     List<String> flags = keys.flags();
-    if (VariableKeyFlags.isOf(keys)) {
+    if (VariableKeyFlags.appliesTo(keys)) {
       return VARIABLE;
     }
     if (flags.contains("not_key")) {

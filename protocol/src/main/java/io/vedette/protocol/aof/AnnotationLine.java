@@ -45,12 +45,12 @@ final class AnnotationLine {
       int length = checksum ? AofAnnotation.CHECKSUM_BYTES : AofAnnotation.HISTORY_BYTES;
       return limit - at < length ? INCOMPLETE : length;
     }
-    int most = inOurs ? MAX_TIMESTAMP_BYTES : AofAnnotation.MAX_BYTES;
-    for (int i = at; i < limit && i - at < most; i++) {
+    int maximum = inOurs ? MAX_TIMESTAMP_BYTES : AofAnnotation.MAX_BYTES;
+    for (int i = at; i < limit && i - at < maximum; i++) {
       if (bytes[i] == '\n') {
         return i + 1 - at;
       }
     }
-    return limit - at < most ? INCOMPLETE : ENDLESS;
+    return limit - at < maximum ? INCOMPLETE : ENDLESS;
   }
 }

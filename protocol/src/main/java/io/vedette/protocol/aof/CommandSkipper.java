@@ -91,7 +91,7 @@ final class CommandSkipper {
   }
 
   /** Reads {@code <prefix><number>\r\n} at {@code at}. */
-  private Step header(byte[] bytes, int start, int at, int limit, char prefix, int most) {
+  private Step header(byte[] bytes, int start, int at, int limit, char prefix, int maximum) {
     int i = at;
     if (i == limit) {
       return Step.MORE;
@@ -110,8 +110,8 @@ final class CommandSkipper {
       number = number * 10 + digit;
       digits++;
       i++;
-      if (number > most) {
-        return malformed(at - start, "length exceeds the limit of " + most);
+      if (number > maximum) {
+        return malformed(at - start, "length exceeds the limit of " + maximum);
       }
     }
     if (i == limit) {

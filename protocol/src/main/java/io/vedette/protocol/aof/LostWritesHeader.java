@@ -38,7 +38,7 @@ public record LostWritesHeader(
   public static final String PLAYED_SUFFIX = ".played";
 
   /** Folder of the files, in that of the copy. */
-  public static final String FOLDER = "lost-writes";
+  public static final String DIRECTORY = "lost-writes";
 
   /** More than a head has. */
   public static final int MAX_BYTES = 4096;

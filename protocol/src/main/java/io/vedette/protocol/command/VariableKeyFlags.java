@@ -28,7 +28,7 @@ public enum VariableKeyFlags {
   }
 
   /** Whether this is such a specification. */
-  public static boolean isOf(KeySpec keys) {
+  public static boolean appliesTo(KeySpec keys) {
     return keys.flags().contains(FLAG);
   }
 

@@ -37,22 +37,22 @@ final class IncludePattern {
     return found.stream().filter(Files::isRegularFile).toList();
   }
 
-  private static List<Path> below(List<Path> folders, Path part) throws ConfigException {
+  private static List<Path> below(List<Path> directories, Path part) throws ConfigException {
     List<Path> found = new ArrayList<>();
     byte[] pattern = bytes(part);
-    for (Path folder : folders) {
+    for (Path directory : directories) {
       if (!isPattern(pattern)) {
-        found.add(folder.resolve(part));
-      } else if (Files.isDirectory(folder)) {
-        found.addAll(matching(folder, pattern));
+        found.add(directory.resolve(part));
+      } else if (Files.isDirectory(directory)) {
+        found.addAll(matching(directory, pattern));
       }
     }
     return found;
   }
 
-  private static List<Path> matching(Path folder, byte[] pattern) throws ConfigException {
+  private static List<Path> matching(Path directory, byte[] pattern) throws ConfigException {
     List<Path> found = new ArrayList<>();
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
       for (Path path : all) {
         byte[] name = bytes(path.getFileName());
         if (Glob.matches(pattern, name) && (name[0] != '.' || pattern[0] == '.')) {
@@ -60,7 +60,7 @@ final class IncludePattern {
         }
       }
     } catch (IOException e) {
-      throw new ConfigException("can't list " + folder + ": " + e.getMessage());
+      throw new ConfigException("can't list " + directory + ": " + e.getMessage());
     }
     found.sort(Comparator.naturalOrder());
     return found;

@@ -21,11 +21,11 @@ public final class DataDirectoryLock implements AutoCloseable {
   private static final String IDENTITY_FILE = "vedette-identity";
   private static final String LOCK_FILE = "vedette-lock";
 
-  private final Path folder;
+  private final Path directory;
   private final FileChannel lockFile;
 
-  private DataDirectoryLock(Path folder, FileChannel lockFile) {
-    this.folder = folder;
+  private DataDirectoryLock(Path directory, FileChannel lockFile) {
+    this.directory = directory;
     this.lockFile = lockFile;
   }
 
@@ -36,18 +36,18 @@ public final class DataDirectoryLock implements AutoCloseable {
    * @throws IOException if it belongs to another owner, if a running process holds it, or if it
    *     cannot be written; the message says which
    */
-  public static DataDirectoryLock claim(Path folder, String owner) throws IOException {
-    Files.createDirectories(folder);
+  public static DataDirectoryLock claim(Path directory, String owner) throws IOException {
+    Files.createDirectories(directory);
     FileChannel lockFile =
         FileChannel.open(
-            folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            directory.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (!lock(lockFile)) {
         throw new IOException(
-            "the data directory " + folder + " is in use by another running process");
+            "the data directory " + directory + " is in use by another running process");
       }
-      identify(folder, owner);
-      return new DataDirectoryLock(folder, lockFile);
+      identify(directory, owner);
+      return new DataDirectoryLock(directory, lockFile);
     } catch (IOException e) {
       lockFile.close();
       throw e;
@@ -63,23 +63,23 @@ public final class DataDirectoryLock implements AutoCloseable {
     }
   }
 
-  private static void identify(Path folder, String owner) throws IOException {
-    Path file = folder.resolve(IDENTITY_FILE);
+  private static void identify(Path directory, String owner) throws IOException {
+    Path file = directory.resolve(IDENTITY_FILE);
     if (Files.exists(file)) {
       String found = Files.readString(file).strip();
       if (!found.equals(owner)) {
         throw new IOException(
-            "the data directory " + folder + " belongs to " + found + ", not to " + owner);
+            "the data directory " + directory + " belongs to " + found + ", not to " + owner);
       }
       return;
     }
-    Path temporary = folder.resolve(IDENTITY_FILE + ".tmp");
+    Path temporary = directory.resolve(IDENTITY_FILE + ".tmp");
     byte[] line = (owner + "\n").getBytes(StandardCharsets.UTF_8);
     DurableFile.replace(file, temporary, ByteBuffer.wrap(line));
   }
 
   public Path path() {
-    return folder;
+    return directory;
   }
 
   /** Lets another process have the folder. */

@@ -27,9 +27,9 @@ final class DeferredStart {
 
   /** Looks again, and judges the time since the last look. */
   boolean hasCome(long idleNowMs, long nowMs) {
-    boolean isCalm = (idleNowMs - idleMs) * 100 >= (nowMs - lookedMs) * SPARE_PERCENT;
+    boolean isStable = (idleNowMs - idleMs) * 100 >= (nowMs - lookedMs) * SPARE_PERCENT;
     lookedMs = nowMs;
     idleMs = idleNowMs;
-    return isCalm || nowMs >= latestMs;
+    return isStable || nowMs >= latestMs;
   }
 }

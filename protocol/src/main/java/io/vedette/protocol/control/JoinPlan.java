@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class JoinPlan {
   /** How long all sentinels are waited for before one of them begins a membership without. */
-  static final int PATIENCE_MS = 10_000;
+  static final int WAIT_TIMEOUT_MS = 10_000;
 
   /** So often in a row the first sentinel has to say that it does not count this process. */
   static final int DENIALS = 3;
@@ -40,7 +40,7 @@ final class JoinPlan {
     record JoinAny() implements Step {}
 
     /** Leave what there is, and join anew. */
-    record BeginAnew() implements Step {}
+    record StartOver() implements Step {}
   }
 
   private final Endpoint self;
@@ -71,7 +71,7 @@ final class JoinPlan {
     if (isMember) {
       boolean isDenied = leading.isPresent() && words.get(leading.get()) == Word.NOT_COUNTED;
       denials = isDenied ? denials + 1 : 0;
-      return denials >= DENIALS ? new Step.BeginAnew() : new Step.Wait();
+      return denials >= DENIALS ? new Step.StartOver() : new Step.Wait();
     }
     if (leading.isPresent()) {
       return new Step.Join(sentinels.get(leading.get()));
@@ -92,7 +92,7 @@ final class JoinPlan {
    * Whether it has tried for so long that others may never answer: they are of earlier releases.
    */
   boolean isOverdue(long nowMs) {
-    return nowMs - sinceMs >= PATIENCE_MS;
+    return nowMs - sinceMs >= WAIT_TIMEOUT_MS;
   }
 
   /** Whether it is this process, a member, that the others follow. */

@@ -47,7 +47,7 @@ final class MemberHistory {
   }
 
   /** It has said so itself, and ends at this moment. */
-  synchronized void onFarewell(Endpoint control, long uid, long nowMs) {
+  synchronized void onHandoff(Endpoint control, long uid, long nowMs) {
     change(control, uid, state -> State.LEFT, nowMs);
   }
 

@@ -109,10 +109,10 @@ public final class MembershipAdapter {
     wire.questions()
         .answer(
             membership.subject(),
-            asker -> CompletableFuture.completedFuture(membership.answer(asker)));
+            requester -> CompletableFuture.completedFuture(membership.answer(requester)));
     String all = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
     wire.questions()
-        .answer(SentinelDiscovery.SUBJECT, asker -> CompletableFuture.completedFuture(all));
+        .answer(SentinelDiscovery.SUBJECT, requester -> CompletableFuture.completedFuture(all));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
     if (wire.tls().isEmpty()) {
@@ -214,16 +214,16 @@ public final class MembershipAdapter {
    * To a process that gives its control address and the number of its incarnation, and perhaps says
    * that it leaves.
    */
-  private String answer(String asker) {
+  private String answer(String requester) {
     Optional<MemberSystemAdapter> member = system.filter(MemberSystemAdapter::isMember);
     if (member.isEmpty()) {
       return text(Word.APART);
     }
-    String[] parts = asker.split(" ");
+    String[] parts = requester.split(" ");
     Endpoint control = Endpoint.parse(parts[0]);
     long uid = Long.parseLong(parts[1]);
-    if (asker.endsWith(LEAVES)) {
-      history.onFarewell(control, uid, nowMs());
+    if (requester.endsWith(LEAVES)) {
+      history.onHandoff(control, uid, nowMs());
       member.get().dismiss(control, uid);
     }
     return text(member.get().counts(control, uid) ? Word.COUNTED : Word.NOT_COUNTED);
@@ -244,7 +244,7 @@ public final class MembershipAdapter {
       case Step.Wait() -> {}
       case Step.Join(Endpoint through) -> member.join(through);
       case Step.JoinAny() -> member.joinAny(sentinels);
-      case Step.BeginAnew() -> {
+      case Step.StartOver() -> {
         LOG.info("This process was removed from the cluster membership; rejoining");
         end();
       }
@@ -280,11 +280,11 @@ public final class MembershipAdapter {
     if (wire.hasYielded() || system.filter(MemberSystemAdapter::isMember).isEmpty()) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    String farewell = wire.control() + " " + system.get().uid() + LEAVES;
+    String handoff = wire.control() + " " + system.get().uid() + LEAVES;
     return CompletableFuture.anyOf(
             sentinels.stream()
                 .filter(sentinel -> !sentinel.equals(wire.control()))
-                .map(sentinel -> wire.questions().ask(sentinel, subject(), farewell))
+                .map(sentinel -> wire.questions().ask(sentinel, subject(), handoff))
                 .toArray(CompletableFuture[]::new))
         .orTimeout(FAREWELL_MS, TimeUnit.MILLISECONDS)
         .handle((heard, failure) -> Done.getInstance());

@@ -39,7 +39,7 @@ public final class SentinelDiscovery {
   private static final String FILE = "sentinels";
 
   /** Members may be about to start, too. */
-  private static final long PATIENCE_MS = 20_000;
+  private static final long WAIT_TIMEOUT_MS = 20_000;
 
   private static final long PAUSE_MS = 500;
 
@@ -47,11 +47,11 @@ public final class SentinelDiscovery {
   private final Optional<Path> file;
 
   /**
-   * @param folder where the process keeps what it has to remember; empty: it has none
+   * @param directory where the process keeps what it has to remember; empty: it has none
    */
-  public SentinelDiscovery(JoinQuery inquiry, Optional<Path> folder) {
+  public SentinelDiscovery(JoinQuery inquiry, Optional<Path> directory) {
     this.inquiry = inquiry;
-    this.file = folder.map(path -> path.resolve(FILE));
+    this.file = directory.map(path -> path.resolve(FILE));
   }
 
   /**
@@ -111,7 +111,7 @@ public final class SentinelDiscovery {
   }
 
   /**
-   * Asks until somebody answers, and not longer than {@value #PATIENCE_MS} ms.
+   * Asks until somebody answers, and not longer than {@value #WAIT_TIMEOUT_MS} ms.
    *
    * @param members to ask first of all
    * @throws IOException if nobody answers; the message names the cause for the operator
@@ -120,7 +120,7 @@ public final class SentinelDiscovery {
     List<Endpoint> remembered = remembered();
     List<Endpoint> all = new ArrayList<>(members);
     remembered.stream().filter(one -> !members.contains(one)).forEach(all::add);
-    long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+    long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_TIMEOUT_MS);
     while (true) {
       try {
         List<Endpoint> found = ask(all);

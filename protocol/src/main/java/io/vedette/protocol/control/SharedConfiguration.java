@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
  * same kind shall be like this one.
  *
  * @param host under which others reach the process
- * @param folder of the file
+ * @param directory of the file
  * @param lines as they stand in it
  */
-public record SharedConfiguration(String host, Path folder, List<String> lines) {
+public record SharedConfiguration(String host, Path directory, List<String> lines) {
   /** What members are asked for. */
   public static final String SUBJECT = "configuration";
 

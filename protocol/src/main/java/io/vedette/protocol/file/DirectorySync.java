@@ -32,13 +32,13 @@ final class DirectorySync {
   private DirectorySync() {}
 
   /** Whether an fsync of the folder, which has just failed, can never succeed there. */
-  static boolean isImpossible(Path folder) {
+  static boolean isImpossible(Path directory) {
     if (!System.getProperty("os.name").equals("Linux")
         || !DirectorySync.class.getModule().isNativeAccessEnabled()) {
       return false;
     }
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment path = arena.allocateFrom(folder.toString());
+      MemorySegment path = arena.allocateFrom(directory.toString());
       int descriptor =
           (int)
               call("open", FunctionDescriptor.of(INT, ValueLayout.ADDRESS, INT))

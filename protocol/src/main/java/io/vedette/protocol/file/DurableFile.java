@@ -33,7 +33,7 @@ public final class DurableFile {
 
   /**
    * Gives a file its content; its name, if it is new, needs {@link #install} or {@link
-   * #syncFolder}. The old content is not cut off before the new one stands.
+   * #syncDirectory}. The old content is not cut off before the new one stands.
    */
   public static void write(Path file, ByteBuffer... content) throws IOException {
     try (FileChannel channel =
@@ -51,11 +51,11 @@ public final class DurableFile {
   /** Gives a file that is on the disk its final name, in the place of an older file. */
   public static void install(Path temporary, Path target) throws IOException {
     rename(temporary, target);
-    syncFolder(target.toAbsolutePath().getParent());
+    syncDirectory(target.toAbsolutePath().getParent());
   }
 
   /**
-   * The same, but until {@link #syncFolder} a power cut may still bring the older file back: for
+   * The same, but until {@link #syncDirectory} a power cut may still bring the older file back: for
    * whoever has to know whether it came so far.
    */
   public static void rename(Path temporary, Path target) throws IOException {
@@ -67,11 +67,11 @@ public final class DurableFile {
    * Makes created, renamed and deleted names durable. Where the file system cannot, it goes without
    * that, as Redis does: what files hold is durable all the same.
    */
-  public static void syncFolder(Path folder) throws IOException {
-    try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
+  public static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
       names.force(true);
     } catch (IOException e) {
-      if (!DirectorySync.isImpossible(folder)) {
+      if (!DirectorySync.isImpossible(directory)) {
         throw e;
       }
       if (IS_TOLD.compareAndSet(false, true)) {
@@ -80,7 +80,7 @@ public final class DurableFile {
                 "The file system of {} does not support fsync on directories ({}): after"
                     + " a power failure, a file there may revert to its previous name or"
                     + " content",
-                folder,
+                directory,
                 e.getMessage());
       }
     }

@@ -10,13 +10,13 @@ public enum LogLevel {
   WARNING(Level.WARN),
   NOTHING(null);
 
-  private final Level least;
+  private final Level minimum;
 
-  LogLevel(Level least) {
-    this.least = least;
+  LogLevel(Level minimum) {
+    this.minimum = minimum;
   }
 
   boolean tells(Level level) {
-    return least != null && level.toInt() >= least.toInt();
+    return minimum != null && level.toInt() >= minimum.toInt();
   }
 }

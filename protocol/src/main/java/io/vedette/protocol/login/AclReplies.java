@@ -98,7 +98,7 @@ public final class AclReplies {
    * @return false if it is none of them
    * @throws ErrorReply if that is the answer
    */
-  public boolean answer(Request x, ClientState asker) {
+  public boolean answer(Request x, ClientState requester) {
     switch (x.spec().ownName()) {
       case "cat" -> cat(x);
       case "deluser" -> delete(x);
@@ -111,7 +111,7 @@ public final class AclReplies {
       case "log" -> AclLog.answer(x, access.log(), access.wallMs());
       case "setuser" -> set(x);
       case "users" -> bulks(x.reply(), users.all().stream().map(a -> a.user().name()).toList());
-      case "whoami" -> whoAmI(x, asker.account());
+      case "whoami" -> whoAmI(x, requester.account());
       default -> {
         return false;
       }

@@ -114,7 +114,7 @@ final class MemberMessages {
     out.writeBoolean(m.handover());
   }
 
-  static Fence readSeal(Endpoint from, WireReader in) {
+  static Fence readFence(Endpoint from, WireReader in) {
     return new Fence(from, in.readString(), in.readLong(), in.readBoolean());
   }
 
@@ -129,7 +129,7 @@ final class MemberMessages {
     out.writeLong(m.priority());
   }
 
-  static FenceAck readSealed(Endpoint from, WireReader in) {
+  static FenceAck readFenceAck(Endpoint from, WireReader in) {
     return new FenceAck(
         from,
         in.readString(),

@@ -145,8 +145,8 @@ public final class MessageCodec {
       case ANNOUNCE -> MemberMessages.readAnnounce(from, in);
       case HEALTH_CHECK -> MemberMessages.readHealthCheck(from, in);
       case HEALTH_REPORT -> MemberMessages.readHealthReport(from, in);
-      case SEAL -> MemberMessages.readSeal(from, in);
-      case SEALED -> MemberMessages.readSealed(from, in);
+      case SEAL -> MemberMessages.readFence(from, in);
+      case SEALED -> MemberMessages.readFenceAck(from, in);
       case OPINIONS -> readOpinions(from, in);
       case REQUEST_VOTE ->
           new RequestVote(

@@ -35,7 +35,7 @@ public final class Systemd {
     String limitMicros = environment.getOrDefault(WATCHDOG, "");
     if (limitMicros.matches("[1-9]\\d{0,17}")) {
       long everyMs = Math.max(1, Long.parseLong(limitMicros) / 1_000 / WORDS);
-      new Soothing(socket, threads, everyMs).goOn();
+      new ProgressWatch(socket, threads, everyMs).goOn();
     }
   }
 
@@ -50,14 +50,14 @@ public final class Systemd {
     }
   }
 
-  private static final class Soothing {
+  private static final class ProgressWatch {
     private final String socket;
     private final List<? extends Executor> threads;
     private final Executor later;
     private final Runnable turn = new PeriodicTask("systemd notification", this::turn);
     private CompletableFuture<Void> pulse;
 
-    Soothing(String socket, List<? extends Executor> threads, long everyMs) {
+    ProgressWatch(String socket, List<? extends Executor> threads, long everyMs) {
       this.socket = socket;
       this.threads = threads;
       this.later = CompletableFuture.delayedExecutor(everyMs, TimeUnit.MILLISECONDS);

@@ -75,9 +75,9 @@ final class Lzf {
     return in[a] == in[b] && in[a + 1] == in[b + 1] && in[a + 2] == in[b + 2];
   }
 
-  private static int matchLength(byte[] in, int a, int b, int most) {
+  private static int matchLength(byte[] in, int a, int b, int maximum) {
     int length = 3;
-    while (length < most && in[a + length] == in[b + length]) {
+    while (length < maximum && in[a + length] == in[b + length]) {
       length++;
     }
     return length;

@@ -114,8 +114,8 @@ public final class CommandBatch {
   }
 
   /** A copy of an argument, or of its first bytes if it has more than the given. */
-  public byte[] copy(int command, int argument, int most) {
-    int length = Math.min(most, length(command, argument));
+  public byte[] copy(int command, int argument, int maximum) {
+    int length = Math.min(maximum, length(command, argument));
     byte[] copy = new byte[length];
     PagedBytes value = pages(command, argument);
     if (value == null) {

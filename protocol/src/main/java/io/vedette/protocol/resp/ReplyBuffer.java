@@ -385,10 +385,10 @@ public final class ReplyBuffer {
 
   private boolean grow(int more) {
     long needed = (long) size + more;
-    int most = isLimited ? MAX_REPLY_BYTES : MAX_ARRAY_BYTES;
-    if (needed <= most) {
+    int maximum = isLimited ? MAX_REPLY_BYTES : MAX_ARRAY_BYTES;
+    if (needed <= maximum) {
       try {
-        bytes = Arrays.copyOf(bytes, (int) Math.max(needed, Math.min(most, 2L * bytes.length)));
+        bytes = Arrays.copyOf(bytes, (int) Math.max(needed, Math.min(maximum, 2L * bytes.length)));
         return true;
       } catch (OutOfMemoryError e) {
         if (!isLimited) {

@@ -20,16 +20,16 @@ public final class Service {
   private final ConfigSet config;
   private final Supervision supervision;
   private final boolean daemon;
-  private final Path folder;
+  private final Path directory;
 
   /** Null unless there is one. */
   private Path pidFile;
 
   /**
-   * @param folder from which the names of files are seen
+   * @param directory from which the names of files are seen
    */
-  public Service(ConfigSet config, Path folder) {
-    this.folder = folder;
+  public Service(ConfigSet config, Path directory) {
+    this.directory = directory;
     this.config = config;
     this.supervision = config.get(ServiceDirectives.SUPERVISED).in(System.getenv());
     this.daemon = config.get(ServiceDirectives.DAEMONIZE) && supervision == Supervision.NO;
@@ -55,7 +55,7 @@ public final class Service {
     config.onChange(ServiceDirectives.LOGLEVEL, ServerLog::level);
     if (!config.get(ServiceDirectives.LOGFILE).isEmpty()) {
       try {
-        ServerLog.toFile(folder.resolve(config.get(ServiceDirectives.LOGFILE)).toString());
+        ServerLog.toFile(directory.resolve(config.get(ServiceDirectives.LOGFILE)).toString());
       } catch (IOException e) {
         throw new ConfigException("can't open the log file: " + e.getMessage());
       }
@@ -74,7 +74,7 @@ public final class Service {
   public void began() throws IOException {
     String name = config.get(ServiceDirectives.PIDFILE);
     if (daemon || !name.isEmpty()) {
-      writePid(folder.resolve(name.isEmpty() ? PID_FILE : name));
+      writePid(directory.resolve(name.isEmpty() ? PID_FILE : name));
     }
     if (daemon) {
       Daemon.detach();

@@ -10,7 +10,7 @@ public final class DatabaseSize {
   /** How many replicas each shard shall have. */
   public static final String REPLICAS = "replicas";
 
-  public static final int MOST_REPLICAS = 100;
+  public static final int MAX_REPLICAS = 100;
 
   public static final String SHARDS = "shards";
 

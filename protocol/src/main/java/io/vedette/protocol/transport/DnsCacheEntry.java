@@ -43,7 +43,7 @@ final class DnsCacheEntry {
   }
 
   /** How long to wait for the answer that is due before {@link #last} has to do. */
-  long patienceMs(long nowMs) {
+  long timeoutMs(long nowMs) {
     if (!isAsked) {
       return 0;
     }

@@ -99,12 +99,12 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
     }
     Name name = names.computeIfAbsent(host, Name::new);
     CompletableFuture<Void> answer = name.ask();
-    long patienceMs = name.patienceMs();
-    if (patienceMs == 0) {
+    long timeoutMs = name.timeoutMs();
+    if (timeoutMs == 0) {
       name.tell(found, port);
     } else {
       answer.thenRun(() -> name.tell(found, port));
-      loop.schedule(() -> name.tell(found, port), patienceMs, TimeUnit.MILLISECONDS);
+      loop.schedule(() -> name.tell(found, port), timeoutMs, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -139,8 +139,8 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
       return answer;
     }
 
-    synchronized long patienceMs() {
-      return known.patienceMs(nowMs());
+    synchronized long timeoutMs() {
+      return known.timeoutMs(nowMs());
     }
 
     private void lookUp() {

@@ -31,7 +31,7 @@ public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
     return room;
   }
 
-  boolean isOf(PagedBytes value) {
+  boolean wraps(PagedBytes value) {
     return pages == value;
   }
 

@@ -59,7 +59,7 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
    */
   public static void fill(ByteBuf bytes, PagedBytes value) {
     int n = bytes.readableBytes();
-    if (bytes instanceof PagesBuf room && room.isOf(value)) {
+    if (bytes instanceof PagesBuf room && room.wraps(value)) {
       value.filled(n);
     } else {
       n = Math.min(n, value.missing());

@@ -21,16 +21,16 @@ public final class RequestCoalescing {
   private static final int PART_OF_INTERVAL = 4;
 
   /** That need not hold for so many of a window: some follow each other closely by chance. */
-  private static final int MOST_HASTY = WINDOW / 16;
+  private static final int MAX_HASTY = WINDOW / 16;
 
   /** A pause must be expected to gather so many. */
-  private static final int FEWEST_GATHERED = 4;
+  private static final int MIN_GATHERED = 4;
 
   /** Pauses are multiples of the shortest, up to this one. */
-  private static final int MOST_STEPS = 20;
+  private static final int MAX_STEPS = 20;
 
   /** Requests of this window, by how many steps of a pause their connections can afford. */
-  private final int[] affording = new int[MOST_STEPS + 1];
+  private final int[] affording = new int[MAX_STEPS + 1];
 
   private int allowedSteps;
   private int requests;
@@ -46,7 +46,7 @@ public final class RequestCoalescing {
 
   /** Sets the longest pause; 0: there are none. */
   public void atMost(long longestNs) {
-    allowedSteps = (int) Math.min(MOST_STEPS, longestNs / SHORTEST_NS);
+    allowedSteps = (int) Math.min(MAX_STEPS, longestNs / SHORTEST_NS);
     pauseNs = 0;
   }
 
@@ -57,7 +57,7 @@ public final class RequestCoalescing {
    */
   public long heard(long formerNs) {
     hasHeard = true;
-    affording[Math.clamp((nowNs - formerNs) / (PART_OF_INTERVAL * SHORTEST_NS), 0, MOST_STEPS)]++;
+    affording[Math.clamp((nowNs - formerNs) / (PART_OF_INTERVAL * SHORTEST_NS), 0, MAX_STEPS)]++;
     if (++requests == WINDOW) {
       judge();
     }
@@ -66,7 +66,7 @@ public final class RequestCoalescing {
 
   private void judge() {
     int steps = 0;
-    for (int hasty = affording[0]; hasty <= MOST_HASTY && steps < allowedSteps; ) {
+    for (int hasty = affording[0]; hasty <= MAX_HASTY && steps < allowedSteps; ) {
       hasty += affording[++steps];
     }
     pauseNs = isWorthwhile(steps * SHORTEST_NS) ? steps * SHORTEST_NS : 0;
@@ -77,7 +77,7 @@ public final class RequestCoalescing {
 
   /** Whether this window may still turn out to be so crowded that such a pause gathers enough. */
   private boolean isWorthwhile(long ns) {
-    return ns * WINDOW >= FEWEST_GATHERED * (nowNs - windowSinceNs);
+    return ns * WINDOW >= MIN_GATHERED * (nowNs - windowSinceNs);
   }
 
   /** The loop has done a turn; answers for how long to pause before the next, or 0. */

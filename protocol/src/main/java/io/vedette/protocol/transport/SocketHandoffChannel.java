@@ -47,16 +47,16 @@ public final class SocketHandoffChannel implements AutoCloseable {
   public record Arrival(int descriptor, byte[] about) {}
 
   /** Where the other process comes in: a socket in a folder that only this user can enter. */
-  public static final class Door implements AutoCloseable {
-    private final Path folder;
+  public static final class Listener implements AutoCloseable {
+    private final Path directory;
     private final Path path;
     private final Socket listening = Socket.newSocketDomain();
 
-    private Door() throws IOException {
-      folder = Files.createTempDirectory("vedette");
-      path = folder.resolve("clients");
+    private Listener() throws IOException {
+      directory = Files.createTempDirectory("vedette");
+      path = directory.resolve("clients");
       // Where this process ends before anybody has come; the last one is deleted first.
-      folder.toFile().deleteOnExit();
+      directory.toFile().deleteOnExit();
       path.toFile().deleteOnExit();
       listening.bind(new DomainSocketAddress(path.toString()));
       listening.listen(1);
@@ -83,13 +83,13 @@ public final class SocketHandoffChannel implements AutoCloseable {
     public void close() throws IOException {
       listening.close();
       Files.deleteIfExists(path);
-      Files.deleteIfExists(folder);
+      Files.deleteIfExists(directory);
     }
   }
 
   /** Opens a door; empty where this transport does not tell its sockets' numbers. */
-  public static Optional<Door> open(Transport transport) throws IOException {
-    return transport == Transport.NIO ? Optional.empty() : Optional.of(new Door());
+  public static Optional<Listener> open(Transport transport) throws IOException {
+    return transport == Transport.NIO ? Optional.empty() : Optional.of(new Listener());
   }
 
   /**
@@ -97,13 +97,13 @@ public final class SocketHandoffChannel implements AutoCloseable {
    *
    * @throws IOException if another user made it, whose process is to have none of our sockets
    */
-  public static SocketHandoffChannel to(Path door) throws IOException {
-    if (!Files.getAttribute(door, USER).equals(Files.getAttribute(OURSELVES, USER))) {
-      throw new IOException("the connection handoff socket belongs to another user: " + door);
+  public static SocketHandoffChannel to(Path acceptor) throws IOException {
+    if (!Files.getAttribute(acceptor, USER).equals(Files.getAttribute(OURSELVES, USER))) {
+      throw new IOException("the connection handoff socket belongs to another user: " + acceptor);
     }
     Socket socket = Socket.newSocketDomain();
     try {
-      socket.connect(new DomainSocketAddress(door.toString()));
+      socket.connect(new DomainSocketAddress(acceptor.toString()));
       return new SocketHandoffChannel(socket);
     } catch (IOException e) {
       socket.close();

@@ -19,7 +19,7 @@ public final class WebHealth {
   public static final String READY_PATH = "/ready";
 
   /** For threads to answer; Kubernetes, as the manifests have it, waits for twice as long. */
-  private static final int PATIENCE_MS = 2_000;
+  private static final int WAIT_TIMEOUT_MS = 2_000;
 
   private WebHealth() {}
 
@@ -28,7 +28,7 @@ public final class WebHealth {
     return _ -> {
       CompletableFuture<WebResponse> answer =
           Liveness.of(threads).thenApply(_ -> WebResponse.text(200, "alive"));
-      CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
                 if (Watchdog.ofProcess().isAtWork()) {

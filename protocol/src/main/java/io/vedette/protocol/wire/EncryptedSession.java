@@ -23,7 +23,7 @@ final class EncryptedSession {
   private final SecretKeySpec inward;
 
   /** Finding a cipher among the providers takes longer than sealing a frame with it. */
-  private final Cipher sealer = cipher();
+  private final Cipher encryptor = cipher();
 
   private final Cipher opener = cipher();
   private long sealed;
@@ -58,8 +58,8 @@ final class EncryptedSession {
 
   byte[] seal(byte[] frame) {
     try {
-      begin(sealer, Cipher.ENCRYPT_MODE, outward, sealed++);
-      return sealer.doFinal(frame);
+      begin(encryptor, Cipher.ENCRYPT_MODE, outward, sealed++);
+      return encryptor.doFinal(frame);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt a frame", e);
     }

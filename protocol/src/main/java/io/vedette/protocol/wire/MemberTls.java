@@ -83,7 +83,7 @@ public final class MemberTls {
       SSLContext next = SSLContext.getInstance("TLS");
       next.init(
           new KeyManager[] {new Shown(certificate, keys.getPrivate())},
-          new TrustManager[] {new Believed(file)},
+          new TrustManager[] {new TrustedCertificates(file)},
           null);
       context = next;
       current = secrets;
@@ -169,10 +169,10 @@ public final class MemberTls {
   }
 
   /** Whoever knows a secret that the file holds now, and nobody else: there are no authorities. */
-  private static final class Believed extends X509ExtendedTrustManager {
+  private static final class TrustedCertificates extends X509ExtendedTrustManager {
     private final SecretFile file;
 
-    Believed(SecretFile file) {
+    TrustedCertificates(SecretFile file) {
       this.file = file;
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public final class PeerQueries {
   /** For an answer. Processes of earlier releases pass over questions. */
-  static final int PATIENCE_MS = 2_000;
+  static final int WAIT_TIMEOUT_MS = 2_000;
 
   /** Of questions without an answer yet; more are refused. */
   static final int MAX_OPEN = 256;
@@ -103,7 +103,7 @@ public final class PeerQueries {
           long id = ++lastId;
           open.put(id, answer);
           answer
-              .orTimeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
+              .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
               .whenCompleteAsync((_, _) -> open.remove(id), thread);
           sender.accept(peer, ControlFrames.question(id, subject, text));
         });
@@ -133,19 +133,19 @@ public final class PeerQueries {
     }
   }
 
-  private void reply(long id, String subject, String text, Consumer<byte[]> asker) {
+  private void reply(long id, String subject, String text, Consumer<byte[]> requester) {
     Function<String, CompletionStage<String>> answer = subjects.get(subject);
     if (answer == null) {
-      asker.accept(ControlFrames.reply(id, false, "unknown control request: " + subject));
+      requester.accept(ControlFrames.reply(id, false, "unknown control request: " + subject));
       return;
     }
-    reply(id, CompletableFuture.completedFuture(text).thenCompose(answer), asker);
+    reply(id, CompletableFuture.completedFuture(text).thenCompose(answer), requester);
   }
 
-  private void reply(long id, CompletionStage<String> answer, Consumer<byte[]> asker) {
+  private void reply(long id, CompletionStage<String> answer, Consumer<byte[]> requester) {
     answer.whenCompleteAsync(
         (found, failure) ->
-            asker.accept(
+            requester.accept(
                 failure == null
                     ? ControlFrames.reply(id, true, found)
                     : ControlFrames.reply(id, false, failure.toString())),

@@ -22,22 +22,22 @@ public final class TakeoverClient {
    * Has the process of this machine that has a control address leave it, and share its other ports.
    *
    * @param bind local addresses, on the first of which it listens
-   * @param door where this process takes connections of clients; empty if it does not
+   * @param acceptor where this process takes connections of clients; empty if it does not
    * @return that process, which serves its clients until it is told to end; empty if there is none
    * @throws IOException if it does not agree; the message is for the operator
    */
   public static Optional<ProcessHandle> replace(
-      Endpoint control, List<String> bind, PeerAuthentication admission, String door) throws IOException {
-    return replace(control, bind, admission, door, ProcessHandle.current().pid());
+      Endpoint control, List<String> bind, PeerAuthentication admission, String acceptor) throws IOException {
+    return replace(control, bind, admission, acceptor, ProcessHandle.current().pid());
   }
 
   static Optional<ProcessHandle> replace(
-      Endpoint control, List<String> bind, PeerAuthentication admission, String door, long successor)
+      Endpoint control, List<String> bind, PeerAuthentication admission, String acceptor, long successor)
       throws IOException {
     InetSocketAddress address =
         new InetSocketAddress(BindAddress.parse(bind.getFirst()).host(), control.port());
     try (MemberCall call = MemberCall.open(address, control, admission, TIMEOUT_MS)) {
-      call.write(ControlFrames.succeed(successor, door));
+      call.write(ControlFrames.succeed(successor, acceptor));
       WireReader agreed = new WireReader(call.read());
       if (agreed.readByte() != ControlFrames.YIELD) {
         throw new IOException("the process at " + control + " rejected the takeover request");

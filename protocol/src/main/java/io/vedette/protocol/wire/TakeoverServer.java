@@ -60,14 +60,14 @@ final class TakeoverServer {
     return hasYielded;
   }
 
-  void onSuccessor(Channel successor, long pid, String door) {
+  void onSuccessor(Channel successor, long pid, String acceptor) {
     Optional<ProcessHandle> process = ProcessHandle.of(pid);
     if (sharePorts == null || hasYielded || process.isEmpty()) {
       successor.close();
       return;
     }
     LOG.info("Process {} is taking over from this process", pid);
-    sharePorts.accept(door);
+    sharePorts.accept(acceptor);
     hasYielded = true;
     hangUp.run();
     port.closeBut(successor);

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 class AofReaderTest {
   private static final int SECTOR = 512;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Scan scan(byte[] file) throws IOException {
-    return Scan.of(Files.write(folder.resolve("increment"), file));
+    return Scan.of(Files.write(directory.resolve("increment"), file));
   }
 
   private static byte[] reserved(byte[] file, int size, int reserve) {

@@ -20,7 +20,7 @@ class ConfigFileTest {
   private static final Directive<String> PASSWORD = Directive.password("requirepass");
   private static final Directive<List<String>> BIND = Directive.texts("bind").alias("listen");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final ConfigSet config = new ConfigSet(Directives.of(PORT, LIMIT, PASSWORD, BIND));
 
@@ -33,9 +33,9 @@ class ConfigFileTest {
         write(
             "a.conf",
             "include \""
-                + folder.resolve("b.conf")
+                + directory.resolve("b.conf")
                 + "\"\ninclude "
-                + folder
+                + directory
                 + "/part-*.conf\n"
                 + "port 3");
     config.load(ConfigReader.readFile(main));
@@ -45,12 +45,12 @@ class ConfigFileTest {
 
   @Test
   void aMissingFileAndAnEndlessIncludeAreRefused() throws Exception {
-    Path self = folder.resolve("self.conf");
+    Path self = directory.resolve("self.conf");
     write("self.conf", "include " + self);
     assertThatThrownBy(() -> config.load(ConfigReader.readFile(self)))
         .hasMessageContaining("include nested deeper than 16 files")
         .hasMessageContaining("self.conf), at line 1");
-    Path none = folder.resolve("none.conf");
+    Path none = directory.resolve("none.conf");
     assertThatThrownBy(() -> ConfigReader.readFile(none))
         .hasMessage("can't open config file '" + none + "': No such file or directory");
   }
@@ -58,11 +58,11 @@ class ConfigFileTest {
   @Test
   void includesTakePatternsForFoldersToo() throws Exception {
     for (String name : List.of("b", "a", ".hidden")) {
-      Files.createDirectory(folder.resolve(name));
+      Files.createDirectory(directory.resolve(name));
       write(name + "/port.conf", "port " + name.length());
       write(name + "/limit.conf", "requirepass " + name);
     }
-    config.load(ConfigReader.readText("t", "include " + folder + "/*/*.conf\ninclude /none/*"));
+    config.load(ConfigReader.readText("t", "include " + directory + "/*/*.conf\ninclude /none/*"));
     assertThat(config.get(PORT)).isEqualTo(1);
     assertThat(config.get(PASSWORD)).isEqualTo("b");
   }
@@ -72,7 +72,7 @@ class ConfigFileTest {
   void filesAreReadAsEditorsSaveThem(String charset) throws Exception {
     String text = "# Größe\rport 5\r\nlimit 1kb\nrequirepass grün\n";
     for (String mark : List.of("", "\uFEFF")) {
-      Path file = Files.write(folder.resolve("e.conf"), (mark + text).getBytes(charset));
+      Path file = Files.write(directory.resolve("e.conf"), (mark + text).getBytes(charset));
       config.load(ConfigReader.readFile(file));
       assertThat(config.get(PORT)).isEqualTo(5);
       assertThat(config.get(LIMIT)).isEqualTo(1024L);
@@ -128,7 +128,7 @@ class ConfigFileTest {
             """);
     new ConfigFile(file).rewrite(config);
     assertThat(file).content().containsOnlyOnce("# Generated").containsOnlyOnce("limit");
-    try (var files = Files.list(folder)) {
+    try (var files = Files.list(directory)) {
       assertThat(files).hasSize(1);
     }
   }
@@ -136,7 +136,7 @@ class ConfigFileTest {
   @Test
   void aLinkStaysALink() throws Exception {
     Path real = write("real.conf", "port 1\n# a long comment that the new text has not");
-    Path link = folder.resolve("link.conf");
+    Path link = directory.resolve("link.conf");
     Files.createSymbolicLink(link, real);
     config.put(PORT, 4);
     new ConfigFile(link).rewrite(config);
@@ -145,6 +145,6 @@ class ConfigFileTest {
   }
 
   private Path write(String name, String text) throws IOException {
-    return Files.writeString(folder.resolve(name), text);
+    return Files.writeString(directory.resolve(name), text);
   }
 }

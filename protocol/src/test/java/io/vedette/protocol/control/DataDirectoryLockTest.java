@@ -13,10 +13,10 @@ class DataDirectoryLockTest {
 
   @Test
   void theSameOwnerMayComeBack() throws IOException {
-    Path folder = parent.resolve("new/one");
-    DataDirectoryLock.claim(folder, "node node-1").close();
-    try (DataDirectoryLock again = DataDirectoryLock.claim(folder, "node node-1")) {
-      assertThat(again.path()).isEqualTo(folder);
+    Path directory = parent.resolve("new/one");
+    DataDirectoryLock.claim(directory, "node node-1").close();
+    try (DataDirectoryLock again = DataDirectoryLock.claim(directory, "node node-1")) {
+      assertThat(again.path()).isEqualTo(directory);
     }
   }
 

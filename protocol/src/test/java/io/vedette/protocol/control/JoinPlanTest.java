@@ -36,9 +36,9 @@ class JoinPlanTest {
   void withoutTheFirstTheNextBeginsAfterAWhile() {
     List<JoinPlan.Word> words = List.of(NOTHING, NOTHING, APART);
     JoinPlan plan = plan(TWO);
-    assertThat(plan.next(false, words, JoinPlan.PATIENCE_MS - 1)).isEqualTo(WAIT);
-    assertThat(plan.next(false, words, JoinPlan.PATIENCE_MS)).isEqualTo(new Step.Join(TWO));
-    assertThat(plan(NODE).next(false, words, JoinPlan.PATIENCE_MS)).isEqualTo(WAIT);
+    assertThat(plan.next(false, words, JoinPlan.WAIT_TIMEOUT_MS - 1)).isEqualTo(WAIT);
+    assertThat(plan.next(false, words, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(new Step.Join(TWO));
+    assertThat(plan(NODE).next(false, words, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(WAIT);
   }
 
   @Test
@@ -58,7 +58,7 @@ class JoinPlanTest {
     for (int i = 1; i < JoinPlan.DENIALS; i++) {
       assertThat(plan.next(true, denied, 3)).isEqualTo(WAIT);
     }
-    assertThat(plan.next(true, denied, 4)).isEqualTo(new Step.BeginAnew());
+    assertThat(plan.next(true, denied, 4)).isEqualTo(new Step.StartOver());
   }
 
   @Test
@@ -74,6 +74,6 @@ class JoinPlanTest {
     JoinPlan plan = new JoinPlan(NODE, SENTINELS, true, 0);
     List<JoinPlan.Word> silent = List.of(NOTHING, NOTHING, NOTHING);
     assertThat(plan.next(false, silent, 1)).isEqualTo(WAIT);
-    assertThat(plan.next(false, silent, JoinPlan.PATIENCE_MS)).isEqualTo(new Step.JoinAny());
+    assertThat(plan.next(false, silent, JoinPlan.WAIT_TIMEOUT_MS)).isEqualTo(new Step.JoinAny());
   }
 }

@@ -41,7 +41,7 @@ class MemberHistoryTest {
   @Test
   void whoeverSaysFarewellHasLeftAtOnce() {
     join(1, 10);
-    history.onFarewell(NODE, 1, 20);
+    history.onHandoff(NODE, 1, 20);
     history.onMember(NODE, 1, "node-1", "1.0", false, 30);
     history.onReachable(NODE, 1, false, 40);
     history.onLeaving(NODE, 1, 50);

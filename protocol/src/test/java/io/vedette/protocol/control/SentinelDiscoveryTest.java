@@ -29,7 +29,7 @@ class SentinelDiscoveryTest {
   /** Nobody dials it. */
   private static final Endpoint SELF = new Endpoint("127.0.0.1", 1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Endpoint member;
 
   @BeforeEach
@@ -40,7 +40,7 @@ class SentinelDiscoveryTest {
   }
 
   private PeerAuthentication admission(String secret, String database) throws Exception {
-    Path file = Files.writeString(folder.resolve(secret), secret);
+    Path file = Files.writeString(directory.resolve(secret), secret);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     return PeerAuthentication.of(file.toString(), Openness.UNLESS_SECRET, database, BIND);
   }
@@ -50,12 +50,12 @@ class SentinelDiscoveryTest {
     wire.questions()
         .answer(
             SentinelDiscovery.SUBJECT,
-            asker -> CompletableFuture.completedFuture("10.0.0.1:36379 [::1]:36379"));
+            requester -> CompletableFuture.completedFuture("10.0.0.1:36379 [::1]:36379"));
     return wire;
   }
 
   private List<Endpoint> search(String secret, String database) throws Exception {
-    return new SentinelDiscovery(new JoinQuery(SELF, admission(secret, database)), Optional.of(folder))
+    return new SentinelDiscovery(new JoinQuery(SELF, admission(secret, database)), Optional.of(directory))
         .find(List.of(member));
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DurableFileTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
@@ -29,8 +29,8 @@ class DurableFileTest {
 
   @Test
   void replacesWhatIsThereAndLeavesNothingElse() throws IOException {
-    Path target = folder.resolve("file");
-    Path temporary = Files.writeString(folder.resolve("file.tmp"), "left by a longer attempt");
+    Path target = directory.resolve("file");
+    Path temporary = Files.writeString(directory.resolve("file.tmp"), "left by a longer attempt");
     DurableFile.replace(target, temporary, buffer("first, "), buffer("and longer"));
     assertThat(target).hasContent("first, and longer");
     DurableFile.replace(target, temporary, buffer("second"));
@@ -40,8 +40,8 @@ class DurableFileTest {
 
   @Test
   void theOldFileStaysWhereTheNewOneCannotBeWritten() throws IOException {
-    Path target = Files.writeString(folder.resolve("file"), "old");
-    Path nowhere = folder.resolve("no such folder").resolve("file.tmp");
+    Path target = Files.writeString(directory.resolve("file"), "old");
+    Path nowhere = directory.resolve("no such folder").resolve("file.tmp");
     assertThatThrownBy(() -> DurableFile.replace(target, nowhere, buffer("new")))
         .isInstanceOf(IOException.class);
     assertThat(target).hasContent("old");
@@ -54,14 +54,14 @@ class DurableFileTest {
     try (FileChannel names = FileChannel.open(Path.of("/proc"), StandardOpenOption.READ)) {
       assertThatThrownBy(() -> names.force(true)).isInstanceOf(IOException.class);
     }
-    DurableFile.syncFolder(Path.of("/proc"));
-    assertThatThrownBy(() -> DurableFile.syncFolder(folder.resolve("none")))
+    DurableFile.syncDirectory(Path.of("/proc"));
+    assertThatThrownBy(() -> DurableFile.syncDirectory(directory.resolve("none")))
         .isInstanceOf(NoSuchFileException.class);
   }
 
   @Test
   void cutsAndCloses() throws IOException {
-    Path file = Files.writeString(folder.resolve("file"), "kept and torn");
+    Path file = Files.writeString(directory.resolve("file"), "kept and torn");
     assertThat(DurableFile.cut(file, 4, bytes("!"))).isEqualTo(5);
     assertThat(file).hasContent("kept!");
     assertThat(DurableFile.cut(file, 4, bytes(" and closed"))).isEqualTo(15);

@@ -12,21 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SharedFileTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static void write(Path file, String text) throws IOException {
     SharedFile.write(file, text.getBytes(StandardCharsets.US_ASCII), SharedFile.permissions(file));
   }
 
   private long files() throws IOException {
-    try (var files = Files.list(folder)) {
+    try (var files = Files.list(directory)) {
       return files.count();
     }
   }
 
   @Test
   void permissionsStayAndNewFilesAreTheOwners() throws IOException {
-    Path file = folder.resolve("users.acl");
+    Path file = directory.resolve("users.acl");
     write(file, "new");
     assertThat(Files.getPosixFilePermissions(file)).isEqualTo(SharedFile.OWNER_ONLY);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
@@ -40,7 +40,7 @@ class SharedFileTest {
   @Test
   void whatCannotBeReplacedLeavesNothingLying() throws IOException {
     // A folder refuses to be replaced by a file, as a file does that is mounted.
-    Path taken = Files.createDirectory(folder.resolve("users.acl"));
+    Path taken = Files.createDirectory(directory.resolve("users.acl"));
     Files.createFile(taken.resolve("inside"));
     assertThatThrownBy(() -> write(taken, "secret")).isInstanceOf(IOException.class);
     assertThat(files()).isEqualTo(1);

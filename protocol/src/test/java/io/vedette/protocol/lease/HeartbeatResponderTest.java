@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class HeartbeatResponderTest {
   private static final Endpoint ANY = new Endpoint("h", 1);
 
-  private final HeartbeatResponder standIn = new HeartbeatResponder();
+  private final HeartbeatResponder responder = new HeartbeatResponder();
 
   private static HealthCheck check(long seq) {
     return new HealthCheck(ANY, "shard-0", seq, 1, -1, 1_000);
@@ -45,30 +45,30 @@ class HeartbeatResponderTest {
 
   @Test
   void nobodyAnswersForACopyThatHasNeverDoneSo() {
-    standIn.onCheck(check(1), 0);
-    assertThat(standIn.onCheck(check(2), HeartbeatResponder.BUSY_MS)).isEmpty();
+    responder.onCheck(check(1), 0);
+    assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS)).isEmpty();
   }
 
   @Test
   void aBusyCopyIsAnsweredForUntilItAnswersOrIsGivenUp() {
-    standIn.onReport(report(1, 0));
-    assertThat(standIn.onCheck(check(2), 100)).isEmpty();
-    assertThat(standIn.onCheck(check(3), 100 + HeartbeatResponder.BUSY_MS))
+    responder.onReport(report(1, 0));
+    assertThat(responder.onCheck(check(2), 100)).isEmpty();
+    assertThat(responder.onCheck(check(3), 100 + HeartbeatResponder.BUSY_MS))
         .contains(report(3, 100 + HeartbeatResponder.BUSY_MS));
-    assertThat(standIn.onCheck(check(4), 100 + HeartbeatResponder.LIMIT_MS)).isEmpty();
-    standIn.onReport(report(4, 11_000));
-    assertThat(standIn.onCheck(check(5), 12_000)).isEmpty();
-    assertThat(standIn.onCheck(check(6), 12_000 + HeartbeatResponder.BUSY_MS)).isPresent();
+    assertThat(responder.onCheck(check(4), 100 + HeartbeatResponder.LIMIT_MS)).isEmpty();
+    responder.onReport(report(4, 11_000));
+    assertThat(responder.onCheck(check(5), 12_000)).isEmpty();
+    assertThat(responder.onCheck(check(6), 12_000 + HeartbeatResponder.BUSY_MS)).isPresent();
   }
 
   @Test
   void grantsThatWaitInTheQueueOfABusyCopyCount() {
     Lease lease = new Lease(1);
     lease.appoint(1);
-    standIn.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);
-    standIn.onCheck(new HealthCheck(ANY, "shard-0", 2, 1, -1, 1_000), 5_020);
+    responder.onCheck(new HealthCheck(ANY, "shard-0", 1, 1, 5_000, 1_000), 5_010);
+    responder.onCheck(new HealthCheck(ANY, "shard-0", 2, 1, -1, 1_000), 5_020);
     assertThat(lease.isHeld(5_500)).isFalse();
-    standIn.renew(lease, 5_500);
+    responder.renew(lease, 5_500);
     assertThat(lease.isHeld(5_500)).isTrue();
     assertThat(lease.isHeld(5_950)).as("from the echoed clock, less the drift").isFalse();
   }

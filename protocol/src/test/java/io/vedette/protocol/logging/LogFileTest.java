@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogFileTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void linesGoToANewFileOnceTheOldOneWasRotated() throws IOException {
-    Path path = folder.resolve("server.log");
-    Path rotated = folder.resolve("server.log.1");
+    Path path = directory.resolve("server.log");
+    Path rotated = directory.resolve("server.log.1");
     Files.writeString(path, "earlier\n");
     try (PrintStream log = new PrintStream(new LogFile(path), true, StandardCharsets.UTF_8)) {
       log.println("one");
@@ -31,8 +31,8 @@ class LogFileTest {
 
   @Test
   void whereThereIsNoPlaceForANewFileLinesGoToTheOldOne() throws IOException {
-    Path inside = Files.createDirectory(folder.resolve("log"));
-    Path moved = folder.resolve("moved");
+    Path inside = Files.createDirectory(directory.resolve("log"));
+    Path moved = directory.resolve("moved");
     try (PrintStream log =
         new PrintStream(new LogFile(inside.resolve("a")), true, StandardCharsets.UTF_8)) {
       Files.move(inside, moved);

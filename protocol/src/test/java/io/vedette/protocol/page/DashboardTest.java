@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Who gets what of the page. */
 class DashboardTest {
   /** Scripts, styles and the page itself, as they go over the line. */
-  private static final int MOST_BYTES = 150_000;
+  private static final int MAX_BYTES = 150_000;
 
   private final WebRoutes routes = new WebRoutes();
 
@@ -103,6 +103,6 @@ class DashboardTest {
       assertThat(text(answer).replace("http://www.w3.org/2000/svg", "")).doesNotContain("//www");
       assertThat(answer.headers().get("Content-Security-Policy")).contains("default-src 'none'");
     }
-    assertThat(bytes).isLessThan(MOST_BYTES);
+    assertThat(bytes).isLessThan(MAX_BYTES);
   }
 }

@@ -134,22 +134,22 @@ class LongValuesTest {
     assertThat(batch.hasPartial()).isFalse();
   }
 
-  private int readOnce(CommandBatch batch, boolean inPlace, int at, int most) {
+  private int readOnce(CommandBatch batch, boolean inPlace, int at, int maximum) {
     PagedBytes value = batch.incomplete();
     if (value == null) {
-      int n = Math.min(most, 5_000);
+      int n = Math.min(maximum, 5_000);
       batch.append(STREAM, at, n);
       return n;
     }
     if (inPlace) {
       ByteBuffer room = value.room();
-      int n = Math.min(most, room.capacity());
+      int n = Math.min(maximum, room.capacity());
       room.put(0, STREAM, at, n);
       value.filled(n);
       batch.receivedLong();
       return n;
     }
-    int n = Math.min(most, value.missing());
+    int n = Math.min(maximum, value.missing());
     value.fill(ByteBuffer.wrap(STREAM, at, n));
     batch.receivedLong();
     return n;

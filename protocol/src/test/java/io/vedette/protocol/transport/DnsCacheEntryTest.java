@@ -16,10 +16,10 @@ class DnsCacheEntryTest {
     assertThat(known.begins(0)).isTrue();
     assertThat(known.begins(1)).as("while the answer is due").isFalse();
     known.onFound(FIRST, 2);
-    assertThat(known.patienceMs(1_001)).isZero();
+    assertThat(known.timeoutMs(1_001)).isZero();
     assertThat(known.begins(1_001)).isFalse();
     assertThat(known.begins(1_002)).isTrue();
-    assertThat(known.patienceMs(1_002)).isEqualTo(DnsCacheEntry.GRACE_MS);
+    assertThat(known.timeoutMs(1_002)).isEqualTo(DnsCacheEntry.GRACE_MS);
     known.onFound(SECOND, 1_003);
     assertThat(known.last()).contains(SECOND);
   }
@@ -29,20 +29,20 @@ class DnsCacheEntryTest {
     known.begins(0);
     known.onFound(FIRST, 0);
     known.begins(5_000);
-    assertThat(known.patienceMs(5_010)).isEqualTo(DnsCacheEntry.GRACE_MS - 10);
-    assertThat(known.patienceMs(5_060)).as("nobody waits for a silent name server twice").isZero();
+    assertThat(known.timeoutMs(5_010)).isEqualTo(DnsCacheEntry.GRACE_MS - 10);
+    assertThat(known.timeoutMs(5_060)).as("nobody waits for a silent name server twice").isZero();
     known.onMissing(15_000);
     assertThat(known.last()).contains(FIRST);
-    assertThat(known.patienceMs(15_001)).isZero();
+    assertThat(known.timeoutMs(15_001)).isZero();
   }
 
   @Test
   void aMissingNameIsAskedForAgainSoon() {
     known.begins(0);
-    assertThat(known.patienceMs(0)).isEqualTo(DnsCacheEntry.LIMIT_MS);
+    assertThat(known.timeoutMs(0)).isEqualTo(DnsCacheEntry.LIMIT_MS);
     known.onMissing(1);
     assertThat(known.last()).isEmpty();
-    assertThat(known.patienceMs(2)).as("it fails at once").isZero();
+    assertThat(known.timeoutMs(2)).as("it fails at once").isZero();
     assertThat(known.begins(100)).isFalse();
     assertThat(known.begins(201)).isTrue();
   }

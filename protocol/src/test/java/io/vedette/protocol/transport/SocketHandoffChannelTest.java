@@ -34,9 +34,9 @@ class SocketHandoffChannelTest {
     }
     EventLoopGroup loops = transport.newEventLoops(1, "test");
     BlockingQueue<Channel> accepted = new ArrayBlockingQueue<>(1);
-    try (SocketHandoffChannel.Door door = SocketHandoffChannel.open(transport).orElseThrow();
-        SocketHandoffChannel from = SocketHandoffChannel.to(door.path());
-        SocketHandoffChannel to = door.await(60_000).orElseThrow()) {
+    try (SocketHandoffChannel.Listener acceptor = SocketHandoffChannel.open(transport).orElseThrow();
+        SocketHandoffChannel from = SocketHandoffChannel.to(acceptor.path());
+        SocketHandoffChannel to = acceptor.await(60_000).orElseThrow()) {
       Channel port =
           transport
               .listener(loops)
@@ -71,9 +71,9 @@ class SocketHandoffChannelTest {
 
   @Test
   void theEndIsToldFromNothing() throws Exception {
-    try (SocketHandoffChannel.Door door = SocketHandoffChannel.open(Transport.best()).orElseThrow()) {
-      SocketHandoffChannel from = SocketHandoffChannel.to(door.path());
-      try (SocketHandoffChannel to = door.await(60_000).orElseThrow()) {
+    try (SocketHandoffChannel.Listener acceptor = SocketHandoffChannel.open(Transport.best()).orElseThrow()) {
+      SocketHandoffChannel from = SocketHandoffChannel.to(acceptor.path());
+      try (SocketHandoffChannel to = acceptor.await(60_000).orElseThrow()) {
         from.close();
         assertThat(to.receive()).isEmpty();
       }
@@ -83,9 +83,9 @@ class SocketHandoffChannelTest {
   @Test
   void nothingGoesToAnotherUsersProcess() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
-    try (SocketHandoffChannel.Door door = SocketHandoffChannel.open(Transport.best()).orElseThrow()) {
-      Files.setAttribute(door.path(), "unix:uid", NOBODY);
-      assertThatThrownBy(() -> SocketHandoffChannel.to(door.path())).hasMessageContaining("another user");
+    try (SocketHandoffChannel.Listener acceptor = SocketHandoffChannel.open(Transport.best()).orElseThrow()) {
+      Files.setAttribute(acceptor.path(), "unix:uid", NOBODY);
+      assertThatThrownBy(() -> SocketHandoffChannel.to(acceptor.path())).hasMessageContaining("another user");
     }
   }
 

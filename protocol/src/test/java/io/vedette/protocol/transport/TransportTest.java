@@ -159,7 +159,7 @@ class TransportTest {
         for (int i = 0; i < megabytes; i++) {
           sender.getOutputStream().write(megabyte);
         }
-        assertThat(reader.mostBeforeATask.get(60, TimeUnit.SECONDS)).isLessThan(5L << 20);
+        assertThat(reader.maxBeforeATask.get(60, TimeUnit.SECONDS)).isLessThan(5L << 20);
       }
     } finally {
       loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
@@ -168,10 +168,10 @@ class TransportTest {
 
   /** Always has a task waiting, and finds out how many bytes come before it runs. */
   private static final class SlowReader extends ChannelInboundHandlerAdapter {
-    final CompletableFuture<Long> mostBeforeATask = new CompletableFuture<>();
+    final CompletableFuture<Long> maxBeforeATask = new CompletableFuture<>();
     private long missing;
     private long sinceTask;
-    private long most;
+    private long maximum;
 
     SlowReader(long expected) {
       missing = expected;
@@ -185,11 +185,11 @@ class TransportTest {
       }
       sinceTask += bytes.readableBytes();
       missing -= bytes.readableBytes();
-      most = Math.max(most, sinceTask);
+      maximum = Math.max(maximum, sinceTask);
       bytes.forEachByte(value -> value == 0);
       bytes.release();
       if (missing == 0) {
-        mostBeforeATask.complete(most);
+        maxBeforeATask.complete(maximum);
       }
     }
   }

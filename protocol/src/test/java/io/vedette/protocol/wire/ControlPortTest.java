@@ -38,7 +38,7 @@ class ControlPortTest {
   private static final ControlMessage MESSAGE =
       new TopologyUpdate(THERE.control(), Topology.none());
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final List<String> heard = new ArrayList<>();
   private PeerAuthentication members;
 
@@ -77,7 +77,7 @@ class ControlPortTest {
 
   private PeerAuthentication admission(String database, boolean isOpen, String... secrets)
       throws IOException, ConfigException {
-    Path file = Files.createTempFile(folder, "secret", "");
+    Path file = Files.createTempFile(directory, "secret", "");
     Files.write(file, List.of(secrets));
     return PeerAuthentication.of(
         file.toString(),
@@ -302,7 +302,7 @@ class ControlPortTest {
   void aSecretThatOthersCanReadOrGuessIsRefused() throws Exception {
     assertThatThrownBy(() -> admission("db", false, "short")).hasMessageContaining("32");
     assertThatThrownBy(() -> admission("db", false, "# none")).hasMessageContaining("no secret");
-    Path file = Files.writeString(folder.resolve("readable"), SECRET);
+    Path file = Files.writeString(directory.resolve("readable"), SECRET);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     assertThatThrownBy(() -> PeerAuthentication.of(file.toString(), Openness.NO, "db", List.of("127.0.0.1")))
         .hasMessageContaining("chmod 600");

@@ -25,11 +25,11 @@ class MemberTlsTest {
   private static final String OTHER_SECRET = "fedcba9876543210fedcba9876543210";
   private static final int MAX_TURNS = 100;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private int writes;
 
   private Path file(String... secrets) throws IOException {
-    return write(Files.createTempFile(folder, "secret", ""), secrets);
+    return write(Files.createTempFile(directory, "secret", ""), secrets);
   }
 
   private Path write(Path file, String... secrets) throws IOException {

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TakeoverServerTest {
   private static final List<String> BIND = List.of("127.0.0.1");
 
-  @TempDir private Path folder;
-  private final List<String> doors = new CopyOnWriteArrayList<>();
+  @TempDir private Path directory;
+  private final List<String> muxPorts = new CopyOnWriteArrayList<>();
   private Endpoint control;
   private Process successor;
 
@@ -43,7 +43,7 @@ class TakeoverServerTest {
   }
 
   private PeerAuthentication admission(boolean hasSecret) throws Exception {
-    Path file = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
+    Path file = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef");
     file.toFile().setReadable(false, false);
     file.toFile().setReadable(true, true);
     return PeerAuthentication.of(hasSecret ? file.toString() : "", Openness.UNLESS_SECRET, "db", BIND);
@@ -54,10 +54,10 @@ class TakeoverServerTest {
   void theNewProcessGetsThePortAndTheOldOneHasItBackIfThatEnds(boolean hasSecret) throws Exception {
     PeerAuthentication admission = admission(hasSecret);
     try (ControlTransport old = ControlTransport.open(control, BIND, 1, admission)) {
-      old.yieldAfter(doors::add);
+      old.yieldAfter(muxPorts::add);
       assertThat(TakeoverClient.replace(control, BIND, admission, "door", successor.pid()))
           .contains(ProcessHandle.current());
-      assertThat(doors).containsExactly("door");
+      assertThat(muxPorts).containsExactly("door");
       assertThat(old.hasYielded()).isTrue();
       ControlTransport.open(control, BIND, 2, admission).close();
       successor.destroyForcibly();

@@ -34,19 +34,19 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   private final byte[] commands;
   private final ReplyScanner scanner = new ReplyScanner();
   private int repliesBefore;
-  private Consumer<byte[]> asker;
+  private Consumer<byte[]> requester;
   private byte[] received = new byte[0];
 
   /**
    * @param commands what is asked is the last one
    * @param repliesBefore how many come before
-   * @param asker called once, on the event loop
+   * @param requester called once, on the event loop
    */
-  public CopyQuery(Endpoint copy, byte[] commands, int repliesBefore, Consumer<byte[]> asker) {
+  public CopyQuery(Endpoint copy, byte[] commands, int repliesBefore, Consumer<byte[]> requester) {
     this.copy = copy;
     this.commands = commands;
     this.repliesBefore = repliesBefore;
-    this.asker = asker;
+    this.requester = requester;
   }
 
   /** Connects and asks. */
@@ -122,8 +122,8 @@ public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private void answer(byte[] reply) {
-    Consumer<byte[]> waiting = asker;
-    asker = null;
+    Consumer<byte[]> waiting = requester;
+    requester = null;
     if (waiting != null) {
       waiting.accept(reply);
     }

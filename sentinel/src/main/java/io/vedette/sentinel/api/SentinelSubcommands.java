@@ -43,7 +43,7 @@ final class SentinelSubcommands {
                 sub("leave", this::leave),
                 sub("stay", this::stay),
                 sub("spread", this::spread),
-                sub("is-master-down-by-addr", this::isMasterDown),
+                sub("is-master-down-by-addr", this::replyIsMasterDown),
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
                 sub("config", this::config),
@@ -233,7 +233,7 @@ final class SentinelSubcommands {
   }
 
   /** A Redis sentinel also asks for votes this way; ours are cast on the control plane only. */
-  private void isMasterDown(SentinelSession session, String[] args, ReplyBuffer out) {
+  private void replyIsMasterDown(SentinelSession session, String[] args, ReplyBuffer out) {
     long port = number(args[3]);
     if (port < 0 || number(args[4]) < 0) {
       out.error("ERR value is not an integer or out of range");

@@ -41,8 +41,8 @@ final class SentinelUsers {
     shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
-  void keepRefusals(long most) {
-    refusals.maxEntries(most);
+  void keepRefusals(long maximum) {
+    refusals.maxEntries(maximum);
   }
 
   Users all() {

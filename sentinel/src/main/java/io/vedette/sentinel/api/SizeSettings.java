@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import static io.vedette.protocol.topology.DatabaseSize.MOST_REPLICAS;
+import static io.vedette.protocol.topology.DatabaseSize.MAX_REPLICAS;
 import static io.vedette.protocol.topology.DatabaseSize.NAMES;
 import static io.vedette.protocol.topology.DatabaseSize.NODES;
 import static io.vedette.protocol.topology.DatabaseSize.REPLICAS;
@@ -72,8 +72,8 @@ public final class SizeSettings {
     int number = number(value);
     switch (name) {
       case REPLICAS -> {
-        if (number < 0 || number > MOST_REPLICAS) {
-          answer.accept(outOfRange(name, 0, MOST_REPLICAS));
+        if (number < 0 || number > MAX_REPLICAS) {
+          answer.accept(outOfRange(name, 0, MAX_REPLICAS));
           return;
         }
         control.query(
@@ -108,13 +108,13 @@ public final class SizeSettings {
     }
   }
 
-  private static String outOfRange(String name, int least, int most) {
+  private static String outOfRange(String name, int minimum, int maximum) {
     return "ERR CONFIG SET failed (possibly related to argument '"
         + name
         + "') - argument must be between "
-        + least
+        + minimum
         + " and "
-        + most
+        + maximum
         + " inclusive";
   }
 

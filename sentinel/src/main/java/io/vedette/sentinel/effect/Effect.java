@@ -25,10 +25,10 @@ public sealed interface Effect {
    * Keep a TCP connection to this RESP port and report {@code onTripwireOpened}; when it closes,
    * connect again at once (on refusal, every 100 ms) and report what happened.
    */
-  record OpenTripwire(Endpoint endpoint) implements Effect {}
+  record OpenLivenessConnection(Endpoint endpoint) implements Effect {}
 
   /** Close that connection and forget it. */
-  record CloseTripwire(Endpoint endpoint) implements Effect {}
+  record CloseLivenessConnection(Endpoint endpoint) implements Effect {}
 
   /** A newer topology is committed; nodes, proxies and sentinels are told by separate sends. */
   record Publish(Topology topology) implements Effect {}

@@ -25,7 +25,7 @@ import java.util.Map;
  */
 public final class WriteAhead {
   /** How long a promise may wait for the disk; after that no new one is given either. */
-  static final int PATIENCE_MS = 1_000;
+  static final int WAIT_TIMEOUT_MS = 1_000;
 
   private record Held(long write, long sinceMs, Effect.Send send) {}
 
@@ -69,7 +69,7 @@ public final class WriteAhead {
   }
 
   private void hold(Effect.Send send, long nowMs) {
-    held.removeIf(old -> nowMs - old.sinceMs >= PATIENCE_MS);
+    held.removeIf(old -> nowMs - old.sinceMs >= WAIT_TIMEOUT_MS);
     if (held.stream().noneMatch(old -> old.send.equals(send))) {
       held.add(new Held(next.isEmpty() ? writes : writes + 1, nowMs, send));
     }
@@ -99,7 +99,7 @@ public final class WriteAhead {
     List<Effect> ready = new ArrayList<>();
     while (!held.isEmpty() && held.peek().write <= writes) {
       Held free = held.poll();
-      if (nowMs - free.sinceMs < PATIENCE_MS) {
+      if (nowMs - free.sinceMs < WAIT_TIMEOUT_MS) {
         ready.add(free.send);
       }
     }
@@ -121,7 +121,7 @@ public final class WriteAhead {
    * own queue has been heard, news of the disk as well.
    */
   public void tick(long nowMs) {
-    stalled = waitingSinceMs >= 0 && nowMs - waitingSinceMs >= PATIENCE_MS;
+    stalled = waitingSinceMs >= 0 && nowMs - waitingSinceMs >= WAIT_TIMEOUT_MS;
   }
 
   /** The disk takes so long, or takes nothing at all, that nothing new may be promised. */

@@ -18,7 +18,7 @@ public final class Candidacy {
 
   private final RequestVote request;
   private final VoteTally tally;
-  private final long patienceMs;
+  private final long timeoutMs;
   private final Set<Endpoint> rivals = new HashSet<>();
   private final Set<Endpoint> refused = new HashSet<>();
   private long rivalledMs;
@@ -27,12 +27,12 @@ public final class Candidacy {
 
   /**
    * @param request what it asks the others
-   * @param patienceMs how long it waits for their answers
+   * @param timeoutMs how long it waits for their answers
    */
-  Candidacy(RequestVote request, int majority, long patienceMs, long nowMs) {
+  Candidacy(RequestVote request, int majority, long timeoutMs, long nowMs) {
     this.request = request;
     this.tally = new VoteTally(majority);
-    this.patienceMs = patienceMs;
+    this.timeoutMs = timeoutMs;
     this.askedMs = nowMs;
   }
 
@@ -86,6 +86,6 @@ public final class Candidacy {
   }
 
   boolean isOver(long nowMs) {
-    return standsSinceMs >= 0 && nowMs - standsSinceMs >= patienceMs;
+    return standsSinceMs >= 0 && nowMs - standsSinceMs >= timeoutMs;
   }
 }

@@ -92,7 +92,7 @@ final class CopyRemoval {
     out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, false));
   }
 
-  void onSealed(FenceAck sealed) {
+  void onFenceAck(FenceAck sealed) {
     if (state == State.SEALING
         && sealed.shard().equals(shard.name())
         && sealed.node().equals(copy.node())

@@ -13,9 +13,9 @@ public sealed interface FailoverState {
    * @param firstAnswerMs when the first copy answered; -1 before
    * @param answers latest answer by node
    */
-  record Sealing(long sinceMs, long sentMs, long firstAnswerMs, Map<String, FenceAck> answers)
+  record Fencing(long sinceMs, long sentMs, long firstAnswerMs, Map<String, FenceAck> answers)
       implements FailoverState {
-    public Sealing {
+    public Fencing {
       answers = Map.copyOf(answers);
     }
   }

@@ -10,7 +10,7 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Aborted;
 import io.vedette.sentinel.failover.FailoverState.Promoted;
-import io.vedette.sentinel.failover.FailoverState.Sealing;
+import io.vedette.sentinel.failover.FailoverState.Fencing;
 import io.vedette.sentinel.failover.FailoverState.Selected;
 import io.vedette.sentinel.monitor.CopyObservation;
 import io.vedette.sentinel.monitor.MemberNames;
@@ -107,9 +107,9 @@ public final class FailoverStateMachine {
     this.epoch = epoch;
     this.planned = planned;
     this.successor = successor;
-    this.state = new Sealing(nowMs, nowMs, -1, Map.of());
+    this.state = new Fencing(nowMs, nowMs, -1, Map.of());
     out.emit("+failover-state-select-slave", MemberNames.master(shard));
-    sendSeals(out);
+    sendFences(out);
   }
 
   public Shard shard() {
@@ -126,10 +126,10 @@ public final class FailoverStateMachine {
 
   /** Still in need of attention. */
   public boolean isActive() {
-    return state instanceof Sealing || state instanceof Selected;
+    return state instanceof Fencing || state instanceof Selected;
   }
 
-  private void sendSeals(Outbox out) {
+  private void sendFences(Outbox out) {
     for (CopyLocation copy : shard.copies()) {
       if (isAsked(copy)) {
         out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, planned));
@@ -148,8 +148,8 @@ public final class FailoverStateMachine {
         .orElse(false);
   }
 
-  public void onSealed(FenceAck sealed, long nowMs, Outbox out) {
-    if (!(state instanceof Sealing sealing) || sealed.asked() != epoch) {
+  public void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
+    if (!(state instanceof Fencing sealing) || sealed.asked() != epoch) {
       return;
     }
     if (sealed.epoch() > epoch) {
@@ -162,7 +162,7 @@ public final class FailoverStateMachine {
     Map<String, FenceAck> answers = new HashMap<>(sealing.answers());
     answers.put(sealed.node(), sealed);
     long first = sealing.firstAnswerMs() < 0 ? nowMs : sealing.firstAnswerMs();
-    state = new Sealing(sealing.sinceMs(), sealing.sentMs(), first, answers);
+    state = new Fencing(sealing.sinceMs(), sealing.sentMs(), first, answers);
     decide(nowMs, out);
   }
 
@@ -172,19 +172,19 @@ public final class FailoverStateMachine {
 
   public void tick(long nowMs, Outbox out) {
     decide(nowMs, out);
-    if (!(state instanceof Sealing sealing)) {
+    if (!(state instanceof Fencing sealing)) {
       return;
     }
     if (nowMs - sealing.sinceMs() >= GIVE_UP_MS) {
       giveUp(out);
     } else if (nowMs - sealing.sentMs() >= RESEAL_MS) {
-      sendSeals(out);
-      state = new Sealing(sealing.sinceMs(), nowMs, sealing.firstAnswerMs(), sealing.answers());
+      sendFences(out);
+      state = new Fencing(sealing.sinceMs(), nowMs, sealing.firstAnswerMs(), sealing.answers());
     }
   }
 
   private void decide(long nowMs, Outbox out) {
-    if (state instanceof Sealing sealing) {
+    if (state instanceof Fencing sealing) {
       if (planned) {
         decideHandover(sealing, out);
       } else {
@@ -193,7 +193,7 @@ public final class FailoverStateMachine {
     }
   }
 
-  private void decideFailover(Sealing sealing, long nowMs, Outbox out) {
+  private void decideFailover(Fencing sealing, long nowMs, Outbox out) {
     Collection<FenceAck> answers = sealing.answers().values();
     int expected = 0;
     int dead = 0;
@@ -226,7 +226,7 @@ public final class FailoverStateMachine {
     }
   }
 
-  private void decideHandover(Sealing sealing, Outbox out) {
+  private void decideHandover(Fencing sealing, Outbox out) {
     FenceAck master = sealing.answers().get(shard.master());
     if (master == null || master.incarnation() != shard.masterIncarnation()) {
       return;
@@ -298,7 +298,7 @@ public final class FailoverStateMachine {
   private void transitionTo(FailoverState next, Outbox out) {
     boolean legal =
         switch (next) {
-          case Sealing _ -> false;
+          case Fencing _ -> false;
           case Selected _, Aborted _ -> isActive();
           case Promoted _ -> state instanceof Selected;
         };
@@ -311,7 +311,7 @@ public final class FailoverStateMachine {
               "+failover-state-wait-promotion",
               MemberNames.replica(shard, shard.copy(selected.node()).orElseThrow()));
       case Aborted _ -> out.emit("-failover-abort-no-good-slave", MemberNames.master(shard));
-      case Sealing _, Selected _, Promoted _ -> {}
+      case Fencing _, Selected _, Promoted _ -> {}
     }
     state = next;
   }

@@ -88,7 +88,7 @@ public final class Leader {
 
   private boolean awaitsNoAnswer() {
     boolean machinesRest =
-        machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Sealing);
+        machines.values().stream().noneMatch(each -> each.state() instanceof FailoverState.Fencing);
     boolean slotsRest = slotHandovers.stream().noneMatch(SlotHandover::isActive);
     boolean copiesRest = removals.stream().noneMatch(CopyRemoval::isActive);
     return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
@@ -124,10 +124,10 @@ public final class Leader {
     return ledger.accepted().version().isNewerThan(ledger.committed().version());
   }
 
-  public void onSealed(FenceAck sealed, long nowMs, Outbox out) {
-    machine(sealed.shard()).ifPresent(machine -> machine.onSealed(sealed, nowMs, out));
-    slotHandovers.forEach(handover -> handover.onSealed(sealed, nowMs, out));
-    removals.forEach(removal -> removal.onSealed(sealed));
+  public void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
+    machine(sealed.shard()).ifPresent(machine -> machine.onFenceAck(sealed, nowMs, out));
+    slotHandovers.forEach(handover -> handover.onFenceAck(sealed, nowMs, out));
+    removals.forEach(removal -> removal.onFenceAck(sealed));
   }
 
   public void onCaughtUp(CaughtUp told) {

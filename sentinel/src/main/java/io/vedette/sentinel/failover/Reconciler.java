@@ -37,7 +37,7 @@ public final class Reconciler {
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final Map<String, Request> handovers = new HashMap<>();
-  private final Map<String, Long> sealedSinceMs = new HashMap<>();
+  private final Map<String, Long> fencedSinceMs = new HashMap<>();
   private final Resharding resharding;
   private final ReshardRequests reshape;
   private final CopyPlacement copyPlan;
@@ -130,10 +130,10 @@ public final class Reconciler {
     for (Shard shard : committed.shards()) {
       if (monitor.verdicts().isDown(shard)) {
         failovers.add(shard);
-        sealedSinceMs.remove(shard.name());
+        fencedSinceMs.remove(shard.name());
       } else if (isToHandOver(shard)) {
         planned.add(shard);
-      } else if (isLeftSealed(shard, nowMs)) {
+      } else if (isLeftFenced(shard, nowMs)) {
         reappointments.add(shard);
       }
     }
@@ -205,7 +205,7 @@ public final class Reconciler {
     return members.nodes().stream().filter(node -> node.isFresh(nowMs)).count();
   }
 
-  private boolean isLeftSealed(Shard shard, long nowMs) {
+  private boolean isLeftFenced(Shard shard, long nowMs) {
     boolean sealed = false;
     boolean masterUp = false;
     for (CopyLocation copy : shard.copies()) {
@@ -216,10 +216,10 @@ public final class Reconciler {
       }
     }
     if (!sealed || !masterUp) {
-      sealedSinceMs.remove(shard.name());
+      fencedSinceMs.remove(shard.name());
       return false;
     }
-    return nowMs - sealedSinceMs.computeIfAbsent(shard.name(), name -> nowMs) >= UNFINISHED_MS;
+    return nowMs - fencedSinceMs.computeIfAbsent(shard.name(), name -> nowMs) >= UNFINISHED_MS;
   }
 
   private Map<String, List<CopyLocation>> placed(Topology committed, long nowMs) {

@@ -13,14 +13,14 @@ import java.util.Optional;
  * other, nobody is chosen, since that would lose writes.
  */
 public final class ReplicaSelector {
-  private static final Comparator<ReplicationProgress> MOST_DATA =
+  private static final Comparator<ReplicationProgress> MAX_DATA =
       Comparator.comparingLong(ReplicationProgress::dataEpoch)
           .thenComparingLong(ReplicationProgress::appliedOffset)
           .thenComparing(ReplicationProgress::intact)
           .thenComparingLong(ReplicationProgress::fsyncedOffset);
 
   private static final Comparator<FenceAck> BEST =
-      Comparator.comparing(FenceAck::progress, MOST_DATA)
+      Comparator.comparing(FenceAck::progress, MAX_DATA)
           .thenComparing(FenceAck::priority, Comparator.reverseOrder())
           .thenComparing(FenceAck::node, Comparator.reverseOrder());
 
@@ -28,8 +28,8 @@ public final class ReplicaSelector {
 
   public static Optional<FenceAck> select(Collection<FenceAck> sealed) {
     Optional<FenceAck> best = sealed.stream().filter(s -> s.priority() != 0).max(BEST);
-    Optional<ReplicationProgress> most = sealed.stream().map(FenceAck::progress).max(MOST_DATA);
-    return best.filter(s -> holdsAsMuch(s.progress(), most.orElseThrow()));
+    Optional<ReplicationProgress> maximum = sealed.stream().map(FenceAck::progress).max(MAX_DATA);
+    return best.filter(s -> holdsAsMuch(s.progress(), maximum.orElseThrow()));
   }
 
   /** At least the same history up to the same offset. */

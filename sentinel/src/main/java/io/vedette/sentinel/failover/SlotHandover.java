@@ -44,7 +44,7 @@ final class SlotHandover {
   private final long epoch;
   private final long sinceMs;
   private State state = State.SEALING;
-  private ReplicationProgress sealedAt;
+  private ReplicationProgress fencedAt;
   private long askedMs;
 
   /**
@@ -98,17 +98,17 @@ final class SlotHandover {
               to.name(),
               move.since(),
               epoch,
-              sealedAt.replId(),
-              sealedAt.appliedOffset()));
+              fencedAt.replId(),
+              fencedAt.appliedOffset()));
     }
   }
 
-  void onSealed(FenceAck sealed, long nowMs, Outbox out) {
+  void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
     if (state == State.SEALING
         && sealed.shard().equals(from.name())
         && from.isMaster(sealed.node(), sealed.incarnation())
         && sealed.epoch() == epoch) {
-      sealedAt = sealed.progress();
+      fencedAt = sealed.progress();
       state = State.CATCHING_UP;
       ask(nowMs, out);
     }
@@ -118,8 +118,8 @@ final class SlotHandover {
     if (state == State.CATCHING_UP
         && told.move().equals(move.since())
         && to.isMaster(told.node(), told.incarnation())
-        && told.replicationId().equals(sealedAt.replId())
-        && told.offset() >= sealedAt.appliedOffset()) {
+        && told.replicationId().equals(fencedAt.replId())
+        && told.offset() >= fencedAt.appliedOffset()) {
       state = State.READY;
     }
   }

@@ -13,12 +13,12 @@ public record DurableDirectory(Path path) {
 
   /** Creates the folder where it is missing, and makes that durable. */
   public static DurableDirectory open(Path path) throws IOException {
-    Path folder = path.toAbsolutePath().normalize();
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder);
-      DurableFile.syncFolder(folder.getParent());
+    Path directory = path.toAbsolutePath().normalize();
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+      DurableFile.syncDirectory(directory.getParent());
     }
-    return new DurableDirectory(folder);
+    return new DurableDirectory(directory);
   }
 
   /** The file of an id with any characters in it. */
@@ -46,6 +46,6 @@ public record DurableDirectory(Path path) {
 
   /** Makes created, renamed and deleted names durable. */
   public void sync() throws IOException {
-    DurableFile.syncFolder(path);
+    DurableFile.syncDirectory(path);
   }
 }

@@ -53,7 +53,7 @@ public final class FileJournal extends AsyncWriteJournal {
       List<JournalRecord> events,
       Promise<Iterable<Optional<Exception>>> promise) {}
 
-  private final DurableDirectory folder;
+  private final DurableDirectory directory;
   private final Serialization serialization;
   private final Map<String, JournalFile> files = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
@@ -62,7 +62,7 @@ public final class FileJournal extends AsyncWriteJournal {
 
   /** Called by Akka with the plugin's section of the configuration. */
   public FileJournal(Config config) throws IOException {
-    folder = DurableDirectory.open(Path.of(config.getString("dir")));
+    directory = DurableDirectory.open(Path.of(config.getString("dir")));
     serialization = SerializationExtension.get(context().system());
   }
 
@@ -132,7 +132,7 @@ public final class FileJournal extends AsyncWriteJournal {
     if (!failing) {
       failing = true;
       failingSinceNanos = System.nanoTime();
-      LOG.error("Cannot write the journal in {}; retrying", folder.path(), cause);
+      LOG.error("Cannot write the journal in {}; retrying", directory.path(), cause);
       context().system().eventStream().publish(new JournalDiskEvent(cause.toString()));
     }
   }
@@ -142,7 +142,7 @@ public final class FileJournal extends AsyncWriteJournal {
       failing = false;
       LOG.info(
           "Writes to the journal in {} resumed after {} ms",
-          folder.path(),
+          directory.path(),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - failingSinceNanos));
       context().system().eventStream().publish(new JournalDiskEvent(""));
     }
@@ -184,7 +184,7 @@ public final class FileJournal extends AsyncWriteJournal {
     if (known != null) {
       return known;
     }
-    JournalFile opened = JournalFile.open(folder, persistenceId);
+    JournalFile opened = JournalFile.open(directory, persistenceId);
     if (opened.tornBytes() > 0) {
       LOG.warn(
           "{}: truncated {} bytes left by an interrupted, unacknowledged write",

@@ -21,12 +21,12 @@ import scala.concurrent.Future;
  * events between may be gone.
  */
 public final class FileSnapshotStore extends SnapshotStore {
-  private final DurableDirectory folder;
+  private final DurableDirectory directory;
   private final Serialization serialization;
 
   /** Called by Akka with the plugin's section of the configuration. */
   public FileSnapshotStore(Config config) throws IOException {
-    folder = DurableDirectory.open(Path.of(config.getString("dir")));
+    directory = DurableDirectory.open(Path.of(config.getString("dir")));
     serialization = SerializationExtension.get(context().system());
   }
 
@@ -34,7 +34,7 @@ public final class FileSnapshotStore extends SnapshotStore {
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
     try {
-      for (JournalSnapshotFile.Entry entry : JournalSnapshotFile.list(folder, persistenceId)) {
+      for (JournalSnapshotFile.Entry entry : JournalSnapshotFile.list(directory, persistenceId)) {
         SnapshotMetadata metadata = metadata(persistenceId, entry);
         if (criteria.matches(metadata)) {
           StoredPayload stored = StoredPayload.decode(JournalSnapshotFile.read(entry));
@@ -53,7 +53,7 @@ public final class FileSnapshotStore extends SnapshotStore {
     try {
       StoredPayload stored = PayloadCodec.encode(serialization, snapshot, "", metadata.timestamp());
       JournalSnapshotFile.write(
-          folder,
+          directory,
           metadata.persistenceId(),
           metadata.sequenceNr(),
           metadata.timestamp(),
@@ -81,12 +81,12 @@ public final class FileSnapshotStore extends SnapshotStore {
 
   private Future<Void> delete(String persistenceId, Predicate<JournalSnapshotFile.Entry> chosen) {
     try {
-      for (JournalSnapshotFile.Entry entry : JournalSnapshotFile.list(folder, persistenceId)) {
+      for (JournalSnapshotFile.Entry entry : JournalSnapshotFile.list(directory, persistenceId)) {
         if (chosen.test(entry)) {
           Files.deleteIfExists(entry.path());
         }
       }
-      folder.sync();
+      directory.sync();
       return Futures.successful(null);
     } catch (IOException e) {
       return Futures.failed(e);

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * the disk holds is unknown, until {@link #repair} has written it anew. Confined to one thread.
  */
 public final class JournalFile implements Closeable {
-  private final DurableDirectory folder;
+  private final DurableDirectory directory;
   private final Path path;
   private final List<JournalRecord> events = new ArrayList<>();
   private FileChannel channel;
@@ -33,8 +33,8 @@ public final class JournalFile implements Closeable {
 
   private IOException failure;
 
-  private JournalFile(DurableDirectory folder, Path path) {
-    this.folder = folder;
+  private JournalFile(DurableDirectory directory, Path path) {
+    this.directory = directory;
     this.path = path;
   }
 
@@ -43,10 +43,10 @@ public final class JournalFile implements Closeable {
    *
    * @throws DamagedFileException if the file is not what was written
    */
-  public static JournalFile open(DurableDirectory folder, String persistenceId) throws IOException {
-    JournalFile journal = new JournalFile(folder, folder.file(persistenceId, ".journal"));
+  public static JournalFile open(DurableDirectory directory, String persistenceId) throws IOException {
+    JournalFile journal = new JournalFile(directory, directory.file(persistenceId, ".journal"));
     if (!Files.exists(journal.path)) {
-      folder.replace(journal.path, RecordFormat.fileHeader());
+      directory.replace(journal.path, RecordFormat.fileHeader());
     }
     journal.recover();
     return journal;
@@ -193,7 +193,7 @@ public final class JournalFile implements Closeable {
       parts.add(RecordFormat.encode(JournalRecord.deletedTo(deletedTo)));
     }
     kept.forEach(event -> parts.add(RecordFormat.encode(event)));
-    folder.replace(path, parts.toArray(ByteBuffer[]::new));
+    directory.replace(path, parts.toArray(ByteBuffer[]::new));
     channel.close();
     channel = FileChannel.open(path, StandardOpenOption.WRITE);
     sizeBytes = channel.size();

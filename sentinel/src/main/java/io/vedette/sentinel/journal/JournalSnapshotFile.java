@@ -34,23 +34,23 @@ final class JournalSnapshotFile {
   record Entry(Path path, long sequenceNr, long timestampMs) {}
 
   static void write(
-      DurableDirectory folder, String id, long sequenceNr, long timestampMs, byte[] payload)
+      DurableDirectory directory, String id, long sequenceNr, long timestampMs, byte[] payload)
       throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putInt(VERSION).putLong(sequenceNr).putLong(timestampMs);
     header.putInt(payload.length).putInt(crc(header.array(), payload)).flip();
-    folder.replace(path(folder, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
+    directory.replace(path(directory, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
   }
 
-  private static Path path(DurableDirectory folder, String id, long sequenceNr, long timestampMs) {
-    return folder.file(id, SUFFIX + sequenceNr + "-" + timestampMs);
+  private static Path path(DurableDirectory directory, String id, long sequenceNr, long timestampMs) {
+    return directory.file(id, SUFFIX + sequenceNr + "-" + timestampMs);
   }
 
   /** Snapshots of an id, newest first. */
-  static List<Entry> list(DurableDirectory folder, String id) throws IOException {
-    String prefix = folder.file(id, SUFFIX).getFileName().toString();
+  static List<Entry> list(DurableDirectory directory, String id) throws IOException {
+    String prefix = directory.file(id, SUFFIX).getFileName().toString();
     List<Entry> found = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder.path())) {
+    try (Stream<Path> files = Files.list(directory.path())) {
       files.forEach(file -> entry(file, prefix).ifPresent(found::add));
     }
     found.sort(

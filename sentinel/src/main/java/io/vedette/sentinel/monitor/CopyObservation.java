@@ -109,7 +109,7 @@ public final class CopyObservation {
   }
 
   /** Whether this is the first time that the copy is seen as the master of an epoch. */
-  boolean isAppointedAnew(long epoch) {
+  boolean isReappointed(long epoch) {
     boolean isNew = epoch != appointedIn;
     appointedIn = epoch;
     return isNew;
@@ -218,8 +218,8 @@ public final class CopyObservation {
   }
 
   boolean looksDown(Shard appointed, int downAfterMs, long awakeMs) {
-    int patienceMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, FIRST_REPORT_MS);
-    return refused || awakeMs - heardAwakeMs >= patienceMs || isRestartedMaster(appointed);
+    int timeoutMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, FIRST_REPORT_MS);
+    return refused || awakeMs - heardAwakeMs >= timeoutMs || isRestartedMaster(appointed);
   }
 
   /** Whether it is down or its port refuses, and which process was last heard of. */

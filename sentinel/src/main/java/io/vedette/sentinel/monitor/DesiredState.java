@@ -32,7 +32,7 @@ public final class DesiredState {
   private static int number(String text, int otherwise) {
     try {
       int number = Integer.parseInt(text);
-      return number < 0 || number > DatabaseSize.MOST_REPLICAS ? otherwise : number;
+      return number < 0 || number > DatabaseSize.MAX_REPLICAS ? otherwise : number;
     } catch (NumberFormatException e) {
       return otherwise;
     }

@@ -189,12 +189,12 @@ public final class HealthMonitor {
     }
   }
 
-  public void onTripwireOpened(Endpoint endpoint) {
+  public void onLivenessConnectionOpened(Endpoint endpoint) {
     at(endpoint).forEach(CopyObservation::onOpened);
   }
 
   /** Answers whether that is news. */
-  public boolean onTripwireRefused(Endpoint endpoint) {
+  public boolean onLivenessConnectionRefused(Endpoint endpoint) {
     boolean isNews = false;
     for (CopyObservation copy : at(endpoint)) {
       isNews |= copy.onRefused();
@@ -203,7 +203,7 @@ public final class HealthMonitor {
   }
 
   /** A port that closed is asked at once whether its process still lives. */
-  public void onTripwireClosed(Endpoint endpoint, long nowMs, Outbox out) {
+  public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
     for (CopyObservation copy : at(endpoint)) {
       ledger.committed().shard(copy.shard()).ifPresent(shard -> check(shard, copy, nowMs, out));
     }
@@ -230,7 +230,7 @@ public final class HealthMonitor {
           copies.computeIfAbsent(shard.name(), name -> new LinkedHashMap<>());
       byNode.values().stream()
           .filter(copy -> shard.copy(copy.copy().node()).isEmpty())
-          .forEach(copy -> out.add(new Effect.CloseTripwire(copy.copy().endpoint())));
+          .forEach(copy -> out.add(new Effect.CloseLivenessConnection(copy.copy().endpoint())));
       byNode.keySet().removeIf(node -> shard.copy(node).isEmpty());
       for (CopyLocation place : shard.copies()) {
         follow(shard, place, byNode, nowMs, out);
@@ -250,13 +250,13 @@ public final class HealthMonitor {
     if (copy == null) {
       copy = new CopyObservation(shard.name(), place, awake.ms(), nowMs);
       byNode.put(place.node(), copy);
-      out.add(new Effect.OpenTripwire(place.endpoint()));
+      out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     } else if (!copy.copy().equals(place)) {
-      out.add(new Effect.CloseTripwire(copy.copy().endpoint()));
+      out.add(new Effect.CloseLivenessConnection(copy.copy().endpoint()));
       copy.readdress(place);
-      out.add(new Effect.OpenTripwire(place.endpoint()));
+      out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     }
-    if (place.node().equals(shard.master()) && copy.isAppointedAnew(shard.epoch())) {
+    if (place.node().equals(shard.master()) && copy.isReappointed(shard.epoch())) {
       copy.renewEagerChecks();
       check(shard, copy, nowMs, out);
     }
@@ -332,7 +332,7 @@ public final class HealthMonitor {
           if (copy.judge(copy.looksDown(shard, config.downAfterMs(), awake.ms()), nowMs)) {
             out.emit(copy.isDown() ? "+sdown" : "-sdown", MemberNames.copy(shard, copy.copy()));
             if (!copy.isDown()) {
-              renewTripwire(copy.copy().endpoint(), out);
+              renewLivenessConnection(copy.copy().endpoint(), out);
             }
           }
         }
@@ -346,9 +346,9 @@ public final class HealthMonitor {
   }
 
   /** After a cut the old connection may be dead without a word, and tell of no death any more. */
-  private static void renewTripwire(Endpoint endpoint, Outbox out) {
-    out.add(new Effect.CloseTripwire(endpoint));
-    out.add(new Effect.OpenTripwire(endpoint));
+  private static void renewLivenessConnection(Endpoint endpoint, Outbox out) {
+    out.add(new Effect.CloseLivenessConnection(endpoint));
+    out.add(new Effect.OpenLivenessConnection(endpoint));
   }
 
   private void judgePeers(Outbox out) {

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /** The last changes of masters, step by step, as far as this sentinel took part. Any thread. */
 public final class FailoverHistory {
-  static final int MOST = 20;
-  static final int MOST_STEPS = 40;
+  static final int MAX_ENTRIES = 20;
+  static final int MAX_STEPS = 40;
 
   /** Events of a shard that are further apart belong to different failovers. */
   private static final long APART_MS = 20_000;
@@ -87,7 +87,7 @@ public final class FailoverHistory {
     }
     Course course = course(shard, nowMs);
     course.lastMs = nowMs;
-    if (course.steps.size() < MOST_STEPS) {
+    if (course.steps.size() < MAX_STEPS) {
       course.steps.add(new Step(nowMs - course.atMs, text, event.name().equals(TURN)));
     }
     if (event.name().equals(TURN)) {
@@ -109,7 +109,7 @@ public final class FailoverHistory {
     }
     Course course = new Course(shard, nowMs);
     courses.addFirst(course);
-    if (courses.size() > 2 * MOST) {
+    if (courses.size() > 2 * MAX_ENTRIES) {
       courses.removeLast();
     }
     return course;
@@ -131,7 +131,7 @@ public final class FailoverHistory {
   public synchronized List<Failover> latest() {
     return courses.stream()
         .filter(course -> course.title != null)
-        .limit(MOST)
+        .limit(MAX_ENTRIES)
         .map(course -> new Failover(course.title, course.atMs, List.copyOf(course.steps)))
         .toList();
   }

@@ -19,7 +19,7 @@ public final class NodeStatsCache {
   static final int FRESH_MS = 900;
 
   /** For nodes to answer; those that come later are seen at the next look. */
-  static final int PATIENCE_MS = 250;
+  static final int WAIT_TIMEOUT_MS = 250;
 
   /** What is older is shown no more. */
   static final int OUTDATED_MS = 3_000;
@@ -59,7 +59,7 @@ public final class NodeStatsCache {
               .toArray(CompletableFuture[]::new);
     }
     return CompletableFuture.allOf(asking)
-        .completeOnTimeout(null, PATIENCE_MS, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(null, WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .thenApply(_ -> known());
   }
 

@@ -55,7 +55,7 @@ public final class CopyPlacement {
   /** Which nodes there were at the last look, and since when they and all copies have been well. */
   private List<String> known = List.of();
 
-  private long calmSinceMs = Long.MIN_VALUE;
+  private long stableSinceMs = Long.MIN_VALUE;
 
   /** Copies go on to spread once they have begun. */
   private boolean isSpreading;
@@ -135,7 +135,7 @@ public final class CopyPlacement {
       boolean isSettled = isSettled();
       if (!isSettled || !names.equals(known)) {
         known = names;
-        calmSinceMs = nowMs;
+        stableSinceMs = nowMs;
       }
       if (!isSettled) {
         return useless();
@@ -168,7 +168,7 @@ public final class CopyPlacement {
 
     /** Who starts a node for a moment shall not have copies wait there. */
     private Optional<Step> spreading() {
-      boolean isDue = nowMs - calmSinceMs >= config.spreadAfterMs();
+      boolean isDue = nowMs - stableSinceMs >= config.spreadAfterMs();
       Optional<Step> step =
           isDue || isSpreading || nowMs < askedUntilMs ? uneven() : Optional.empty();
       isSpreading = step.isPresent();

@@ -27,7 +27,7 @@ public final class MasterRebalancer {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final StabilityCheck calm;
+  private final StabilityCheck stable;
   private Topology known = Topology.none();
   private long lookedMs;
   private long dueMs;
@@ -41,7 +41,7 @@ public final class MasterRebalancer {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.calm = new StabilityCheck(config, monitor);
+    this.stable = new StabilityCheck(config, monitor);
     this.lookedMs = nowMs;
     this.dueMs = nowMs + config.spreadAfterMs();
   }
@@ -52,12 +52,12 @@ public final class MasterRebalancer {
    * @param isBusy whether a leader has anything to do
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
-    if (config.spreadAfterMs() == 0 || !calm.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
+    if (config.spreadAfterMs() == 0 || !stable.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
       return Optional.empty();
     }
     lookedMs = nowMs;
     Topology topology = ledger.committed();
-    boolean isWell = calm.look(topology, nowMs) && !isBusy;
+    boolean isWell = stable.look(topology, nowMs) && !isBusy;
     if (move.isPresent()) {
       settle(topology, isWell, nowMs);
     } else if (!isWell || !topology.equals(known)) {
@@ -93,8 +93,8 @@ public final class MasterRebalancer {
     if (monitor.isLeaving(replica.node())) {
       return false;
     }
-    int present = calm.report(shard, shard.masterCopy()).map(HealthReport::priority).orElse(0);
-    int next = calm.report(shard, replica).map(HealthReport::priority).orElse(0);
+    int present = stable.report(shard, shard.masterCopy()).map(HealthReport::priority).orElse(0);
+    int next = stable.report(shard, replica).map(HealthReport::priority).orElse(0);
     return next != 0 && (next <= present || present == 0);
   }
 }

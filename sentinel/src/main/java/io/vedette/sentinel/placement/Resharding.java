@@ -30,7 +30,7 @@ import java.util.Set;
  */
 public final class Resharding {
   /** What a new owner may lack when slots change hands: writes wait until it has that as well. */
-  private static final long MOST_BEHIND_BYTES = 4L << 20;
+  private static final long MAX_BEHIND_BYTES = 4L << 20;
 
   private final SentinelConfig config;
   private final HealthMonitor monitor;
@@ -54,8 +54,8 @@ public final class Resharding {
     if (topology.isNone()) {
       return Optional.of("ERR the database has no shards yet");
     }
-    if (shards != SAME && (shards < 1 || shards > SlotPlan.mostShards())) {
-      return Optional.of("ERR the number of shards must be between 1 and " + SlotPlan.mostShards());
+    if (shards != SAME && (shards < 1 || shards > SlotPlan.maxShards())) {
+      return Optional.of("ERR the number of shards must be between 1 and " + SlotPlan.maxShards());
     }
     if (!topology.moves().isEmpty()) {
       return Optional.of(
@@ -75,14 +75,14 @@ public final class Resharding {
       }
     }
     return unable.isEmpty()
-        ? inVain(topology, shards, nowMs)
+        ? failedAttempts(topology, shards, nowMs)
         : Optional.of(
             "ERR slot migration requires all processes to support it; these run an"
                 + " earlier release or have not reported yet: "
                 + String.join(", ", unable));
   }
 
-  private Optional<String> inVain(Topology topology, int shards, long nowMs) {
+  private Optional<String> failedAttempts(Topology topology, int shards, long nowMs) {
     Optional<SlotWeights> weights = weights(topology);
     if (shards == SAME && weights.isEmpty()) {
       return Optional.of(
@@ -255,7 +255,7 @@ public final class Resharding {
         report(topology, move.from()).map(told -> told.progress().appliedOffset()).orElse(0L);
     return progress(topology, move, move.to())
         .filter(told -> told.stage() == SlotMoveProgress.Stage.FOLLOWING)
-        .filter(told -> written - told.reachedOffset() <= MOST_BEHIND_BYTES)
+        .filter(told -> written - told.reachedOffset() <= MAX_BEHIND_BYTES)
         .isPresent();
   }
 

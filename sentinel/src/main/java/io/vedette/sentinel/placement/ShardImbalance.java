@@ -17,9 +17,9 @@ import java.util.Optional;
  */
 record ShardImbalance(boolean isKnown, Most data, Most commands) {
   /** Nobody is disturbed for less than that beyond a shard's part. */
-  private static final long LEAST_BYTES = 64L << 20;
+  private static final long MIN_BYTES = 64L << 20;
 
-  private static final long LEAST_COMMANDS_PER_SECOND = 5_000;
+  private static final long MIN_COMMANDS_PER_SECOND = 5_000;
 
   /** How many times its part a shard may have before slots move unasked. */
   private static final double BOUND = 1.3;
@@ -40,8 +40,8 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
       return part == 0 ? 1 : has / part;
     }
 
-    private boolean isTooMuch(long least) {
-      return times() > BOUND && has - part >= least;
+    private boolean isTooMuch(long minimum) {
+      return times() > BOUND && has - part >= minimum;
     }
   }
 
@@ -65,7 +65,7 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
   /** Whether slots should move though nobody asked for it. */
   boolean isTooLarge() {
     return isKnown
-        && (data.isTooMuch(LEAST_BYTES) || commands.isTooMuch(LEAST_COMMANDS_PER_SECOND));
+        && (data.isTooMuch(MIN_BYTES) || commands.isTooMuch(MIN_COMMANDS_PER_SECOND));
   }
 
   /** For people. */

@@ -31,7 +31,7 @@ final class SlotPlan {
   private static final double UNEVEN = 0.2;
 
   /** Of what the fullest shards have too much, so much must go, or nothing does. */
-  private static final double LEAST_GAIN = 0.2;
+  private static final double MIN_GAIN = 0.2;
 
   /** What a difference in the number of slots counts beside others. */
   private static final double SLOTS_COUNT = 0.05;
@@ -49,7 +49,7 @@ final class SlotPlan {
   private static final long PART_BYTES = 256L << 20;
 
   /** Between two shards: for each of them all keys are looked at several times. */
-  private static final int MOST_PARTS = 8;
+  private static final int MAX_PARTS = 8;
 
   private final Topology topology;
   private final SlotWeights weights;
@@ -137,11 +137,11 @@ final class SlotPlan {
   }
 
   private double mostOver(int shard) {
-    double most = 0;
+    double maximum = 0;
     for (int kind = 0; kind < counts.length; kind++) {
-      most = Math.max(most, counts[kind] == 1 ? has[shard][kind] - part(shard) : 0);
+      maximum = Math.max(maximum, counts[kind] == 1 ? has[shard][kind] - part(shard) : 0);
     }
-    return most;
+    return maximum;
   }
 
   /** Slots of a piece that are no more than a small part of a shard, or a single one. */
@@ -219,7 +219,7 @@ final class SlotPlan {
   boolean isWorthIt() {
     double sum = Arrays.stream(before).sum();
     return Arrays.stream(before).anyMatch(over -> over >= UNEVEN)
-        && sum - Arrays.stream(over()).sum() >= sum * LEAST_GAIN;
+        && sum - Arrays.stream(over()).sum() >= sum * MIN_GAIN;
   }
 
   /**
@@ -249,11 +249,11 @@ final class SlotPlan {
 
   /** Slots that go the same way, in parts that are copied in a short while. */
   private List<SlotSet> parts(SlotSet all) {
-    long most = Math.max(PART_BYTES, weights.bytes(all) / MOST_PARTS);
+    long maximum = Math.max(PART_BYTES, weights.bytes(all) / MAX_PARTS);
     List<SlotSet> parts = new ArrayList<>();
     SlotSet left = all;
-    while (weights.bytes(left) > most) {
-      SlotSet part = left.last(fitting(left, most));
+    while (weights.bytes(left) > maximum) {
+      SlotSet part = left.last(fitting(left, maximum));
       parts.add(part);
       left = left.without(part);
     }
@@ -262,12 +262,12 @@ final class SlotPlan {
   }
 
   /** How many of the last slots have no more than so many bytes; one at least. */
-  private int fitting(SlotSet slots, long most) {
+  private int fitting(SlotSet slots, long maximum) {
     int fits = 1;
     int tooMany = slots.size();
     while (tooMany - fits > 1) {
       int count = (fits + tooMany) / 2;
-      if (weights.bytes(slots.last(count)) <= most) {
+      if (weights.bytes(slots.last(count)) <= maximum) {
         fits = count;
       } else {
         tooMany = count;
@@ -277,7 +277,7 @@ final class SlotPlan {
   }
 
   /** Shards that the slots of a database suffice for. */
-  static int mostShards() {
+  static int maxShards() {
     return SlotRange.SLOTS;
   }
 }

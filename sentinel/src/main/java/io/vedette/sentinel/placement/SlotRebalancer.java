@@ -17,7 +17,7 @@ public final class SlotRebalancer {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final StabilityCheck calm;
+  private final StabilityCheck stable;
   private Topology known = Topology.none();
   private long lookedMs;
   private long dueMs;
@@ -26,7 +26,7 @@ public final class SlotRebalancer {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.calm = new StabilityCheck(config, monitor);
+    this.stable = new StabilityCheck(config, monitor);
     this.lookedMs = nowMs;
     this.dueMs = nowMs + config.balanceAfterMs();
   }
@@ -41,11 +41,11 @@ public final class SlotRebalancer {
     if (config.balanceAfterMs() == 0
         || !topology.hasMoved()
         || nowMs - lookedMs < StabilityCheck.LOOK_MS
-        || !calm.isFirst()) {
+        || !stable.isFirst()) {
       return false;
     }
     lookedMs = nowMs;
-    boolean isWell = calm.look(topology, nowMs) && !isBusy && topology.moves().isEmpty();
+    boolean isWell = stable.look(topology, nowMs) && !isBusy && topology.moves().isEmpty();
     boolean lasts = isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
     known = topology;
     boolean isDue = lasts && nowMs >= dueMs;

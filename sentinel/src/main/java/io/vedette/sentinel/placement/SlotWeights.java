@@ -29,9 +29,9 @@ final class SlotWeights {
   private static final int KINDS = Kind.values().length;
 
   /** With less on each shard, nobody needs it even, and what is measured says little. */
-  private static final long LEAST_BYTES = 1L << 20;
+  private static final long MIN_BYTES = 1L << 20;
 
-  private static final long LEAST_COMMANDS_PER_MINUTE = 60_000;
+  private static final long MIN_COMMANDS_PER_MINUTE = 60_000;
 
   /** Every slot weighs the same. */
   static final SlotWeights EQUAL = new SlotWeights();
@@ -62,8 +62,8 @@ final class SlotWeights {
       }
     }
     int shards = topology.shards().size();
-    weights.scale(Kind.BYTES, LEAST_BYTES * shards);
-    weights.scale(Kind.COMMANDS, LEAST_COMMANDS_PER_MINUTE * shards);
+    weights.scale(Kind.BYTES, MIN_BYTES * shards);
+    weights.scale(Kind.COMMANDS, MIN_COMMANDS_PER_MINUTE * shards);
     return Optional.of(weights);
   }
 
@@ -86,12 +86,12 @@ final class SlotWeights {
     }
   }
 
-  private void scale(Kind kind, long least) {
+  private void scale(Kind kind, long minimum) {
     double[] weights = ofSlot[kind.ordinal()];
     double sum = Arrays.stream(weights).sum();
-    sums[kind.ordinal()] = sum >= least ? sum : 0;
+    sums[kind.ordinal()] = sum >= minimum ? sum : 0;
     for (int slot = 0; slot < weights.length; slot++) {
-      weights[slot] = sum >= least ? weights[slot] * SlotRange.SLOTS / sum : 0;
+      weights[slot] = sum >= minimum ? weights[slot] * SlotRange.SLOTS / sum : 0;
     }
   }
 

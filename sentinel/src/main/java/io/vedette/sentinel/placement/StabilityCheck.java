@@ -43,23 +43,23 @@ final class StabilityCheck {
   boolean look(Topology topology, long nowMs) {
     boolean areHeard =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
-    return areCopiesInStep(topology) && areHeard;
+    return areCopiesInSync(topology) && areHeard;
   }
 
-  private boolean areCopiesInStep(Topology topology) {
+  private boolean areCopiesInSync(Topology topology) {
     Map<String, Long> before = offsets;
     offsets = new HashMap<>();
-    boolean inStep = !topology.isNone();
+    boolean inSync = !topology.isNone();
     for (Shard shard : topology.shards()) {
       Optional<HealthReport> master = report(shard, shard.masterCopy());
       master.ifPresent(told -> offsets.put(shard.name(), told.progress().appliedOffset()));
-      inStep &=
+      inSync &=
           master.filter(HealthReport::leaseHeld).isPresent()
               && before.containsKey(shard.name())
               && shard.replicas().stream()
                   .allMatch(copy -> follows(shard, copy, before.get(shard.name())));
     }
-    return inStep;
+    return inSync;
   }
 
   private boolean follows(Shard shard, CopyLocation replica, long offset) {

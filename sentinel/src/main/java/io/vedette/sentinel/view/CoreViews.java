@@ -102,7 +102,7 @@ public final class CoreViews implements SentinelViews {
                       proxy.announce().incarnation(),
                       proxy.heardMs(),
                       !proxy.isFresh(nowMs),
-                      standIns(proxy).size(),
+                      responders(proxy).size(),
                       knownPeers()));
     }
     return topology().shard(name).map(this::describe);
@@ -112,7 +112,7 @@ public final class CoreViews implements SentinelViews {
    * Proxies to which clients of the database can turn as well. One alone stands in for itself: a
    * master without replicas would be taken for data without a copy.
    */
-  private List<Member> standIns(Member front) {
+  private List<Member> responders(Member front) {
     List<Member> others =
         monitor.members().proxies().stream()
             .filter(proxy -> proxy.isFresh(nowMs) && proxy != front)
@@ -134,7 +134,7 @@ public final class CoreViews implements SentinelViews {
         leader.flatMap(l -> l.machine(shard)).map(FailoverStateMachine::state);
     if (state.isPresent()) {
       switch (state.get()) {
-        case FailoverState.Sealing _ -> {
+        case FailoverState.Fencing _ -> {
           return Optional.of("select_slave");
         }
         case FailoverState.Selected _ -> {
@@ -163,7 +163,7 @@ public final class CoreViews implements SentinelViews {
     if (isDatabase(name)) {
       return monitor
           .frontProxy()
-          .map(front -> standIns(front).stream().map(proxy -> standIn(proxy, front)).toList());
+          .map(front -> responders(front).stream().map(proxy -> responder(proxy, front)).toList());
     }
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
     topology()
@@ -182,9 +182,9 @@ public final class CoreViews implements SentinelViews {
     return Optional.of(replicas);
   }
 
-  private SequencedMap<String, String> standIn(Member proxy, Member front) {
+  private SequencedMap<String, String> responder(Member proxy, Member front) {
     Announce announce = proxy.announce();
-    return maps.standIn(
+    return maps.responder(
         endpoint(announce), announce.incarnation(), proxy.heardMs(), endpoint(front.announce()));
   }
 
@@ -271,7 +271,7 @@ public final class CoreViews implements SentinelViews {
                         config.database(),
                         proxy.isFresh(nowMs) ? "ok" : "sdown",
                         endpoint(proxy.announce()),
-                        standIns(proxy).size(),
+                        responders(proxy).size(),
                         sentinels)));
     return lines;
   }

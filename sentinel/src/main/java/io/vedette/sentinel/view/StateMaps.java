@@ -69,7 +69,7 @@ final class StateMaps {
       long incarnation,
       long heardMs,
       boolean down,
-      int standIns,
+      int responders,
       int otherSentinels) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     identity(
@@ -90,7 +90,7 @@ final class StateMaps {
     map.put("role-reported", "master");
     map.put("role-reported-time", ago);
     map.put("config-epoch", "0");
-    map.put("num-slaves", Integer.toString(standIns));
+    map.put("num-slaves", Integer.toString(responders));
     map.put("num-other-sentinels", Integer.toString(otherSentinels));
     map.put("quorum", Integer.toString(config.quorum()));
     map.put("failover-timeout", Integer.toString(config.failoverTimeoutMs()));
@@ -99,7 +99,7 @@ final class StateMaps {
   }
 
   /** A proxy that stands in for another, whose place it takes when that ends. */
-  SequencedMap<String, String> standIn(
+  SequencedMap<String, String> responder(
       Endpoint endpoint, long incarnation, long heardMs, Endpoint front) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     identity(map, endpoint.toString(), endpoint, proxyRunId(incarnation), "slave");

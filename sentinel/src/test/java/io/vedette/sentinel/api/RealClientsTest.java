@@ -18,7 +18,7 @@ import redis.clients.jedis.JedisSentinelPool;
 
 /** Unmodified clients at our API. */
 class RealClientsTest {
-  private static final int PATIENCE_MS = 60_000;
+  private static final int WAIT_TIMEOUT_MS = 60_000;
 
   static {
     // Lettuce mixes up its native transports where a machine has both of them.
@@ -59,7 +59,7 @@ class RealClientsTest {
   @Test
   void jedisReadsStates() throws Exception {
     try (ApiFixture api = new ApiFixture("", 100);
-        Jedis jedis = new Jedis("127.0.0.1", api.port, PATIENCE_MS)) {
+        Jedis jedis = new Jedis("127.0.0.1", api.port, WAIT_TIMEOUT_MS)) {
       assertThat(jedis.sentinelGetMasterAddrByName("shard-0")).containsExactly("127.0.0.1", "7001");
       assertThat(jedis.sentinelMasters())
           .extracting(fields -> fields.get("name"))

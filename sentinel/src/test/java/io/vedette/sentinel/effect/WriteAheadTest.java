@@ -65,9 +65,9 @@ class WriteAheadTest {
   @Test
   void aPromiseThatWaitedTooLongIsNotGiven() {
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
-    writeAhead.tick(WriteAhead.PATIENCE_MS - 1);
+    writeAhead.tick(WriteAhead.WAIT_TIMEOUT_MS - 1);
     assertThat(writeAhead.isStalled()).isFalse();
-    writeAhead.tick(WriteAhead.PATIENCE_MS);
+    writeAhead.tick(WriteAhead.WAIT_TIMEOUT_MS);
     assertThat(writeAhead.isStalled()).isTrue();
     writeAhead.onTrouble("No space left on device");
     assertThat(writeAhead.stall(12_000))

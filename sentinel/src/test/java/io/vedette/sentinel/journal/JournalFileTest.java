@@ -18,20 +18,20 @@ class JournalFileTest {
   private static final String ID = "sentinel/1";
 
   @TempDir Path dir;
-  private DurableDirectory folder;
+  private DurableDirectory directory;
 
   @BeforeEach
-  void openFolder() throws IOException {
-    folder = DurableDirectory.open(dir.resolve("journal"));
+  void openDirectory() throws IOException {
+    directory = DurableDirectory.open(dir.resolve("journal"));
   }
 
   @Test
   void givesBackWhatWasForced() throws IOException {
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       append(journal, 1, "vote");
       append(journal, 2, "accept");
     }
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       assertThat(texts(journal)).containsExactly("vote", "accept");
       assertThat(journal.highestSequenceNr()).isEqualTo(2);
       assertThat(journal.tornBytes()).isZero();
@@ -42,7 +42,7 @@ class JournalFileTest {
 
   @Test
   void replaysARangeUpToAMaximum() throws IOException {
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       for (int i = 1; i <= 9; i++) {
         append(journal, i, "e" + i);
       }
@@ -54,7 +54,7 @@ class JournalFileTest {
 
   @Test
   void refusesANumberOutOfOrder() throws IOException {
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       append(journal, 1, "a");
       assertThatThrownBy(() -> append(journal, 3, "c"))
           .isInstanceOf(IOException.class)
@@ -69,12 +69,12 @@ class JournalFileTest {
     int secondStart = whole.length - recordBytes("second");
     for (int length = secondStart; length < whole.length; length++) {
       Files.write(path, Arrays.copyOf(whole, length));
-      try (JournalFile journal = JournalFile.open(folder, ID)) {
+      try (JournalFile journal = JournalFile.open(directory, ID)) {
         assertThat(texts(journal)).as("cut at %d", length).containsExactly("first");
         assertThat(journal.tornBytes()).isEqualTo(length - secondStart);
         append(journal, 2, "again");
       }
-      try (JournalFile journal = JournalFile.open(folder, ID)) {
+      try (JournalFile journal = JournalFile.open(directory, ID)) {
         assertThat(texts(journal)).containsExactly("first", "again");
       }
     }
@@ -86,7 +86,7 @@ class JournalFileTest {
     byte[] bytes = Files.readAllBytes(path);
     Arrays.fill(bytes, 1024, 1536, (byte) 0);
     Files.write(path, bytes);
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       assertThat(texts(journal)).containsExactly("first");
     }
   }
@@ -99,7 +99,7 @@ class JournalFileTest {
       byte[] damaged = whole.clone();
       damaged[bit / 8] ^= (byte) (1 << (bit % 8));
       Files.write(path, damaged);
-      assertThatThrownBy(() -> JournalFile.open(folder, ID).close())
+      assertThatThrownBy(() -> JournalFile.open(directory, ID).close())
           .as("bit %d", bit)
           .isInstanceOf(DamagedFileException.class)
           .hasMessageContaining(path.toString())
@@ -109,7 +109,7 @@ class JournalFileTest {
 
   @Test
   void compactionKeepsTheNumbersAndTheYoungerEvents() throws IOException {
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       for (int i = 1; i <= 5; i++) {
         append(journal, i, "e" + i);
       }
@@ -120,19 +120,19 @@ class JournalFileTest {
       assertThat(texts(journal)).containsExactly("e4", "e5", "e6");
       journal.deleteTo(Long.MAX_VALUE);
     }
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       assertThat(texts(journal)).isEmpty();
       assertThat(journal.highestSequenceNr()).isEqualTo(6);
       append(journal, 7, "e7");
     }
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       assertThat(texts(journal)).containsExactly("e7");
     }
   }
 
   @Test
   void aFailedWriteIsRememberedUntilTheFileIsReadAgain() throws IOException {
-    JournalFile journal = JournalFile.open(folder, ID);
+    JournalFile journal = JournalFile.open(directory, ID);
     append(journal, 1, "a");
     journal.close();
     assertThatThrownBy(() -> append(journal, 2, "b")).isInstanceOf(IOException.class);
@@ -143,7 +143,7 @@ class JournalFileTest {
 
   @Test
   void aFailedFileGoesOnWithWhatWasDurable() throws IOException {
-    JournalFile journal = JournalFile.open(folder, ID);
+    JournalFile journal = JournalFile.open(directory, ID);
     for (int i = 1; i <= 3; i++) {
       append(journal, i, "e" + i);
     }
@@ -160,13 +160,13 @@ class JournalFileTest {
     journal.repair();
     append(journal, 4, "e4");
     journal.close();
-    try (JournalFile again = JournalFile.open(folder, ID)) {
+    try (JournalFile again = JournalFile.open(directory, ID)) {
       assertThat(texts(again)).containsExactly("e2", "e3", "e4");
     }
   }
 
   private Path written(String... texts) throws IOException {
-    try (JournalFile journal = JournalFile.open(folder, ID)) {
+    try (JournalFile journal = JournalFile.open(directory, ID)) {
       long next = 1;
       for (String text : texts) {
         append(journal, next++, text);

@@ -17,22 +17,22 @@ class SnapshotFileTest {
 
   @Test
   void listsTheNewestFirst() throws IOException {
-    DurableDirectory folder = DurableDirectory.open(dir);
-    JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
-    JournalSnapshotFile.write(folder, "s", 12, 90, new byte[] {9});
-    JournalSnapshotFile.write(folder, "s-2", 77, 90, PAYLOAD);
-    assertThat(JournalSnapshotFile.list(folder, "s"))
+    DurableDirectory directory = DurableDirectory.open(dir);
+    JournalSnapshotFile.write(directory, "s", 5, 100, PAYLOAD);
+    JournalSnapshotFile.write(directory, "s", 12, 90, new byte[] {9});
+    JournalSnapshotFile.write(directory, "s-2", 77, 90, PAYLOAD);
+    assertThat(JournalSnapshotFile.list(directory, "s"))
         .extracting(JournalSnapshotFile.Entry::sequenceNr)
         .containsExactly(12L, 5L);
-    assertThat(JournalSnapshotFile.read(JournalSnapshotFile.list(folder, "s").getLast()))
+    assertThat(JournalSnapshotFile.read(JournalSnapshotFile.list(directory, "s").getLast()))
         .isEqualTo(PAYLOAD);
   }
 
   @Test
   void refusesEveryFlippedBitAndEveryCut() throws IOException {
-    DurableDirectory folder = DurableDirectory.open(dir);
-    JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
-    JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(folder, "s").getFirst();
+    DurableDirectory directory = DurableDirectory.open(dir);
+    JournalSnapshotFile.write(directory, "s", 5, 100, PAYLOAD);
+    JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(directory, "s").getFirst();
     byte[] whole = Files.readAllBytes(entry.path());
     for (int bit = 0; bit < whole.length * 8; bit++) {
       byte[] damaged = whole.clone();
@@ -50,9 +50,9 @@ class SnapshotFileTest {
 
   @Test
   void namesAVersionThatItDoesNotKnow() throws IOException {
-    DurableDirectory folder = DurableDirectory.open(dir);
-    JournalSnapshotFile.write(folder, "s", 5, 100, PAYLOAD);
-    JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(folder, "s").getFirst();
+    DurableDirectory directory = DurableDirectory.open(dir);
+    JournalSnapshotFile.write(directory, "s", 5, 100, PAYLOAD);
+    JournalSnapshotFile.Entry entry = JournalSnapshotFile.list(directory, "s").getFirst();
     byte[] later = Files.readAllBytes(entry.path());
     later[11] = 2;
     Files.write(entry.path(), later);

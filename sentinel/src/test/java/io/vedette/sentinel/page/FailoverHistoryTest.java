@@ -45,10 +45,10 @@ class FailoverHistoryTest {
 
   @Test
   void keepsSoManyAndNoMore() {
-    for (int i = 0; i < 3 * FailoverHistory.MOST; i++) {
+    for (int i = 0; i < 3 * FailoverHistory.MAX_ENTRIES; i++) {
       add(i * APART_MS, "+switch-master", "shard-" + i + " a 1 b 2");
     }
-    assertThat(trail.latest()).hasSize(FailoverHistory.MOST);
+    assertThat(trail.latest()).hasSize(FailoverHistory.MAX_ENTRIES);
     assertThat(trail.latest().getFirst().title()).startsWith("shard-59");
   }
 }

@@ -63,15 +63,15 @@ class SlotPlanTest {
   }
 
   /** How many times its part the shard has that has most. */
-  private static double most(long[] weight, Topology topology, int shards) {
+  private static double maximum(long[] weight, Topology topology, int shards) {
     double all = Arrays.stream(weight).sum();
-    double most = 0;
+    double maximum = 0;
     for (Shard shard : topology.shards()) {
       long[] sum = new long[1];
       shard.slots().forEach(slot -> sum[0] += weight[slot]);
-      most = Math.max(most, sum[0] * shards / all);
+      maximum = Math.max(maximum, sum[0] * shards / all);
     }
-    return most;
+    return maximum;
   }
 
   @Test
@@ -98,8 +98,8 @@ class SlotPlanTest {
     }
     for (int after : new int[] {2, 3, 4, 10}) {
       Topology next = plan(topology(after, 1), after);
-      assertThat(most(bytes, next, after)).as("bytes, %d shards", after).isLessThan(1.2);
-      assertThat(most(commands, next, after)).as("commands, %d", after).isLessThan(1.2);
+      assertThat(maximum(bytes, next, after)).as("bytes, %d shards", after).isLessThan(1.2);
+      assertThat(maximum(commands, next, after)).as("commands, %d", after).isLessThan(1.2);
       assertThat(next.shards())
           .as("in few pieces")
           .allMatch(shard -> shard.slots().ranges().size() <= 12);
@@ -107,8 +107,8 @@ class SlotPlanTest {
     Topology fewer = plan(topology(4, 4), 2);
     assertThat(fewer.shards().get(2).slots().isEmpty()).isTrue();
     assertThat(fewer.shards().get(3).slots().isEmpty()).isTrue();
-    assertThat(most(bytes, fewer, 2)).isLessThan(1.2);
-    assertThat(most(commands, fewer, 2)).isLessThan(1.2);
+    assertThat(maximum(bytes, fewer, 2)).isLessThan(1.2);
+    assertThat(maximum(commands, fewer, 2)).isLessThan(1.2);
   }
 
   @Test
@@ -144,7 +144,7 @@ class SlotPlanTest {
     assertThat(moves)
         .allMatch(move -> move.slots().size() == 1 || weights.bytes(move.slots()) <= 256 * MB);
     assertThat(moves.stream().map(SlotMove::since).distinct()).hasSameSizeAs(moves);
-    assertThat(most(bytes, moved(topology, moves), 2)).isLessThan(1.1);
+    assertThat(maximum(bytes, moved(topology, moves), 2)).isLessThan(1.1);
   }
 
   @Test
@@ -154,6 +154,6 @@ class SlotPlanTest {
     Arrays.fill(commands, 1_000);
     Topology next = plan(topology(1_000, 900), 1_000);
     assertThat(next.shards()).noneMatch(shard -> shard.slots().isEmpty());
-    assertThat(most(bytes, next, 1_000)).isLessThan(most(bytes, topology(1_000, 900), 1_000));
+    assertThat(maximum(bytes, next, 1_000)).isLessThan(maximum(bytes, topology(1_000, 900), 1_000));
   }
 }

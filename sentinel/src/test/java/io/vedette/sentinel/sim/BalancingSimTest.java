@@ -41,16 +41,16 @@ class BalancingSimTest {
   }
 
   /** How many times its part the shard has that has most. */
-  private static double most(Topology topology, IntToDoubleFunction weight) {
+  private static double maximum(Topology topology, IntToDoubleFunction weight) {
     double all = 0;
-    double most = 0;
+    double maximum = 0;
     for (Shard shard : topology.shards()) {
       double[] sum = new double[1];
       shard.slots().forEach(slot -> sum[0] += weight.applyAsDouble(slot));
       all += sum[0];
-      most = Math.max(most, sum[0]);
+      maximum = Math.max(maximum, sum[0]);
     }
-    return most * topology.shards().size() / all;
+    return maximum * topology.shards().size() / all;
   }
 
   /** Begins with slots that moved once, since others never move unasked. */
@@ -71,13 +71,13 @@ class BalancingSimTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = skewed(seed, AFTER_MS);
       int before = cluster.topology().handovers();
-      assertThat(most(cluster.topology(), cluster.slotBytes)).isGreaterThan(1.3);
+      assertThat(maximum(cluster.topology(), cluster.slotBytes)).isGreaterThan(1.3);
       cluster.world.runFor(AFTER_MS + 3_000);
       awaitRest(cluster);
       cluster.world.runFor(3 * AFTER_MS);
       Topology even = cluster.topology();
-      assertThat(most(even, cluster.slotBytes)).as("data, seed %d", seed).isLessThan(1.2);
-      assertThat(most(even, cluster.slotCommands)).as("load, seed %d", seed).isLessThan(1.2);
+      assertThat(maximum(even, cluster.slotBytes)).as("data, seed %d", seed).isLessThan(1.2);
+      assertThat(maximum(even, cluster.slotCommands)).as("load, seed %d", seed).isLessThan(1.2);
       assertThat(even.handovers() - before).as("moves, seed %d", seed).isBetween(1, 12);
       Random noise = new Random(seed);
       IntToDoubleFunction commands = cluster.slotCommands;
@@ -95,7 +95,7 @@ class BalancingSimTest {
     assertThat(off.topology()).isEqualTo(before);
     assertThat(reshard(off, Resharding.SAME)).isEmpty();
     awaitRest(off);
-    assertThat(most(off.topology(), off.slotBytes)).isLessThan(1.2);
+    assertThat(maximum(off.topology(), off.slotBytes)).isLessThan(1.2);
     off.world.runFor(2_000);
     assertThat(reshard(off, Resharding.SAME).orElseThrow()).startsWith("BALANCED ");
     Cluster ill = skewed(2, AFTER_MS);

@@ -17,7 +17,7 @@ class GrowthSimTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 3);
   private static final int SHARDS = 4;
   private static final int SPREAD_MS = 3_000;
-  private static final int PATIENCE_MS = 20_000;
+  private static final int WAIT_TIMEOUT_MS = 20_000;
 
   private static Cluster ready(long seed, int nodes, int shards) {
     Cluster cluster = new Cluster(seed, 3, nodes, shards, 2, false, SPREAD_MS);
@@ -27,7 +27,7 @@ class GrowthSimTest {
   }
 
   private static void keepsAll(Cluster cluster, long seed) {
-    assertThat(cluster.awaitHealthy(PATIENCE_MS)).as("seed %d, %s", seed, cluster).isNotNegative();
+    assertThat(cluster.awaitHealthy(WAIT_TIMEOUT_MS)).as("seed %d, %s", seed, cluster).isNotNegative();
     keepsAcknowledged(cluster, seed);
   }
 
@@ -57,12 +57,12 @@ class GrowthSimTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(copies(cluster.topology()))
           .as("seed %d, %s", seed, cluster)
           .isEqualTo(Map.of("node-1", 3L, "node-2", 3L, "node-3", 3L, "node-4", 3L));
       Topology before = cluster.topology();
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shards().stream().map(Shard::copies))
           .isEqualTo(before.shards().stream().map(Shard::copies).toList());
       keepsAll(cluster, seed);
@@ -95,7 +95,7 @@ class GrowthSimTest {
         cluster.world.runFor(1);
       }
       node.crash();
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shards())
           .as("seed %d, %s", seed, cluster)
           .allMatch(shard -> shard.copies().size() == 3);
@@ -110,7 +110,7 @@ class GrowthSimTest {
     cluster.world.runFor(2_000);
     Topology before = cluster.topology();
     cluster.addNode().start();
-    cluster.world.runFor(PATIENCE_MS / 2);
+    cluster.world.runFor(WAIT_TIMEOUT_MS / 2);
     assertThat(cluster.topology()).isEqualTo(before);
   }
 
@@ -120,7 +120,7 @@ class GrowthSimTest {
       Cluster cluster = ready(seed, 3, SHARDS);
       cluster.addNode().start();
       cluster.say(DatabaseSize.REPLICAS, "3");
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shardsOn("node-4")).as("seed %d", seed).hasSize(SHARDS);
       cluster.world.runFor(SPREAD_MS + 5_000);
       Map<String, Long> masters =
@@ -128,7 +128,7 @@ class GrowthSimTest {
               .collect(Collectors.groupingBy(Shard::master, Collectors.counting()));
       assertThat(masters).as("seed %d, %s", seed, cluster).hasSize(SHARDS);
       cluster.say(DatabaseSize.REPLICAS, "1");
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shards())
           .as("seed %d, %s", seed, cluster)
           .allMatch(shard -> shard.copies().size() == 2);
@@ -153,7 +153,7 @@ class GrowthSimTest {
       cluster.world.runFor(3_000);
       master.start();
       keepsAll(cluster, seed);
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shardsOn("node-4")).hasSize(SHARDS);
     }
   }
@@ -164,7 +164,7 @@ class GrowthSimTest {
       Cluster cluster = ready(seed, 4, SHARDS);
       SimNode node = cluster.masterNode("shard-" + seed % SHARDS);
       leave(cluster, node);
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shardsOn(node.name)).as("seed %d, %s", seed, cluster).isEmpty();
       assertThat(node.copies).isEmpty();
       node.crash();
@@ -208,7 +208,7 @@ class GrowthSimTest {
       assertThat(cluster.topology().shards()).allMatch(shard -> shard.copies().size() == 3);
       keepsAll(cluster, seed);
       lost.start();
-      cluster.world.runFor(PATIENCE_MS);
+      cluster.world.runFor(WAIT_TIMEOUT_MS);
       assertThat(cluster.topology().shardsOn(lost.name)).as("it is there again").isNotEmpty();
       keepsAll(cluster, seed);
     }

@@ -150,7 +150,7 @@ final class LargeCluster {
     final SentinelConfig config;
     final SentinelCore core;
     final List<String> events = new ArrayList<>();
-    private final Map<String, Set<Endpoint>> tripwires = new HashMap<>();
+    private final Map<String, Set<Endpoint>> livenessConnections = new HashMap<>();
 
     /** Processor time of ticks and of everything else. */
     long tickNs;
@@ -194,10 +194,10 @@ final class LargeCluster {
         switch (effect) {
           case Effect.Persist _ -> world.after(1, () -> perform(core.onPersisted(world.nowMs())));
           case Effect.Send send -> send(send.to(), send.message());
-          case Effect.OpenTripwire(Endpoint copy) ->
-              tripwires.computeIfAbsent(copy.host(), host -> new HashSet<>()).add(copy);
-          case Effect.CloseTripwire(Endpoint copy) ->
-              tripwires.getOrDefault(copy.host(), new HashSet<>()).remove(copy);
+          case Effect.OpenLivenessConnection(Endpoint copy) ->
+              livenessConnections.computeIfAbsent(copy.host(), host -> new HashSet<>()).add(copy);
+          case Effect.CloseLivenessConnection(Endpoint copy) ->
+              livenessConnections.getOrDefault(copy.host(), new HashSet<>()).remove(copy);
           case Effect.Emit(var event) -> events.add(event.toString());
           case Effect.Publish _, Effect.Explain _, Effect.DownMember _ -> {}
         }
@@ -215,9 +215,9 @@ final class LargeCluster {
 
     /** A process has ended: the kernel of its host says so. */
     private void refused(String host) {
-      for (Endpoint copy : List.copyOf(tripwires.getOrDefault(host, Set.of()))) {
-        perform(core.onTripwireClosed(copy, world.nowMs()));
-        perform(core.onTripwireRefused(copy, world.nowMs()));
+      for (Endpoint copy : List.copyOf(livenessConnections.getOrDefault(host, Set.of()))) {
+        perform(core.onLivenessConnectionClosed(copy, world.nowMs()));
+        perform(core.onLivenessConnectionRefused(copy, world.nowMs()));
       }
     }
   }
@@ -290,8 +290,8 @@ final class LargeCluster {
         case TopologyUpdate update -> obey(update.topology());
         case HealthCheck check ->
             copy(check.shard()).ifPresent(copy -> send(check.from(), copy.onCheck(check)));
-        case Fence seal ->
-            copy(seal.shard()).ifPresent(copy -> send(seal.from(), copy.onSeal(seal)));
+        case Fence fence ->
+            copy(fence.shard()).ifPresent(copy -> send(fence.from(), copy.onFence(fence)));
         case Published _ -> {
           // Nobody listens.
         }
@@ -409,15 +409,15 @@ final class LargeCluster {
       return all;
     }
 
-    FenceAck onSeal(Fence seal) {
-      promised = Math.max(promised, seal.epoch());
+    FenceAck onFence(Fence fence) {
+      promised = Math.max(promised, fence.epoch());
       return new FenceAck(
           node.control,
-          seal.shard(),
+          fence.shard(),
           node.name,
           node.incarnation,
           promised,
-          seal.epoch(),
+          fence.epoch(),
           role,
           progress(),
           100);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReshardSimTest {
   private static final int SEEDS = Integer.getInteger("sim.seeds", 200);
   private static final int FAULTS = 12;
-  private static final int PATIENCE_MS = 60_000;
+  private static final int WAIT_TIMEOUT_MS = 60_000;
 
   private static final List<Chaos.Fault> FAULTS_OF_ALL_KINDS =
       List.of(
@@ -54,7 +54,7 @@ class ReshardSimTest {
   }
 
   private static void awaitRest(Cluster cluster) {
-    long end = cluster.world.nowMs() + PATIENCE_MS;
+    long end = cluster.world.nowMs() + WAIT_TIMEOUT_MS;
     while (cluster.world.nowMs() < end && !isAtRest(cluster)) {
       cluster.world.runFor(10);
     }

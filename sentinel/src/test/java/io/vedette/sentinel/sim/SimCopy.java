@@ -172,7 +172,7 @@ final class SimCopy {
       return false;
     }
     if (!lease.isHeld(node.leaseMs())) {
-      node.standIn(shardName).renew(lease, node.leaseMs());
+      node.responder(shardName).renew(lease, node.leaseMs());
     }
     return lease.isHeld(node.leaseMs());
   }
@@ -229,23 +229,23 @@ final class SimCopy {
         historyId(dataEpoch), dataEpoch, log.size(), node.cluster.hasDisks ? held() : 0, intact);
   }
 
-  void onSeal(Fence seal) {
-    if (seal.epoch() > promised) {
-      promised = seal.epoch();
-      if (!seal.handover()) {
-        streamFloor = seal.epoch();
+  void onFence(Fence fence) {
+    if (fence.epoch() > promised) {
+      promised = fence.epoch();
+      if (!fence.handover()) {
+        streamFloor = fence.epoch();
         cutLink();
       }
     }
     node.toSentinel(
-        seal.from(),
+        fence.from(),
         new FenceAck(
             node.control,
             shardName,
             node.name,
             node.incarnation,
             promised,
-            seal.epoch(),
+            fence.epoch(),
             role,
             progress(),
             100));

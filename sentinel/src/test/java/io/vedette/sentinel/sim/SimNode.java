@@ -47,7 +47,7 @@ final class SimNode extends Process {
   long links;
 
   private final SuspendAwareClock leaseClock = new SuspendAwareClock(this::clockMs, world::nowMs);
-  private final Map<String, HeartbeatResponder> standIns = new HashMap<>();
+  private final Map<String, HeartbeatResponder> responders = new HashMap<>();
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private boolean busy;
 
@@ -103,15 +103,15 @@ final class SimNode extends Process {
     }
   }
 
-  HeartbeatResponder standIn(String shard) {
-    return standIns.computeIfAbsent(shard, name -> new HeartbeatResponder());
+  HeartbeatResponder responder(String shard) {
+    return responders.computeIfAbsent(shard, name -> new HeartbeatResponder());
   }
 
   @Override
   void onCrash() {
     busy = false;
     queue.clear();
-    standIns.clear();
+    responders.clear();
     copies.clear();
     known = Topology.none();
     cluster.sentinels.values().forEach(sentinel -> sentinel.onNodeCrash(this));
@@ -145,7 +145,7 @@ final class SimNode extends Process {
 
   void toSentinel(Endpoint to, ToSentinel message) {
     if (message instanceof HealthReport report) {
-      standIn(report.shard()).onReport(report);
+      responder(report.shard()).onReport(report);
     }
     send(to, message);
   }
@@ -160,7 +160,7 @@ final class SimNode extends Process {
     switch (message) {
       case TopologyUpdate(var _, Topology topology) -> obey(topology);
       case HealthCheck check -> {
-        standIn(check.shard())
+        responder(check.shard())
             .onCheck(check, leaseMs())
             .ifPresent(report -> send(check.from(), report));
         whenFree(
@@ -173,11 +173,11 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(asked.shard()))
                       .ifPresent(copy -> copy.slots.onCatchUp(asked)));
-      case Fence seal ->
+      case Fence fence ->
           whenFree(
               () ->
-                  Optional.ofNullable(copies.get(seal.shard()))
-                      .ifPresent(copy -> copy.onSeal(seal)));
+                  Optional.ofNullable(copies.get(fence.shard()))
+                      .ifPresent(copy -> copy.onFence(fence)));
       case Published _ -> {
         // Nobody listens.
       }

@@ -32,7 +32,7 @@ final class SimSentinel extends Process {
   private final SentinelConfig config;
   private final Cluster cluster;
   private LedgerState disk = LedgerState.EMPTY;
-  private final Set<Endpoint> tripwires = new HashSet<>();
+  private final Set<Endpoint> livenessConnections = new HashSet<>();
 
   /** Tripwires whose path was cut: their connections have died without a word. */
   private final Set<Endpoint> deaf = new HashSet<>();
@@ -59,7 +59,7 @@ final class SimSentinel extends Process {
     every(
         TickScheduler.BUSY_MS,
         () -> {
-          tripwires.stream().filter(endpoint -> !isReachable(endpoint)).forEach(deaf::add);
+          livenessConnections.stream().filter(endpoint -> !isReachable(endpoint)).forEach(deaf::add);
           if (clockMs() >= core.tickDueMs()) {
             perform(core.tick(clockMs()));
           }
@@ -74,7 +74,7 @@ final class SimSentinel extends Process {
       write();
     }
     writing = List.of();
-    tripwires.clear();
+    livenessConnections.clear();
     deaf.clear();
   }
 
@@ -129,12 +129,12 @@ final class SimSentinel extends Process {
         sync();
       }
       case Effect.Send send -> send(send);
-      case Effect.OpenTripwire(var endpoint) -> {
-        tripwires.add(endpoint);
+      case Effect.OpenLivenessConnection(var endpoint) -> {
+        livenessConnections.add(endpoint);
         deaf.remove(endpoint);
         connect(endpoint);
       }
-      case Effect.CloseTripwire(var endpoint) -> tripwires.remove(endpoint);
+      case Effect.CloseLivenessConnection(var endpoint) -> livenessConnections.remove(endpoint);
       case Effect.Emit(var event) -> {
         world.note(event);
         events.add(event);
@@ -156,19 +156,19 @@ final class SimSentinel extends Process {
 
   /** The host's kernel answers, even for a paused process. */
   private void connect(Endpoint endpoint) {
-    if (!tripwires.contains(endpoint)) {
+    if (!livenessConnections.contains(endpoint)) {
       return;
     }
     SimNode node = cluster.nodeOf(endpoint);
     if (!isReachable(endpoint)) {
       later(100, () -> connect(endpoint));
     } else if (node.isUp()) {
-      later(1, () -> perform(core.onTripwireOpened(endpoint, clockMs())));
+      later(1, () -> perform(core.onLivenessConnectionOpened(endpoint, clockMs())));
     } else {
       later(
           1,
           () -> {
-            perform(core.onTripwireRefused(endpoint, clockMs()));
+            perform(core.onLivenessConnectionRefused(endpoint, clockMs()));
             later(100, () -> connect(endpoint));
           });
     }
@@ -184,12 +184,12 @@ final class SimSentinel extends Process {
     if (!isUp() || !world.isReachable(node.control, control)) {
       return;
     }
-    for (Endpoint endpoint : List.copyOf(tripwires)) {
+    for (Endpoint endpoint : List.copyOf(livenessConnections)) {
       if (cluster.nodeOf(endpoint) == node && !deaf.contains(endpoint)) {
         later(
             1,
             () -> {
-              perform(core.onTripwireClosed(endpoint, clockMs()));
+              perform(core.onLivenessConnectionClosed(endpoint, clockMs()));
               connect(endpoint);
             });
       }

@@ -96,7 +96,7 @@ final class SimSlots {
       if (arriving == null) {
         arriving = wanted.get();
         promisedEpoch = 0;
-        beginAnew();
+        startOver();
       }
       if (now.shard(arriving.from()).orElseThrow().epoch() >= promisedEpoch) {
         promisedEpoch = 0;
@@ -105,7 +105,7 @@ final class SimSlots {
     }
   }
 
-  private void beginAnew() {
+  private void startOver() {
     read = List.of();
     readEpoch = 0;
     follows = false;
@@ -169,7 +169,7 @@ final class SimSlots {
     boolean continues = read.size() <= log.size() && log.subList(0, read.size()).equals(read);
     if (!continues || node.world.random.nextDouble() < node.cluster.forgetting) {
       if (promisedEpoch == 0) {
-        beginAnew();
+        startOver();
       }
       return;
     }

@@ -10,17 +10,17 @@ import java.util.function.Consumer;
 /** The folder of a benchmark, and the servers that work in it; {@link #close} deletes it. */
 public final class BenchDirectory implements AutoCloseable {
   private final Launcher launcher;
-  private final Path folder;
+  private final Path directory;
   private final Consumer<String> progress;
 
   public BenchDirectory(Launcher launcher, Consumer<String> progress) throws IOException {
     this.launcher = launcher;
-    this.folder = Files.createTempDirectory("vedette-bench");
+    this.directory = Files.createTempDirectory("vedette-bench");
     this.progress = progress;
   }
 
   public Path resolve(String name) {
-    return folder.resolve(name);
+    return directory.resolve(name);
   }
 
   /** Starts {@code vedette server} in a folder of that name, which may hold data. */
@@ -36,9 +36,9 @@ public final class BenchDirectory implements AutoCloseable {
   @Override
   public void close() {
     try {
-      Directories.delete(folder);
+      Directories.delete(directory);
     } catch (IOException e) {
-      progress.accept("cannot delete some files in " + folder + ": " + e.getMessage());
+      progress.accept("cannot delete some files in " + directory + ": " + e.getMessage());
     }
   }
 }

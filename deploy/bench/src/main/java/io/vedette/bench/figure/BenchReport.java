@@ -43,9 +43,9 @@ public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
       return ratio(Round::requestsPerSecond);
     }
 
-    private double ratio(Function<Round, Double> figure) {
+    private double ratio(Function<Round, Double> result) {
       return Median.ofRatios(
-          rounds.stream().map(figure).toList(), references.stream().map(figure).toList());
+          rounds.stream().map(result).toList(), references.stream().map(result).toList());
     }
   }
 

@@ -108,19 +108,19 @@ public record ResultTable(String title, List<Row> rows) {
   public Map<String, Object> figures() {
     List<Map<String, Object>> all = new ArrayList<>();
     for (Row row : rows) {
-      Map<String, Object> figure = new LinkedHashMap<>();
-      figure.put("name", row.name());
-      figure.put("unit", row.unit());
-      figure.put("vedette", row.vedette());
+      Map<String, Object> result = new LinkedHashMap<>();
+      result.put("name", row.name());
+      result.put("unit", row.unit());
+      result.put("vedette", row.vedette());
       if (!Double.isNaN(row.redis())) {
-        figure.put("redis", row.redis());
+        result.put("redis", row.redis());
       }
       if (!Double.isNaN(row.redis()) && row.redis() != 0) {
-        figure.put("ratio", row.ratio());
+        result.put("ratio", row.ratio());
       }
-      figure.put("target", row.bound().text());
-      figure.put("met", row.isMet());
-      all.add(figure);
+      result.put("target", row.bound().text());
+      result.put("met", row.isMet());
+      all.add(result);
     }
     return Map.of("rows", all);
   }

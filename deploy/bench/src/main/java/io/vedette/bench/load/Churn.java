@@ -51,9 +51,9 @@ public final class Churn {
   private static void load(RespClient client, Random random, long until) throws IOException {
     while (System.nanoTime() - until < 0) {
       int group = random.nextBoolean() ? GROUP : 1;
-      int most = group == 1 ? LARGEST_BYTES : SMALL_BYTES;
+      int maximum = group == 1 ? LARGEST_BYTES : SMALL_BYTES;
       for (int i = 0; i < group; i++) {
-        send(client, random, most);
+        send(client, random, maximum);
       }
       client.flush();
       for (int i = 0; i < group; i++) {
@@ -65,9 +65,9 @@ public final class Churn {
   }
 
   /** Sizes are even in their logarithm: as many from 100 to 200 bytes as from 1 to 2 MB. */
-  private static void send(RespClient client, Random random, int most) throws IOException {
+  private static void send(RespClient client, Random random, int maximum) throws IOException {
     String key = "key:" + random.nextInt(KEYS);
-    double logarithm = random.nextDouble() * Math.log((double) most / SMALLEST_BYTES);
+    double logarithm = random.nextDouble() * Math.log((double) maximum / SMALLEST_BYTES);
     String value = TEXT.substring(0, (int) (SMALLEST_BYTES * Math.exp(logarithm)));
     switch (random.nextInt(10)) {
       case 0, 1 -> client.send("GET", key);

@@ -21,11 +21,11 @@ public final class KeyLoad implements AutoCloseable {
   public static final int CONNECTIONS = 50;
 
   /** Values are of 16, 32, ... or 1,024 bytes, each as often. */
-  private static final int LEAST_VALUE_BYTES = 16;
+  private static final int MIN_VALUE_BYTES = 16;
 
   private static final int VALUE_SIZES = 7;
   private static final int KEY_DIGITS = 12;
-  private static final int COMMAND_BYTES = 64 + (LEAST_VALUE_BYTES << VALUE_SIZES - 1);
+  private static final int COMMAND_BYTES = 64 + (MIN_VALUE_BYTES << VALUE_SIZES - 1);
 
   private static final byte[] GET = bytes("*2\r\n$3\r\nGET\r\n$16\r\nkey:");
   private static final byte[] SET = bytes("*3\r\n$3\r\nSET\r\n$16\r\nkey:");
@@ -57,7 +57,7 @@ public final class KeyLoad implements AutoCloseable {
     this.writesOfFive = writesOfFive;
     this.random = new SplittableRandom(seed);
     for (int i = 0; i < VALUE_SIZES; i++) {
-      int length = LEAST_VALUE_BYTES << i;
+      int length = MIN_VALUE_BYTES << i;
       values[i] = bytes("$" + length + "\r\n" + "v".repeat(length) + "\r\n");
     }
     for (int i = 0; i < clients; i++) {

@@ -86,13 +86,13 @@ public enum MemoryDataset {
    */
   private static long used(BenchServer server, RespClient client) throws IOException {
     client.require("MEMORY", "PURGE");
-    long least = Long.MAX_VALUE;
+    long minimum = Long.MAX_VALUE;
     long until = System.nanoTime() + SETTLE.toNanos();
     while (System.nanoTime() < until) {
       long backlog = server.info(client, "repl_backlog_histlen");
-      least = Math.min(least, server.info(client, "allocator_allocated") - backlog);
+      minimum = Math.min(minimum, server.info(client, "allocator_allocated") - backlog);
       LockSupport.parkNanos(SETTLE.toNanos() / 20);
     }
-    return least;
+    return minimum;
   }
 }

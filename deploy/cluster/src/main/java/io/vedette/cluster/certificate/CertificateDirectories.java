@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param installed where a host's folder will lie on that host
  */
-public record CertificateDirectories(Path folder, Path installed, Duration validity) {
+public record CertificateDirectories(Path directory, Path installed, Duration validity) {
   private static final String AUTHORITY = "ca.crt";
   private static final String AUTHORITY_KEY = "ca.key";
   private static final String SECRET = "control.secret";
@@ -31,20 +31,20 @@ public record CertificateDirectories(Path folder, Path installed, Duration valid
    * @return the folders
    */
   public List<Path> make(List<String> hosts) throws IOException, GeneralSecurityException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     CertificateAuthority authority = authority();
-    if (!Files.exists(folder.resolve(SECRET))) {
-      PrivateFile.writeSecret(folder.resolve(SECRET));
+    if (!Files.exists(directory.resolve(SECRET))) {
+      PrivateFile.writeSecret(directory.resolve(SECRET));
     }
     List<Path> made = new ArrayList<>();
     for (String host : hosts) {
       List<String> addresses = List.of(host.split(","));
-      Path own = Files.createDirectories(folder.resolve(addresses.getFirst()));
+      Path own = Files.createDirectories(directory.resolve(addresses.getFirst()));
       Signed signed = authority.sign(addresses.getFirst(), addresses);
       Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
       PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());
-      Files.writeString(own.resolve(AUTHORITY), Files.readString(folder.resolve(AUTHORITY)));
-      PrivateFile.write(own.resolve(SECRET), Files.readAllLines(folder.resolve(SECRET)));
+      Files.writeString(own.resolve(AUTHORITY), Files.readString(directory.resolve(AUTHORITY)));
+      PrivateFile.write(own.resolve(SECRET), Files.readAllLines(directory.resolve(SECRET)));
       Files.write(own.resolve(CONFIGURATION), configuration(installed));
       made.add(own);
     }
@@ -52,8 +52,8 @@ public record CertificateDirectories(Path folder, Path installed, Duration valid
   }
 
   private CertificateAuthority authority() throws IOException, GeneralSecurityException {
-    Path certificate = folder.resolve(AUTHORITY);
-    Path key = folder.resolve(AUTHORITY_KEY);
+    Path certificate = directory.resolve(AUTHORITY);
+    Path key = directory.resolve(AUTHORITY_KEY);
     if (Files.exists(key)) {
       return CertificateAuthority.of(
           new Signed(Files.readString(certificate), Files.readString(key)), validity);

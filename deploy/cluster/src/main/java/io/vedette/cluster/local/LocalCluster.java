@@ -74,22 +74,22 @@ public final class LocalCluster {
    * @param progress gets a line now and then
    * @return its state when it is ready
    */
-  public ClusterStateFile up(ClusterOptions options, Timeout patience, Consumer<String> progress) {
-    return alone(() -> startAndAwait(options, patience, progress));
+  public ClusterStateFile up(ClusterOptions options, Timeout timeout, Consumer<String> progress) {
+    return alone(() -> startAndAwait(options, timeout, progress));
   }
 
   /**
    * Has a process keep its data elsewhere; to be said before the first {@link #up}.
    *
    * @param member the process's name
-   * @param folder that there is
+   * @param directory that there is
    */
-  public void keepData(String member, Path folder) {
+  public void keepData(String member, Path directory) {
     alone(
         () -> {
           Path link = dir.resolve("data").resolve(member);
           Files.createDirectories(link.getParent());
-          return Files.createSymbolicLink(link, folder);
+          return Files.createSymbolicLink(link, directory);
         });
   }
 
@@ -118,12 +118,12 @@ public final class LocalCluster {
   }
 
   /** Starts those processes of a running cluster that have ended, and waits until it is ready. */
-  public ClusterStateFile revive(Timeout patience, Consumer<String> progress) {
-    return alone(() -> reviveAndAwait(patience, progress));
+  public ClusterStateFile revive(Timeout timeout, Consumer<String> progress) {
+    return alone(() -> reviveAndAwait(timeout, progress));
   }
 
   /** Adds a node to a running cluster, and waits until that is ready with it. */
-  public ClusterStateFile join(Timeout patience, Consumer<String> progress) {
+  public ClusterStateFile join(Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
           ClusterStateFile state = require();
@@ -131,7 +131,7 @@ public final class LocalCluster {
             ClusterMember node = new NodeAddition(dir, state).write(FreePorts.search(claims));
             state = restart(state.withAdded(node), node);
             progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
-            awaitReady(state, patience, progress);
+            awaitReady(state, timeout, progress);
             PlacementStatus.complete(state.roster(), progress);
             return state;
           }
@@ -153,7 +153,7 @@ public final class LocalCluster {
         });
   }
 
-  private ClusterStateFile reviveAndAwait(Timeout patience, Consumer<String> progress) {
+  private ClusterStateFile reviveAndAwait(Timeout timeout, Consumer<String> progress) {
     ClusterStateFile state = require();
     for (Running one : state.processes()) {
       if (!one.id().isAlive()) {
@@ -161,7 +161,7 @@ public final class LocalCluster {
         progress.accept(one.member().name() + " was not running and has been restarted");
       }
     }
-    awaitReady(state, patience, progress);
+    awaitReady(state, timeout, progress);
     return state;
   }
 
@@ -170,13 +170,13 @@ public final class LocalCluster {
    *
    * @param names empty: all
    */
-  public ClusterStateFile restart(List<String> names, Timeout patience, Consumer<String> progress) {
+  public ClusterStateFile restart(List<String> names, Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
           List<ClusterMember> chosen = require().named(names);
-          ClusterStateFile state = reviveAndAwait(patience, progress);
+          ClusterStateFile state = reviveAndAwait(timeout, progress);
           SaveOnShutdown.ask(state);
-          return new RollingRestart(this, state, patience, progress).run(chosen);
+          return new RollingRestart(this, state, timeout, progress).run(chosen);
         });
   }
 
@@ -188,7 +188,7 @@ public final class LocalCluster {
   private <T> T alone(Work<T> work) {
     try {
       Files.createDirectories(dir);
-      refuseForeignFolder();
+      refuseForeignDirectory();
       try (FileChannel lockFile =
               FileChannel.open(
                   dir.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -207,7 +207,7 @@ public final class LocalCluster {
     }
   }
 
-  private void refuseForeignFolder() throws IOException {
+  private void refuseForeignDirectory() throws IOException {
     try (Stream<Path> files = Files.list(dir)) {
       if (!Files.exists(dir.resolve(LOCK_FILE))
           && files.findAny().isPresent()
@@ -221,7 +221,7 @@ public final class LocalCluster {
   }
 
   private ClusterStateFile startAndAwait(
-      ClusterOptions options, Timeout patience, Consumer<String> progress) throws IOException {
+      ClusterOptions options, Timeout timeout, Consumer<String> progress) throws IOException {
     endLeftovers(progress);
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
     if (former.isPresent() && !former.get().shape().equals(options.shape())) {
@@ -232,12 +232,12 @@ public final class LocalCluster {
     try (PortReservations claims = new PortReservations()) {
       ClusterLayout layout = ClusterLayout.choose(options, FreePorts.search(claims), former);
       layout.write(dir);
-      return start(options, layout, patience, progress);
+      return start(options, layout, timeout, progress);
     }
   }
 
   private ClusterStateFile start(
-      ClusterOptions options, ClusterLayout layout, Timeout patience, Consumer<String> progress) {
+      ClusterOptions options, ClusterLayout layout, Timeout timeout, Consumer<String> progress) {
     ClusterStateFile state = stateOf(options, layout);
     try {
       for (ClusterMember member : layout.members()) {
@@ -250,7 +250,7 @@ public final class LocalCluster {
               options.sentinels(),
               options.nodes(),
               dir.resolve("log")));
-      awaitReady(state, patience, progress);
+      awaitReady(state, timeout, progress);
       return state;
     } catch (RuntimeException e) {
       endAfter(e, progress);
@@ -275,8 +275,8 @@ public final class LocalCluster {
   }
 
   /** Waits until every shard has a master and its replicas in sync, and the proxy answers. */
-  public void awaitReady(ClusterStateFile state, Timeout patience, Consumer<String> progress) {
-    new ReadinessCheck(dir, state, progress).await(patience);
+  public void awaitReady(ClusterStateFile state, Timeout timeout, Consumer<String> progress) {
+    new ReadinessCheck(dir, state, progress).await(timeout);
   }
 
   /** Starts a process again that has ended, with the configuration it had. */

@@ -126,12 +126,12 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
   }
 
   /** The directives of each process, by its name. */
-  private static Map<String, Map<String, String>> configurations(Path folder) throws IOException {
+  private static Map<String, Map<String, String>> configurations(Path directory) throws IOException {
     Map<String, Map<String, String>> found = new TreeMap<>();
-    if (!Files.isDirectory(folder)) {
+    if (!Files.isDirectory(directory)) {
       return found;
     }
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + CONFIG)) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + CONFIG)) {
       for (Path file : files) {
         Map<String, String> directives = new HashMap<>();
         for (String line : Files.readAllLines(file)) {
@@ -148,13 +148,13 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
   }
 
   /** A shard's folder is made with its first file. */
-  private static boolean hasData(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private static boolean hasData(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return false;
     }
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files.anyMatch(
-          file -> folder.relativize(file).getNameCount() > 2 && Files.isRegularFile(file));
+          file -> directory.relativize(file).getNameCount() > 2 && Files.isRegularFile(file));
     }
   }
 }

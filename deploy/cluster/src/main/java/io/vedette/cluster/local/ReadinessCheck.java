@@ -37,7 +37,7 @@ final class ReadinessCheck {
   }
 
   /** Returns when it is ready; fails when a process has ended, or the patience. */
-  void await(Timeout patience) {
+  void await(Timeout timeout) {
     while (true) {
       state.processes().forEach(this::requireAlive);
       List<String> missing = ClusterView.look(state.roster()).missing();
@@ -47,7 +47,7 @@ final class ReadinessCheck {
       long nowMs = nowMs();
       observe(missing, nowMs);
       long quietMs = movement.quietMs(nowMs);
-      if (patience.isOver(nowMs - startMs, quietMs)) {
+      if (timeout.isOver(nowMs - startMs, quietMs)) {
         throw new ClusterException(
             String.format(
                 Locale.ROOT,

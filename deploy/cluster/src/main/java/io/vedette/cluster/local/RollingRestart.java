@@ -33,7 +33,7 @@ final class RollingRestart {
   private static final long REPLACED_NS = TimeUnit.SECONDS.toNanos(90);
 
   private final LocalCluster cluster;
-  private final Timeout patience;
+  private final Timeout timeout;
   private final Consumer<String> progress;
   private ClusterStateFile state;
 
@@ -41,10 +41,10 @@ final class RollingRestart {
    * @param state of a cluster that is ready
    */
   RollingRestart(
-      LocalCluster cluster, ClusterStateFile state, Timeout patience, Consumer<String> progress) {
+      LocalCluster cluster, ClusterStateFile state, Timeout timeout, Consumer<String> progress) {
     this.cluster = cluster;
     this.state = state;
-    this.patience = patience;
+    this.timeout = timeout;
     this.progress = progress;
   }
 
@@ -78,7 +78,7 @@ final class RollingRestart {
   }
 
   private NodeHandover handover() {
-    return new NodeHandover(state.roster(), patience, progress);
+    return new NodeHandover(state.roster(), timeout, progress);
   }
 
   private void restart(ClusterMember member) {
@@ -88,7 +88,7 @@ final class RollingRestart {
       end(member);
       state = cluster.restart(state, member);
     }
-    cluster.awaitReady(state, patience, progress);
+    cluster.awaitReady(state, timeout, progress);
     progress.accept(
         String.format(
             Locale.ROOT,
@@ -139,7 +139,7 @@ final class RollingRestart {
     }
     List<String> masters = handover().run(node);
     if (!masters.isEmpty()) {
-      cluster.awaitReady(state, patience, progress);
+      cluster.awaitReady(state, timeout, progress);
     }
     return masters;
   }

@@ -32,22 +32,22 @@ public final class StartupCacheTraining {
   private static final int WARM_COMMANDS = 200;
   private static final int TIMEOUT_MS = 5000;
 
-  private final Path folder;
+  private final Path directory;
   private final Launcher launcher;
 
   /**
-   * @param folder gets {@code server.aot}, {@code node.aot}, {@code proxy.aot}, {@code
+   * @param directory gets {@code server.aot}, {@code node.aot}, {@code proxy.aot}, {@code
    *     sentinel.aot}
    */
-  public StartupCacheTraining(Path folder) {
-    this.folder = folder;
-    this.launcher = Launcher.ofCheckout().recordingInto(folder);
+  public StartupCacheTraining(Path directory) {
+    this.directory = directory;
+    this.launcher = Launcher.ofCheckout().recordingInto(directory);
   }
 
   /** Records all roles; blocking. */
   public void run() throws IOException {
     // Beside the caches, which take more room: /tmp may be small.
-    Path scratch = Files.createTempDirectory(folder, "cluster");
+    Path scratch = Files.createTempDirectory(directory, "cluster");
     recordCluster(scratch.resolve("cluster"));
     recordServer(scratch);
     Directories.delete(scratch);

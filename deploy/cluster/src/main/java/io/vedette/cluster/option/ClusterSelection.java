@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Which cluster a command works on: one of a folder here, or any that has sentinels. */
 public final class ClusterSelection {
-  @Mixin private ClusterDirectory folder;
+  @Mixin private ClusterDirectory directory;
 
   @Option(
       names = "--sentinel",
@@ -43,7 +43,7 @@ public final class ClusterSelection {
     if (sentinels != null) {
       return ClusterInventory.of(addresses(), entrance.access());
     }
-    ClusterInventory roster = folder.cluster().require().roster();
+    ClusterInventory roster = directory.cluster().require().roster();
     return new ClusterInventory(
         roster.shards(), roster.replicas(), roster.processes(), entrance.orElse(roster.access()));
   }
@@ -64,18 +64,18 @@ public final class ClusterSelection {
 
   /** The folder, whether or not a cluster was made there. */
   public Path dir() {
-    return folder.cluster().dir();
+    return directory.cluster().dir();
   }
 
   /** Whether one was named, rather than left to be the usual one. */
   public boolean isNamed() {
-    return local().isEmpty() || folder.isNamed();
+    return local().isEmpty() || directory.isNamed();
   }
 
   /** The cluster if {@code up} made it. */
   public Optional<LocalCluster> local() {
     return sentinels == null && configuration == null
-        ? Optional.of(folder.cluster())
+        ? Optional.of(directory.cluster())
         : Optional.empty();
   }
 

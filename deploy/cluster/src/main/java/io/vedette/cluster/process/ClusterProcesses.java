@@ -48,7 +48,7 @@ public final class ClusterProcesses {
     try {
       String commandLine = Files.readString(process.resolve("cmdline"), StandardCharsets.UTF_8);
       Optional<Started> started = read(List.of(commandLine.split("\0")));
-      return started.isPresent() && config.equals(real(folderOf(process, started.get().file())))
+      return started.isPresent() && config.equals(real(directoryOf(process, started.get().file())))
           ? Optional.of(new Found(started.get().role(), started.get().name(), id))
           : Optional.empty();
     } catch (IOException _) {
@@ -81,18 +81,18 @@ public final class ClusterProcesses {
     return Optional.empty();
   }
 
-  private static Path folderOf(Path process, Path file) throws IOException {
+  private static Path directoryOf(Path process, Path file) throws IOException {
     Path absolute =
         file.isAbsolute() ? file : Files.readSymbolicLink(process.resolve("cwd")).resolve(file);
     return absolute.normalize().getParent();
   }
 
   /** The folder itself, whatever links lead to it; one that was deleted keeps its path. */
-  private static Path real(Path folder) {
+  private static Path real(Path directory) {
     try {
-      return folder.toRealPath();
+      return directory.toRealPath();
     } catch (IOException _) {
-      return folder.toAbsolutePath().normalize();
+      return directory.toAbsolutePath().normalize();
     }
   }
 }

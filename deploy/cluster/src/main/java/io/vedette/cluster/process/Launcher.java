@@ -46,8 +46,8 @@ public final class Launcher {
   }
 
   /** The same, but the first process of each role records its start there. */
-  public Launcher recordingInto(Path folder) {
-    return new Launcher(home, Optional.of(folder), jvmOptions, before);
+  public Launcher recordingInto(Path directory) {
+    return new Launcher(home, Optional.of(directory), jvmOptions, before);
   }
 
   /** The same with options for every JVM, beside those of {@code VEDETTE_JVM_OPTS}. */

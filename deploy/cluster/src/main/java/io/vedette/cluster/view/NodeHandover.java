@@ -22,15 +22,15 @@ public final class NodeHandover {
   private static final int ASK_AGAIN_MS = 3_000;
 
   private final ClusterInventory roster;
-  private final Timeout patience;
+  private final Timeout timeout;
   private final Consumer<String> progress;
 
   /**
    * @param roster of the cluster, wherever it runs
    */
-  public NodeHandover(ClusterInventory roster, Timeout patience, Consumer<String> progress) {
+  public NodeHandover(ClusterInventory roster, Timeout timeout, Consumer<String> progress) {
     this.roster = roster;
-    this.patience = patience;
+    this.timeout = timeout;
     this.progress = progress;
   }
 
@@ -45,7 +45,7 @@ public final class NodeHandover {
     long askedMs = startMs - ASK_AGAIN_MS;
     for (List<String> left = masters; !left.isEmpty(); left = mastersOn(node)) {
       long nowMs = nowMs();
-      if (patience.isOver(nowMs - startMs, nowMs - startMs)) {
+      if (timeout.isOver(nowMs - startMs, nowMs - startMs)) {
         throw new ClusterException(
             "handover timed out: "
                 + node

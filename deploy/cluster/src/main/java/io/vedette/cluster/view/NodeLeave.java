@@ -22,7 +22,7 @@ public final class NodeLeave {
   private static final int TIMEOUT_MS = 2_000;
 
   private final ClusterInventory roster;
-  private final Timeout patience;
+  private final Timeout timeout;
   private final Consumer<String> progress;
 
   /** Whether nobody heard of it when it was asked to leave. */
@@ -31,9 +31,9 @@ public final class NodeLeave {
   /**
    * @param roster of the cluster, wherever it runs
    */
-  public NodeLeave(ClusterInventory roster, Timeout patience, Consumer<String> progress) {
+  public NodeLeave(ClusterInventory roster, Timeout timeout, Consumer<String> progress) {
     this.roster = roster;
-    this.patience = patience;
+    this.timeout = timeout;
     this.progress = progress;
   }
 
@@ -78,7 +78,7 @@ public final class NodeLeave {
         told = left;
         movedMs = nowMs();
       }
-      if (patience.isOver(nowMs() - startMs, nowMs() - movedMs)) {
+      if (timeout.isOver(nowMs() - startMs, nowMs() - movedMs)) {
         throw new ClusterException(
             node
                 + (left.isEmpty()

@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CertificateDirectoriesTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private X509Certificate certificate(String file) throws Exception {
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
             .generateCertificate(
-                new ByteArrayInputStream(Files.readAllBytes(folder.resolve(file))));
+                new ByteArrayInputStream(Files.readAllBytes(directory.resolve(file))));
   }
 
   private void make(int days, String... hosts) throws Exception {
-    new CertificateDirectories(folder, Path.of("/etc/vedette"), Duration.ofDays(days)).make(List.of(hosts));
+    new CertificateDirectories(directory, Path.of("/etc/vedette"), Duration.ofDays(days)).make(List.of(hosts));
   }
 
   @Test
@@ -46,12 +46,12 @@ class CertificateDirectoriesTest {
   @Test
   void aHostThatComesLaterIsOfTheSameCluster() throws Exception {
     make(30, "db1");
-    byte[] authority = Files.readAllBytes(folder.resolve("ca.crt"));
+    byte[] authority = Files.readAllBytes(directory.resolve("ca.crt"));
     make(20_000, "db2");
-    assertThat(folder.resolve("ca.crt")).hasBinaryContent(authority);
+    assertThat(directory.resolve("ca.crt")).hasBinaryContent(authority);
     certificate("db2/host.crt").verify(certificate("ca.crt").getPublicKey());
-    assertThat(folder.resolve("db2/control.secret"))
-        .hasSameTextualContentAs(folder.resolve("db1/control.secret"));
+    assertThat(directory.resolve("db2/control.secret"))
+        .hasSameTextualContentAs(directory.resolve("db1/control.secret"));
   }
 
   @Test
@@ -59,7 +59,7 @@ class CertificateDirectoriesTest {
     make(30, "db1");
     for (String secret :
         List.of("ca.key", "control.secret", "db1/host.key", "db1/control.secret")) {
-      assertThat(Files.getPosixFilePermissions(folder.resolve(secret)))
+      assertThat(Files.getPosixFilePermissions(directory.resolve(secret)))
           .as(secret)
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }

@@ -25,14 +25,14 @@ class ClientAccessTest {
   private static final int TIMEOUT_MS = 60_000;
   private static final String WRONG = "-WRONGPASS invalid\r\n";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private ServerSocket server;
 
   @BeforeAll
   static void certify() throws Exception {
     for (String authority : List.of("ours", "theirs")) {
-      new CertificateDirectories(folder.resolve(authority), Path.of("/etc"), Duration.ofDays(1))
+      new CertificateDirectories(directory.resolve(authority), Path.of("/etc"), Duration.ofDays(1))
           .make(List.of("db"));
     }
   }
@@ -43,7 +43,7 @@ class ClientAccessTest {
   }
 
   private static ClientIdentity identity(String authority, boolean proves) {
-    Path host = folder.resolve(authority).resolve("db");
+    Path host = directory.resolve(authority).resolve("db");
     return new ClientIdentity(
         Optional.of(host.resolve("ca.crt")),
         Optional.of(host.resolve("host.crt")).filter(_ -> proves),

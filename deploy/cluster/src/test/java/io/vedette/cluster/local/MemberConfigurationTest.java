@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MemberConfigurationTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private MemberConfiguration reading(String... lines) throws IOException {
-    return MemberConfiguration.read(Files.write(folder.resolve("a.conf"), List.of(lines)));
+    return MemberConfiguration.read(Files.write(directory.resolve("a.conf"), List.of(lines)));
   }
 
   @Test
   void theSharedSecretComesBeforeThePassword() throws IOException {
-    Path secret = folder.resolve("geheim-ä");
+    Path secret = directory.resolve("geheim-ä");
     PrivateFile.writeSecret(secret);
     ClientAccess access =
         reading("control-secret-file \"" + secret + "\"", "requirepass \"a b\"").access();
@@ -38,11 +38,11 @@ class MemberConfigurationTest {
 
   @Test
   void aClosedProcessShowsItsCertificate() throws Exception {
-    new CertificateDirectories(folder, folder.resolve("db"), Duration.ofDays(1)).make(List.of("db"));
-    String include = "include " + folder.resolve("db/closed.conf");
+    new CertificateDirectories(directory, directory.resolve("db"), Duration.ofDays(1)).make(List.of("db"));
+    String include = "include " + directory.resolve("db/closed.conf");
     assertThat(reading("port 0", include).access().encryption()).isPresent();
     assertThat(reading(include).access().encryption()).isEmpty();
-    Files.delete(folder.resolve("db/host.key"));
+    Files.delete(directory.resolve("db/host.key"));
     assertThatThrownBy(() -> reading("port 0", include).access())
         .isInstanceOf(ClusterException.class)
         .hasMessageContaining("host.key");

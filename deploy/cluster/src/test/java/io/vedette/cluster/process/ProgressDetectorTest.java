@@ -50,7 +50,7 @@ class ProgressDetectorTest {
   }
 
   @Test
-  void patienceEndsWhereItWasToldTo() {
+  void timeoutEndsWhereItWasToldTo() {
     assertThat(Timeout.whileMoving().isOver(86_400_000, 1_000)).isFalse();
     assertThat(Timeout.whileMoving().isOver(40_000, 40_000)).isTrue();
     assertThat(Timeout.atMost(Duration.ofSeconds(5)).isOver(4_000, 4_000)).isFalse();

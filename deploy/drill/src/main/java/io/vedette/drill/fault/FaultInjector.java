@@ -32,7 +32,7 @@ public interface FaultInjector {
      *
      * @param lengthMs how long it lasts, where that has to be said before
      */
-    FaultInjector blow(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
+    FaultInjector injector(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class PinnedClient implements Runnable {
   /** Asked and not answered yet; more is not asked. */
-  private static final int MOST_PENDING = 10_000;
+  private static final int MAX_PENDING = 10_000;
 
   private static final int CONNECT_MS = 5_000;
   private static final long PAUSE_NANOS = 50_000_000;
@@ -96,7 +96,7 @@ public final class PinnedClient implements Runnable {
   }
 
   private void connect() throws InterruptedException {
-    BlockingQueue<Asked> pending = new ArrayBlockingQueue<>(MOST_PENDING);
+    BlockingQueue<Asked> pending = new ArrayBlockingQueue<>(MAX_PENDING);
     try (RespClient client = RespClient.connect(server, CONNECT_MS, access)) {
       client.setReadTimeoutMs(0);
       reader = Thread.ofPlatform().daemon().start(() -> read(client, pending));

@@ -95,7 +95,7 @@ public record WriteLog(String route, List<Page> pages) {
   }
 
   /** The most errors that one client saw. */
-  public long mostErrorsOfOneClient() {
+  public long maxErrorsOfOneClient() {
     return pages.stream().mapToLong(page -> page.errors.size()).max().orElse(0);
   }
 

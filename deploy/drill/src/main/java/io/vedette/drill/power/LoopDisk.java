@@ -17,7 +17,7 @@ public final class LoopDisk implements AutoCloseable {
   private static final long SIZE_BYTES = 512L << 20;
 
   /** Enough for any of the machine's tools, however busy it is. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
 
   private final Path image;
   private final Path root;
@@ -31,14 +31,14 @@ public final class LoopDisk implements AutoCloseable {
    * Makes one in this folder and mounts it. Where that cannot be done, a {@link ClusterException}
    * says what it takes.
    */
-  public static LoopDisk mount(Path folder) {
-    LoopDisk disk = new LoopDisk(folder.resolve("disk.img"), folder.resolve("disk"));
+  public static LoopDisk mount(Path directory) {
+    LoopDisk disk = new LoopDisk(directory.resolve("disk.img"), directory.resolve("disk"));
     try {
       disk.make();
       return disk;
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot create a disk image in " + folder + ": " + e.getMessage(), e);
+          "cannot create a disk image in " + directory + ": " + e.getMessage(), e);
     }
   }
 
@@ -70,7 +70,7 @@ public final class LoopDisk implements AutoCloseable {
 
   /** Mounts what is left; nobody may use the old one any more. */
   public void restorePower() {
-    if (!Await.until(PATIENCE, () -> run("umount", root.toString()).status() == 0)) {
+    if (!Await.until(WAIT_TIMEOUT, () -> run("umount", root.toString()).status() == 0)) {
       throw new ClusterException(root + " is still in use");
     }
     tool("mount", "-o", "loop", image.toString(), root.toString());
@@ -85,7 +85,7 @@ public final class LoopDisk implements AutoCloseable {
 
   private static Output run(String... command) {
     try {
-      return ExternalProgram.run(List.of(command), PATIENCE);
+      return ExternalProgram.run(List.of(command), WAIT_TIMEOUT);
     } catch (ClusterException e) {
       throw new ClusterException(
           e.getMessage() + "\nPower-loss drills require the xfsprogs package.", e);

@@ -42,26 +42,26 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
   /**
    * Starts one that keeps its data in append-only files.
    *
-   * @param folder for it alone; logs stay there
+   * @param directory for it alone; logs stay there
    */
-  public static PowerLossCluster start(Path folder, Launcher launcher, Consumer<String> progress) {
+  public static PowerLossCluster start(Path directory, Launcher launcher, Consumer<String> progress) {
     PowerLossCluster powered =
-        new PowerLossCluster(new LocalCluster(folder.resolve("cluster"), launcher), progress);
+        new PowerLossCluster(new LocalCluster(directory.resolve("cluster"), launcher), progress);
     try {
-      powered.start(folder);
+      powered.start(directory);
       return powered;
     } catch (IOException e) {
       powered.close();
-      throw new ClusterException("cannot prepare " + folder + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot prepare " + directory + ": " + e.getMessage(), e);
     } catch (RuntimeException e) {
       powered.close();
       throw e;
     }
   }
 
-  private void start(Path folder) throws IOException {
+  private void start(Path directory) throws IOException {
     for (int host = 1; host <= HOSTS; host++) {
-      LoopDisk disk = LoopDisk.mount(folder.resolve("host-" + host));
+      LoopDisk disk = LoopDisk.mount(directory.resolve("host-" + host));
       disks.add(disk);
       for (ProcessRole role : ON_HOSTS) {
         String name = role.command() + "-" + host;
@@ -89,7 +89,7 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
 
   /** Cuts the power of the master's host, or of everything. */
   @Override
-  public FaultInjector blow(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
+  public FaultInjector injector(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
     ClusterStateFile state = cluster.require();
     if (fault == MasterFault.TOTAL_POWER_LOSS) {
       return new PowerLoss("all hosts", cluster, state.processes(), disks, progress);

@@ -57,7 +57,7 @@ public final class DrillPage {
             .map(failure -> element("li", failure))
             .collect(Collectors.joining()),
         headlines(),
-        blow(),
+        injector(),
         legend(),
         closely(),
         wholly(),
@@ -67,7 +67,7 @@ public final class DrillPage {
   }
 
   /** What happens to the master, in a word. */
-  private String blow() {
+  private String injector() {
     return options.fault() == MasterFault.HANDOVER ? "handover" : "fault";
   }
 
@@ -126,7 +126,7 @@ public final class DrillPage {
 
   private List<Moment> moments() {
     return List.of(
-        new Moment(blow(), 0),
+        new Moment(injector(), 0),
         new Moment("detected", report.detectionMs()),
         new Moment("elected", report.electionMs()),
         new Moment("promoted", report.promotionMs()),
@@ -152,9 +152,9 @@ public final class DrillPage {
             report.viaProxy(),
             report.viaSentinels(),
             options.fault() == MasterFault.HANDOVER
-                ? List.of(new Moment(blow(), 0))
+                ? List.of(new Moment(injector(), 0))
                 : List.of(
-                    new Moment(blow(), 0),
+                    new Moment(injector(), 0),
                     new Moment("fault removed", backMs),
                     new Moment("old master in sync", backMs + report.rejoinMs())));
   }
@@ -237,7 +237,7 @@ public final class DrillPage {
                 "%d writes per second in total for %d s. The %s starts after %.1f s%s. %s.",
                 options.ratePerSecond(),
                 options.seconds(),
-                blow(),
+                injector(),
                 options.faultAfterMs() / 1e3,
                 options.fault() == MasterFault.HANDOVER
                     ? ""

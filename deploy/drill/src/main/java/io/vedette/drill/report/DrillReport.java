@@ -106,12 +106,12 @@ public record DrillReport(
     if (options.fault().sparesClients() && viaProxy.errors().anyMatch(WriteLog.ClientError::ofRead)) {
       failures.add("reads through the proxy failed");
     }
-    if (options.fault().sparesClients() && viaProxy.mostErrorsOfOneClient() > 1) {
+    if (options.fault().sparesClients() && viaProxy.maxErrorsOfOneClient() > 1) {
       failures.add(
           String.format(
               Locale.ROOT,
               "a proxy client saw %d errors; only its one in-flight write may fail",
-              viaProxy.mostErrorsOfOneClient()));
+              viaProxy.maxErrorsOfOneClient()));
     }
     for (String contradiction : registers.contradictions()) {
       failures.add("not linearizable: " + contradiction);
@@ -142,14 +142,14 @@ public record DrillReport(
     json.put("promotionMs", promotionMs);
     json.put("firstWriteTargetMs", options.firstWriteTargetMs());
     json.put("rejoinMs", rejoinMs);
-    json.put("proxy", figuresOf(viaProxy));
-    json.put("sentinel", figuresOf(viaSentinels));
-    json.put("stayed", figuresOf(atOldMaster));
+    json.put("proxy", statsOf(viaProxy));
+    json.put("sentinel", statsOf(viaSentinels));
+    json.put("stayed", statsOf(atOldMaster));
     json.put("linearizability", registers.figures());
     return json;
   }
 
-  private Map<String, Object> figuresOf(WriteLog ledger) {
+  private Map<String, Object> statsOf(WriteLog ledger) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("clients", ledger.pages().size());
     json.put("firstWriteMs", firstWriteMs(ledger));

@@ -90,10 +90,10 @@ public final class DrillText {
               report.faultNanos() - (long) (LEAD_MS * 1e6),
               (long) (spanMs * 1e6),
               COLUMNS);
-      int most = Math.max(1, java.util.Arrays.stream(counts).max().orElse(1));
+      int maximum = Math.max(1, java.util.Arrays.stream(counts).max().orElse(1));
       StringBuilder bars = new StringBuilder();
       for (int count : counts) {
-        int level = count == 0 ? 0 : 1 + (count * (LEVELS.length() - 2)) / most;
+        int level = count == 0 ? 0 : 1 + (count * (LEVELS.length() - 2)) / maximum;
         bars.append(LEVELS.charAt(level));
       }
       line(out, ledger.route(), bars.toString());

@@ -24,10 +24,10 @@ final class WritePlot {
   private static final int RATE_SPANS = 100;
 
   /** Times from a tenth of a millisecond to two seconds have room; longer ones are at the top. */
-  private static final double LEAST_MS = 0.1;
+  private static final double MIN_MS = 0.1;
 
   private static final double DECADES = 4.3;
-  private static final int MOST_TICKS = 5;
+  private static final int MAX_TICKS = 5;
   private static final double[] TICKS = {1, 2, 5, 10};
 
   /**
@@ -104,7 +104,7 @@ final class WritePlot {
   }
 
   private static double y(double tookMs) {
-    return HEIGHT - HEIGHT * Math.log10(Math.max(tookMs, LEAST_MS) / LEAST_MS) / DECADES;
+    return HEIGHT - HEIGHT * Math.log10(Math.max(tookMs, MIN_MS) / MIN_MS) / DECADES;
   }
 
   private String dots(String kind, WriteLog ledger, Predicate<Write> which) {
@@ -143,21 +143,21 @@ final class WritePlot {
         ledgers.stream()
             .map(ledger -> ledger.acknowledgedPerSpan(shard, fromNanos, spanNanos, RATE_SPANS))
             .toList();
-    int most = 1;
+    int maximum = 1;
     for (int i = 0; i < RATE_SPANS; i++) {
-      most = Math.max(most, counts.get(0)[i] + counts.get(1)[i]);
+      maximum = Math.max(maximum, counts.get(0)[i] + counts.get(1)[i]);
     }
     StringBuilder out = new StringBuilder("<div class=\"rates\">");
     out.append(
         fill(
             "<svg viewBox=\"0 0 %d %d\" preserveAspectRatio=\"none\" role=\"img\""
                 + " aria-label=\"Acknowledged writes per second, peak %.0f\">",
-            RATE_SPANS, RATE_HEIGHT, most * 1e9 / spanNanos));
+            RATE_SPANS, RATE_HEIGHT, maximum * 1e9 / spanNanos));
     double[] below = new double[RATE_SPANS];
     for (int route = 0; route < counts.size(); route++) {
       out.append(fill("<path class=\"bars %s\" d=\"", route == 0 ? "one" : "two"));
       for (int i = 0; i < RATE_SPANS; i++) {
-        double high = (double) counts.get(route)[i] * RATE_HEIGHT / most;
+        double high = (double) counts.get(route)[i] * RATE_HEIGHT / maximum;
         if (high > 0) {
           out.append(fill("M%d %.1fh.85v-%.1fh-.85z", i, RATE_HEIGHT - below[i], high));
           below[i] += high;
@@ -165,15 +165,15 @@ final class WritePlot {
       }
       out.append("\"/>");
     }
-    return out.append(fill("</svg><small>%.0f/s</small></div>", most * 1e9 / spanNanos)).toString();
+    return out.append(fill("</svg><small>%.0f/s</small></div>", maximum * 1e9 / spanNanos)).toString();
   }
 
   /** The labels of a time axis. */
   static String ticks(double fromMs, double toMs) {
-    double least = (toMs - fromMs) / MOST_TICKS;
-    double power = Math.pow(10, Math.floor(Math.log10(least)));
+    double minimum = (toMs - fromMs) / MAX_TICKS;
+    double power = Math.pow(10, Math.floor(Math.log10(minimum)));
     double step = power;
-    for (int i = 0; step < least; i++) {
+    for (int i = 0; step < minimum; i++) {
       step = TICKS[i] * power;
     }
     StringBuilder out = new StringBuilder("<figcaption>");

@@ -162,7 +162,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   void onControlMessage(ToMember message) {
-    tell(new ShardMessage.ToPart<>(ControlSubsystem.class, control -> control.on(message)));
+    tell(new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message)));
   }
 
   // ---- the RESP port

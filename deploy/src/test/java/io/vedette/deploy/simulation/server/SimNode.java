@@ -117,7 +117,7 @@ public final class SimNode extends SimProcess {
         outbox.onCheck(check, monotonicMs());
         forward(check.shard(), check);
       }
-      case Fence seal -> forward(seal.shard(), seal);
+      case Fence fence -> forward(fence.shard(), fence);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case TopologyUpdate update -> onTopology(update);
       default -> throw new IllegalStateException("Unexpected control message: " + message);

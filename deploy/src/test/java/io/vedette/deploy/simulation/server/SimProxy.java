@@ -144,8 +144,8 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   // ---- the event loop as the core uses it
 
   @Override
-  public UpstreamSocket connect(SocketOwner lane) {
-    return new SimUpstreamConnection(this, lane);
+  public UpstreamSocket connect(SocketOwner execContext) {
+    return new SimUpstreamConnection(this, execContext);
   }
 
   @Override

@@ -116,9 +116,9 @@ public final class SimSentinel extends SimProcess {
     switch (effect) {
       case Effect.Send send -> network.send(this, send.to(), send.message());
       case Effect.Persist persist -> schedule(FSYNC_US, () -> store(persist.events()));
-      case Effect.OpenTripwire open ->
+      case Effect.OpenLivenessConnection open ->
           connections.computeIfAbsent(open.endpoint(), LivenessConnection::new);
-      case Effect.CloseTripwire close ->
+      case Effect.CloseLivenessConnection close ->
           Optional.ofNullable(connections.remove(close.endpoint()))
               .ifPresent(connection -> connection.socket.close());
       case Effect.Emit _, Effect.Explain _, Effect.Publish _, Effect.DownMember _ ->
@@ -154,7 +154,7 @@ public final class SimSentinel extends SimProcess {
     @Override
     public void onOpen() {
       isOpen = true;
-      perform(core.onTripwireOpened(copy, monotonicMs()));
+      perform(core.onLivenessConnectionOpened(copy, monotonicMs()));
     }
 
     @Override
@@ -165,9 +165,9 @@ public final class SimSentinel extends SimProcess {
     @Override
     public void onEnd(SimSocket.End end) {
       if (isOpen) {
-        perform(core.onTripwireClosed(copy, monotonicMs()));
+        perform(core.onLivenessConnectionClosed(copy, monotonicMs()));
       } else if (end == SimSocket.End.REFUSED && monotonicMs() - startedMs < MAX_REFUSAL_MS) {
-        perform(core.onTripwireRefused(copy, monotonicMs()));
+        perform(core.onLivenessConnectionRefused(copy, monotonicMs()));
       }
       schedule(
           isOpen ? 0 : RECONNECT_US,

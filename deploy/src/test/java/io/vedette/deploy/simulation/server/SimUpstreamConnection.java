@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /** A proxy's connection to a copy, with the real handshake. Replaces {@code UpstreamChannelHandler}. */
 final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   private final SimProxy proxy;
-  private final SocketOwner lane;
+  private final SocketOwner execContext;
   private final UpstreamHandshake handshake;
   private final ShardTarget firstTarget;
   private final SimSocket socket;
@@ -29,11 +29,11 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   private boolean isReady;
   private boolean isClosed;
 
-  SimUpstreamConnection(SimProxy proxy, SocketOwner lane) {
+  SimUpstreamConnection(SimProxy proxy, SocketOwner execContext) {
     this.proxy = proxy;
-    this.lane = lane;
+    this.execContext = execContext;
     this.handshake = new UpstreamHandshake(proxy.host(), () -> "", true);
-    this.firstTarget = lane.target();
+    this.firstTarget = execContext.target();
     this.socket = proxy.network().connect(proxy, firstTarget.endpoint(), this);
   }
 
@@ -41,9 +41,9 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   public void onOpen() {
     ReplyBuffer lines = new ReplyBuffer();
     handshakeReplies =
-        lane.wantsMaster()
-            ? handshake.write(lines, firstTarget, lane.protocol())
-            : handshake.login(lines, lane.protocol());
+        execContext.wantsMaster()
+            ? handshake.write(lines, firstTarget, execContext.protocol())
+            : handshake.login(lines, execContext.protocol());
     greet(lines);
   }
 
@@ -53,12 +53,12 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
     isRepeatedHandshake = true;
     isRefused = false;
     ReplyBuffer lines = new ReplyBuffer();
-    handshakeReplies = handshake.writeAgain(lines, lane.target());
+    handshakeReplies = handshake.writeAgain(lines, execContext.target());
     greet(lines);
   }
 
   private void greet(ReplyBuffer lines) {
-    greetings = lane.greet(lines);
+    greetings = execContext.greet(lines);
     handshakeReplies += greetings;
     write(lines.bytes(), 0, lines.size());
     flush();
@@ -67,7 +67,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   @Override
   public void onBytes(byte[] bytes) {
     if (isReady) {
-      lane.onProgress();
+      execContext.onProgress();
     }
     for (byte[] reply : reader.read(bytes)) {
       if (isClosed) {
@@ -75,7 +75,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
       }
       if (!isReady && reply[0] != '>') {
         onHandshakeReply(reply);
-      } else if (!lane.onReply(reply, 0, reply.length)) {
+      } else if (!execContext.onReply(reply, 0, reply.length)) {
         throw new IllegalStateException(
             "A reply without a request: " + new String(reply, StandardCharsets.ISO_8859_1));
       }
@@ -84,7 +84,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
 
   private void onHandshakeReply(byte[] reply) {
     boolean isAccepted =
-        handshakeReplies > greetings ? reply[0] != '-' : lane.onGreeted(reply, 0, reply.length);
+        handshakeReplies > greetings ? reply[0] != '-' : execContext.onGreeted(reply, 0, reply.length);
     if (!isAccepted && !(isRepeatedHandshake && UpstreamHandshake.mayPass(reply, 0, reply.length))) {
       close();
       return;
@@ -93,9 +93,9 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
     if (--handshakeReplies == 0) {
       isReady = true;
       if (isRefused) {
-        lane.onStillRefused(this);
+        execContext.onStillRefused(this);
       } else {
-        lane.onReady(this);
+        execContext.onReady(this);
       }
     }
   }
@@ -125,9 +125,9 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
       proxy.execute(
           () -> {
             if (isReady) {
-              lane.onSocketLost(this);
+              execContext.onSocketLost(this);
             } else {
-              lane.onConnectFailed(this);
+              execContext.onConnectFailed(this);
             }
           });
     }

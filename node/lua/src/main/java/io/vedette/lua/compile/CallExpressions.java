@@ -12,7 +12,7 @@ import java.util.List;
 /** Compiles calls and their arguments. */
 final class CallExpressions {
   /** So many arguments {@link io.vedette.lua.runtime.LuaFunction} takes without an array. */
-  static final int MOST_PLAIN = 3;
+  static final int MAX_PLAIN = 3;
 
   private final Emitter out;
   private final Expressions expressions;
@@ -54,7 +54,7 @@ final class CallExpressions {
   /** Pushes arguments behind the function and those that are on the stack already; calls it. */
   private void finish(List<Expression> arguments, int pushed, Site site) {
     int count = arguments.size() + pushed;
-    if (count <= MOST_PLAIN && !endsWithMany(arguments)) {
+    if (count <= MAX_PLAIN && !endsWithMany(arguments)) {
       arguments.forEach(expressions::value);
       out.site(site);
       out.code.invokevirtual(Jvm.FUNCTION, "call", Jvm.CALL[count]);

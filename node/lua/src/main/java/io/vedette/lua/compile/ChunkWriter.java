@@ -49,7 +49,7 @@ final class ChunkWriter {
 
   /** Whether a body gets its arguments as an array. */
   static boolean takesArray(FunctionBody function) {
-    return function.isVararg || function.parameters.size() > CallExpressions.MOST_PLAIN;
+    return function.isVararg || function.parameters.size() > CallExpressions.MAX_PLAIN;
   }
 
   static MethodTypeDesc type(FunctionBody function) {
@@ -78,7 +78,7 @@ final class ChunkWriter {
     type.withMethodBody(
         "call", Jvm.OBJECTS_TO_OBJECT, ClassFile.ACC_PUBLIC, code -> lead(code, -1));
     if (!functions.stream().allMatch(ChunkWriter::takesArray)) {
-      for (int i = 0; i <= CallExpressions.MOST_PLAIN; i++) {
+      for (int i = 0; i <= CallExpressions.MAX_PLAIN; i++) {
         int arguments = i;
         type.withMethodBody(
             "call", Jvm.CALL[i], ClassFile.ACC_PUBLIC, code -> lead(code, arguments));

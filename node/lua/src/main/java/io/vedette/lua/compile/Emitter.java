@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** One function's code as it grows: its variables' slots, its places that can fail. */
 final class Emitter {
-  private static final int MOST_SITES = 0xffff;
+  private static final int MAX_SITES = 0xffff;
 
   final CodeBuilder code;
   final FunctionBody body;
@@ -62,7 +62,7 @@ final class Emitter {
     String key = site.line() + (site.tailCall() ? "t" : "") + String.join("\n", site.names());
     Integer number = siteNumbers.get(key);
     if (number == null) {
-      if (sites.size() == MOST_SITES) {
+      if (sites.size() == MAX_SITES) {
         throw new IllegalArgumentException("too many places");
       }
       sites.add(site);

@@ -22,7 +22,7 @@ final class FunctionWriter {
     boolean takesArray = ChunkWriter.takesArray(body);
     int parameters = body.parameters.size();
     Emitter out = new Emitter(code, body, constants, takesArray ? 2 : parameters + 1);
-    int frameBytes = 8 * (FRAME_WORDS + 2 * body.mostLocals);
+    int frameBytes = 8 * (FRAME_WORDS + 2 * body.maxLocals);
     out.meter();
     code.loadConstant(frameBytes);
     out.site(body.line);

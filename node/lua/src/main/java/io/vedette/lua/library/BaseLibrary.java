@@ -23,7 +23,7 @@ final class BaseLibrary {
   private static final LuaString COUNT = LuaString.of("#");
 
   /** As many values as C Lua lets a C function put on its stack. */
-  private static final int MOST_STACKED = 8000;
+  private static final int MAX_STACKED = 8000;
 
   private static final NextFunction NEXT = new NextFunction();
   private static final IpairsIterator LIST_WALK = new IpairsIterator();
@@ -149,7 +149,7 @@ final class BaseLibrary {
       return LuaFunction.NOTHING;
     }
     long count = (long) to - from + 1;
-    if (count + args.length > MOST_STACKED) {
+    if (count + args.length > MAX_STACKED) {
       throw LuaError.here("too many results to unpack");
     }
     Object[] values = new Object[(int) count];

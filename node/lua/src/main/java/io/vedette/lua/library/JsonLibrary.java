@@ -47,16 +47,16 @@ final class JsonLibrary {
         "encode_max_depth",
         args -> {
           checkMost(args, 1);
-          setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.mostEncodeLevels = n);
-          return (double) settings.mostEncodeLevels;
+          setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.maxEncodeLevels = n);
+          return (double) settings.maxEncodeLevels;
         });
     BaseLibrary.add(
         json,
         "decode_max_depth",
         args -> {
           checkMost(args, 1);
-          setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.mostDecodeLevels = n);
-          return (double) settings.mostDecodeLevels;
+          setInteger(args, 0, 1, Integer.MAX_VALUE, n -> settings.maxDecodeLevels = n);
+          return (double) settings.maxDecodeLevels;
         });
     BaseLibrary.add(
         json,
@@ -92,17 +92,17 @@ final class JsonLibrary {
     }
   }
 
-  private static void checkMost(Object[] args, int most) {
-    if (args.length > most) {
-      throw Arguments.bad(most, "found too many arguments");
+  private static void checkMost(Object[] args, int maximum) {
+    if (args.length > maximum) {
+      throw Arguments.bad(maximum, "found too many arguments");
     }
   }
 
-  private static void setInteger(Object[] args, int index, int least, int most, IntConsumer set) {
+  private static void setInteger(Object[] args, int index, int minimum, int maximum, IntConsumer set) {
     if (!Arguments.isNoneOrNil(args, index)) {
       int value = Arguments.integer(args, index);
-      if (value < least || value > most) {
-        throw Arguments.bad(index, "expected integer between " + least + " and " + most);
+      if (value < minimum || value > maximum) {
+        throw Arguments.bad(index, "expected integer between " + minimum + " and " + maximum);
       }
       set.accept(value);
     }

@@ -77,7 +77,7 @@ final class JsonReader {
 
   private void descend() {
     level++;
-    if (level > settings.mostDecodeLevels || level > DEEPEST) {
+    if (level > settings.maxDecodeLevels || level > DEEPEST) {
       throw LuaError.here(
           "Found too many nested data structures (" + level + ") at character " + at);
     }

@@ -12,8 +12,8 @@ final class JsonSettings {
   boolean convertsSparseLists;
   int sparseRatio = 2;
   int sparseSafe = 10;
-  int mostEncodeLevels = 1000;
-  int mostDecodeLevels = 1000;
+  int maxEncodeLevels = 1000;
+  int maxDecodeLevels = 1000;
   int numberPrecision = 14;
   boolean keepsBuffer = true;
   InvalidNumbers encodeInvalidNumbers = InvalidNumbers.OFF;

@@ -102,7 +102,7 @@ final class JsonWriter {
   }
 
   private void write(LuaTable table, int level) {
-    if (level > settings.mostEncodeLevels || level > DEEPEST) {
+    if (level > settings.maxEncodeLevels || level > DEEPEST) {
       throw LuaError.here("Cannot serialise, excessive nesting (" + level + ")");
     }
     int length = listLength(table);

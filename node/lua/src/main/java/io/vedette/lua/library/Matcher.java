@@ -7,10 +7,10 @@ import java.util.Arrays;
 
 /** Matches one pattern against one text. Places are indexes; -1 is no match. */
 final class Matcher {
-  private static final int MOST_CAPTURES = 32;
+  private static final int MAX_CAPTURES = 32;
   private static final int UNFINISHED = -1;
   private static final int POSITION = -2;
-  private static final int MOST_LEVELS = 200;
+  private static final int MAX_LEVELS = 200;
   private static final int STEPS_AT_ONCE = 1000;
   private static final String SPECIAL = "^$%.[()";
   private static final String OPTIONAL = "*?-";
@@ -22,8 +22,8 @@ final class Matcher {
   private final int patternEnd;
 
   private final int firstByte;
-  private final int[] starts = new int[MOST_CAPTURES];
-  private final int[] lengths = new int[MOST_CAPTURES];
+  private final int[] starts = new int[MAX_CAPTURES];
+  private final int[] lengths = new int[MAX_CAPTURES];
   private int captures;
   private int levels;
   private int steps;
@@ -67,7 +67,7 @@ final class Matcher {
   }
 
   private int run(int from, int patternFrom) {
-    if (++levels > MOST_LEVELS) {
+    if (++levels > MAX_LEVELS) {
       throw LuaError.here("pattern too complex");
     }
     int end = go(from, patternFrom);
@@ -185,7 +185,7 @@ final class Matcher {
   }
 
   private int open(int s, int p, int kind) {
-    if (captures >= MOST_CAPTURES) {
+    if (captures >= MAX_CAPTURES) {
       throw LuaError.here("too many captures");
     }
     starts[captures] = s;

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaTable;
 
 /** Reads MessagePack into Lua values. */
 final class MessagePackReader {
-  private static final int MOST_LEVELS = 1000;
+  private static final int MAX_LEVELS = 1000;
 
   private final LuaString data;
   private int at;
@@ -107,7 +107,7 @@ final class MessagePackReader {
   }
 
   private static void checkLevel(int level) {
-    if (level > MOST_LEVELS) {
+    if (level > MAX_LEVELS) {
       throw LuaError.here("stack overflow (too many nested tables)");
     }
   }

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaTable;
 /** Writes Lua values as MessagePack. */
 final class MessagePackWriter {
   /** A table inside so many others is written as nil. */
-  private static final int MOST_LEVELS = 16;
+  private static final int MAX_LEVELS = 16;
 
   private final LuaBytes out = new LuaBytes();
 
@@ -20,7 +20,7 @@ final class MessagePackWriter {
       out.add(string);
     } else if (value instanceof Double number) {
       write(number.doubleValue());
-    } else if (value instanceof LuaTable table && level < MOST_LEVELS) {
+    } else if (value instanceof LuaTable table && level < MAX_LEVELS) {
       write(table, level);
     } else if (value instanceof Boolean bool) {
       out.add(bool ? 0xc3 : 0xc2);
@@ -30,8 +30,8 @@ final class MessagePackWriter {
   }
 
   /** The second head is 0 where there is none for sizes of one byte. */
-  private void writeSize(int size, int small, int mostSmall, int head8, int head16, int head32) {
-    if (size <= mostSmall) {
+  private void writeSize(int size, int small, int maxSmall, int head8, int head16, int head32) {
+    if (size <= maxSmall) {
       out.add(small | size);
     } else if (size <= 0xff && head8 != 0) {
       out.add(head8);

@@ -107,13 +107,13 @@ final class PatternFunctions {
         || replacement instanceof LuaTable)) {
       throw Arguments.bad(2, "string/function/table expected");
     }
-    int most = Arguments.integer(args, 3, text.length() + 1);
+    int maximum = Arguments.integer(args, 3, text.length() + 1);
     boolean anchored = pattern.length() > 0 && pattern.at(0) == '^';
     Matcher matcher = new Matcher(text, pattern);
     LuaBytes result = new LuaBytes();
     int at = 0;
     int count = 0;
-    while (count < most) {
+    while (count < maximum) {
       int end = matcher.match(at, anchored ? 1 : 0);
       if (end >= 0) {
         count++;

@@ -54,18 +54,18 @@ public final class ChunkDebugInfo {
     }
     if (source.startsWith("@")) {
       String name = source.substring(1);
-      int most = LONGEST_NAME - 7;
-      return name.length() > most ? "..." + name.substring(name.length() - most) : name;
+      int maximum = LONGEST_NAME - 7;
+      return name.length() > maximum ? "..." + name.substring(name.length() - maximum) : name;
     }
-    int most = LONGEST_NAME - 16;
+    int maximum = LONGEST_NAME - 16;
     int end = 0;
     while (end < source.length() && "\n\r\0".indexOf(source.charAt(end)) < 0) {
       end++;
     }
     String line = source.substring(0, end);
-    boolean cut = end < source.length() && source.charAt(end) != 0 || line.length() > most;
+    boolean cut = end < source.length() && source.charAt(end) != 0 || line.length() > maximum;
     return "[string \""
-        + (cut ? line.substring(0, Math.min(line.length(), most)) + "..." : line)
+        + (cut ? line.substring(0, Math.min(line.length(), maximum)) + "..." : line)
         + "\"]";
   }
 }

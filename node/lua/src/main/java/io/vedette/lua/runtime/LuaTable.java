@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 public final class LuaTable extends TableNodes {
   private static final Object[] NO_ARRAY = {};
-  private static final int MOST_NODES = 1 << 26;
+  private static final int MAX_NODES = 1 << 26;
 
   /** The values of 1 to its length, nil among them. */
   private Object[] array;
@@ -303,7 +303,7 @@ public final class LuaTable extends TableNodes {
   private static int count(Object key, int[] counts) {
     if (key instanceof Double number) {
       int index = number.intValue();
-      if (index == number && index > 0 && index <= MOST_NODES) {
+      if (index == number && index > 0 && index <= MAX_NODES) {
         counts[32 - Integer.numberOfLeadingZeros(index - 1)]++;
         return 1;
       }

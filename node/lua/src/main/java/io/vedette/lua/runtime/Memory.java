@@ -12,7 +12,7 @@ public final class Memory {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int LARGE_BYTES = 1 << 10;
   private static final int UNCHECKED_BYTES = 1 << 20;
-  private static final int MOST_BYTES = Integer.MAX_VALUE - 64;
+  private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
   private final long limitBytes;
   private long heapAtStart;
@@ -30,7 +30,7 @@ public final class Memory {
       ResourceMeter running = ResourceMeter.running();
       if (running != null) {
         running.memory().add(bytes);
-      } else if (bytes > MOST_BYTES) {
+      } else if (bytes > MAX_BYTES) {
         throw notEnough();
       }
     }
@@ -71,7 +71,7 @@ public final class Memory {
 
   /** Throws if this many bytes more would be too much. */
   void check(long moreBytes) {
-    if (moreBytes > limitBytes || moreBytes > MOST_BYTES) {
+    if (moreBytes > limitBytes || moreBytes > MAX_BYTES) {
       throw notEnough();
     }
     if (allocatedAtCheck < 0) {

@@ -15,7 +15,7 @@ public final class ResourceMeter {
    * Calls from functions that are not written in Lua. C Lua refuses the 200th, and counts that of
    * the script itself.
    */
-  private static final int MOST_NESTED_CALLS = 198;
+  private static final int MAX_NESTED_CALLS = 198;
 
   private static final ThreadLocal<ResourceMeter> RUNNING = new ThreadLocal<>();
 
@@ -122,16 +122,16 @@ public final class ResourceMeter {
 
   /** A Java function calls back into Lua. Returns what {@link #endNested} needs. */
   public long beginNested() {
-    return beginNested(MOST_NESTED_CALLS);
+    return beginNested(MAX_NESTED_CALLS);
   }
 
   /** The same for a coroutine that goes on, which Lua lets in one call deeper. */
   long beginResumed() {
-    return beginNested(MOST_NESTED_CALLS + 1);
+    return beginNested(MAX_NESTED_CALLS + 1);
   }
 
-  private long beginNested(int most) {
-    if (nestedCalls >= most) {
+  private long beginNested(int maximum) {
+    if (nestedCalls >= maximum) {
       throw OperatorErrors.text("C stack overflow");
     }
     return (long) nestedCalls++ << 32 | stackBytes;

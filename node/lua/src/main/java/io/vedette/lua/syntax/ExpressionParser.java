@@ -26,7 +26,7 @@ import java.util.List;
 
 /** The half of the grammar that makes values. */
 abstract class ExpressionParser {
-  private static final int MOST_LEVELS = 200;
+  private static final int MAX_LEVELS = 200;
   private static final int UNARY_PRIORITY = 8;
 
   final Lexer lexer;
@@ -42,7 +42,7 @@ abstract class ExpressionParser {
   abstract FunctionBody parseFunction(boolean isMethod, int line);
 
   final void enterLevel() {
-    if (++levels > MOST_LEVELS) {
+    if (++levels > MAX_LEVELS) {
       throw lexer.error("chunk has too many syntax levels");
     }
   }

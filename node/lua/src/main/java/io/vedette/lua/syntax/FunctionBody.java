@@ -24,7 +24,7 @@ public final class FunctionBody {
   public boolean hasLoops;
 
   /** So many locals are visible at once where most are. */
-  public int mostLocals;
+  public int maxLocals;
 
   /** The table {@code arg} of old vararg functions: nil in those that use {@code ...}. */
   public Local argumentTable;

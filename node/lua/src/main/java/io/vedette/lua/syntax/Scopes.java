@@ -7,8 +7,8 @@ import java.util.List;
 
 /** The functions around the place where the parser is, and the locals that are visible there. */
 final class Scopes {
-  private static final int MOST_LOCALS = 200;
-  private static final int MOST_CAPTURES = 60;
+  private static final int MAX_LOCALS = 200;
+  private static final int MAX_CAPTURES = 60;
 
   private final Lexer lexer;
   private final List<FunctionBody> functions = new ArrayList<>();
@@ -48,8 +48,8 @@ final class Scopes {
 
   /** A local that is not visible yet; {@code others} are declared together with it. */
   Local create(LuaString name, int others) {
-    if (visible.size() - functionStarts.getLast() + others + 1 > MOST_LOCALS) {
-      throw tooMany(function(), MOST_LOCALS, "local variables");
+    if (visible.size() - functionStarts.getLast() + others + 1 > MAX_LOCALS) {
+      throw tooMany(function(), MAX_LOCALS, "local variables");
     }
     return new Local(name, function());
   }
@@ -57,7 +57,7 @@ final class Scopes {
   void show(Local local) {
     visible.add(local);
     int count = visible.size() - functionStarts.getLast();
-    function().mostLocals = Math.max(function().mostLocals, count);
+    function().maxLocals = Math.max(function().maxLocals, count);
   }
 
   /** The innermost local of this name, or null for a global variable. */
@@ -79,8 +79,8 @@ final class Scopes {
     for (int i = functions.size() - 1; functions.get(i) != local.owner; i--) {
       FunctionBody body = functions.get(i);
       if (!body.captures.contains(local)) {
-        if (body.captures.size() == MOST_CAPTURES) {
-          throw tooMany(body, MOST_CAPTURES, "upvalues");
+        if (body.captures.size() == MAX_CAPTURES) {
+          throw tooMany(body, MAX_CAPTURES, "upvalues");
         }
         body.captures.add(local);
       }

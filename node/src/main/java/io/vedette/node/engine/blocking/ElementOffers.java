@@ -21,12 +21,12 @@ import java.util.Set;
  * so a write wakes no more clients than it brought elements, however many wait. Who does not wait
  * may take it all the same.
  *
- * <p>A proxy that is silent for {@link #PATIENCE_MS} has its offers pass to others, and gets no new
+ * <p>A proxy that is silent for {@link #WAIT_TIMEOUT_MS} has its offers pass to others, and gets no new
  * ones before it is heard. Pure; confined to the shard's thread; times are monotonic milliseconds.
  */
 public final class ElementOffers {
   /** How long a proxy may take to use an offer. */
-  public static final long PATIENCE_MS = 500;
+  public static final long WAIT_TIMEOUT_MS = 500;
 
   private record Offer(BlockingKey place, long sinceMs) {}
 
@@ -117,7 +117,7 @@ public final class ElementOffers {
     List<Session> late = new ArrayList<>();
     open.forEach(
         (connection, offers) -> {
-          if (offers.values().stream().anyMatch(each -> nowMs - each.sinceMs >= PATIENCE_MS)) {
+          if (offers.values().stream().anyMatch(each -> nowMs - each.sinceMs >= WAIT_TIMEOUT_MS)) {
             late.add(connection);
           }
         });

@@ -20,7 +20,7 @@ public final class EventLoops {
   private final Transport transport;
   private final IoEventLoopGroup group;
   private final List<EventLoop> loops = new ArrayList<>();
-  private final List<MuxPorts> doors = new ArrayList<>();
+  private final List<MuxPorts> muxPorts = new ArrayList<>();
   private final List<Dialer> dialers = new ArrayList<>();
 
   /** Starts the given number of loops on the given transport and processors. */
@@ -29,7 +29,7 @@ public final class EventLoops {
     this.group = transport.newEventLoops(count, "loop", processors);
     for (int i = 0; i < count; i++) {
       loops.add(group.next());
-      doors.add(new MuxPorts());
+      muxPorts.add(new MuxPorts());
       dialers.add(new Dialer(transport, loops.get(i)));
     }
   }
@@ -47,8 +47,8 @@ public final class EventLoops {
   }
 
   /** Where trunks lead that end at loop {@code index}. */
-  public MuxPorts doors(int index) {
-    return doors.get(index);
+  public MuxPorts muxPorts(int index) {
+    return muxPorts.get(index);
   }
 
   /** What makes the connections of loop {@code index}. */

@@ -71,7 +71,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   private boolean takesNothing;
 
   /** Whether the socket has become a trunk, which is not this client's to close. */
-  private boolean isTrunk;
+  private boolean isMux;
 
   ClientConnection(PortContext port, ShardInbox shard) {
     this.port = port;
@@ -385,18 +385,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
-  public Optional<String> becomeTrunk() {
+  public Optional<String> becomeMux() {
     // A client that has sent more, or has left, does not wait for the answer as it must.
     Optional<String> offer =
-        receiving == null && !ended ? port.doors().makeTrunk(channel, this) : Optional.empty();
-    isTrunk |= offer.isPresent();
+        receiving == null && !ended ? port.muxPorts().makeMux(channel, this) : Optional.empty();
+    isMux |= offer.isPresent();
     return offer;
   }
 
   @Override
   public void close() {
-    if (isTrunk) {
-      leaveTrunk();
+    if (isMux) {
+      leaveMux();
     } else {
       channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
     }
@@ -404,14 +404,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   @Override
   public void abort() {
-    if (isTrunk) {
-      leaveTrunk();
+    if (isMux) {
+      leaveMux();
     } else {
       channel.close();
     }
   }
 
-  private void leaveTrunk() {
+  private void leaveMux() {
     if (!ended) {
       ended = true;
       disconnected();

@@ -9,15 +9,15 @@ final class PortContext {
   private final BatchPool batches = new BatchPool();
   private final PortSettings settings;
 
-  private final MuxPorts doors;
+  private final MuxPorts muxPorts;
 
-  PortContext(PortSettings settings, MuxPorts doors) {
+  PortContext(PortSettings settings, MuxPorts muxPorts) {
     this.settings = settings;
-    this.doors = doors;
+    this.muxPorts = muxPorts;
   }
 
-  MuxPorts doors() {
-    return doors;
+  MuxPorts muxPorts() {
+    return muxPorts;
   }
 
   RequestParser parser() {

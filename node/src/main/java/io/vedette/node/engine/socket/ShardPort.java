@@ -34,7 +34,7 @@ public final class ShardPort {
   private final ListeningSockets tlsSockets;
 
   /** The number by which branches of trunks lead here. */
-  private int door;
+  private int muxPort;
 
   /** Null unless there is one. */
   private Channel unixSocket;
@@ -43,17 +43,17 @@ public final class ShardPort {
    * A port that does not listen yet.
    *
    * @param loop the shard's own
-   * @param doors of that loop
+   * @param muxPorts of that loop
    * @param backlog {@code tcp-backlog}
    */
   public ShardPort(
       PortSettings settings,
       Transport transport,
       EventLoop loop,
-      MuxPorts doors,
+      MuxPorts muxPorts,
       ShardInbox shard,
       int backlog) {
-    this.commons = new PortContext(settings, doors);
+    this.commons = new PortContext(settings, muxPorts);
     this.transport = transport;
     this.loop = loop;
     this.shard = shard;
@@ -98,15 +98,15 @@ public final class ShardPort {
     onLoop(
         () -> {
           sockets.listen(addresses, number);
-          commons.doors().close(door);
-          door = number;
-          commons.doors().open(door, this::acceptBranch);
+          commons.muxPorts().close(muxPort);
+          muxPort = number;
+          commons.muxPorts().open(muxPort, this::acceptStream);
         });
   }
 
-  private void acceptBranch(Channel branch) {
-    branch.config().setWriteBufferWaterMark(REPLY_LIMITS);
-    branch.pipeline().addLast(new ClientConnection(commons, shard));
+  private void acceptStream(Channel muxStream) {
+    muxStream.config().setWriteBufferWaterMark(REPLY_LIMITS);
+    muxStream.pipeline().addLast(new ClientConnection(commons, shard));
   }
 
   /** The same for {@code tls-port}, beside the other. */
@@ -160,7 +160,7 @@ public final class ShardPort {
   public void close() {
     loop.execute(
         () -> {
-          commons.doors().close(door);
+          commons.muxPorts().close(muxPort);
           sockets.close();
           tlsSockets.close();
           if (unixSocket != null) {

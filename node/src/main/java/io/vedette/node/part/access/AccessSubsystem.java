@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Who may log in, and what users may do. */
 public final class AccessSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(AccessDirectives.all());
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(AccessDirectives.all());
 
   private final ShardCopyContext copy;
   private final CopySettings settings;

@@ -45,9 +45,9 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    * @param wait where the shard's thread waits for some of them
    */
   static Behavior<Message> create(
-      Path folder, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {
+      Path directory, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {
     return Behaviors.setup(
-        context -> new AofActor(context, new AofFiles(folder, fileName), shard, wait));
+        context -> new AofActor(context, new AofFiles(directory, fileName), shard, wait));
   }
 
   @Override

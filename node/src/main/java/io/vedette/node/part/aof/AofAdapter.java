@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * that a copy without an append-only file has no thread for it.
  */
 public final class AofAdapter implements AofDisk {
-  private final Path folder;
+  private final Path directory;
   private final String fileName;
   private final ChildrenAdapter children;
   private final ScheduledExecutorService loop;
@@ -31,8 +31,8 @@ public final class AofAdapter implements AofDisk {
    * @param wake hears there that time has passed
    */
   AofAdapter(
-      Path folder, String fileName, ShardPorts ports, Consumer<AofTaskResult> answers, Runnable wake) {
-    this.folder = folder;
+      Path directory, String fileName, ShardPorts ports, Consumer<AofTaskResult> answers, Runnable wake) {
+    this.directory = directory;
     this.fileName = fileName;
     this.children = ports.children();
     this.loop = ports.loop();
@@ -57,7 +57,7 @@ public final class AofAdapter implements AofDisk {
     if (disk == null) {
       disk =
           children.spawn(
-              AofActor.create(folder, fileName, answers, wait),
+              AofActor.create(directory, fileName, answers, wait),
               "append-only-file",
               DispatcherSelector.fromConfig(LoopDispatchers.DISK));
     }

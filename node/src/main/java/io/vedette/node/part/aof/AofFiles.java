@@ -21,15 +21,15 @@ import java.util.stream.Stream;
 final class AofFiles {
   private static final String TEMPORARY = "temp-";
 
-  private final Path folder;
+  private final Path directory;
   private final String fileName;
   private final List<Path> unlisted = new ArrayList<>();
   private AofManifest inForce = AofManifest.empty();
   private IncrAofFile open;
   private boolean seen;
 
-  AofFiles(Path folder, String fileName) {
-    this.folder = folder;
+  AofFiles(Path directory, String fileName) {
+    this.directory = directory;
     this.fileName = fileName;
   }
 
@@ -92,10 +92,10 @@ final class AofFiles {
     if (task.listed() && open != null) {
       open.complete();
     }
-    Path path = folder.resolve(task.manifest().lastIncrement().orElseThrow().name());
+    Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     IncrAofFile next = IncrAofFile.create(path, task.head());
     try {
-      DurableFile.syncFolder(folder);
+      DurableFile.syncDirectory(directory);
       if (task.listed()) {
         putInForce(task.manifest());
       }
@@ -113,7 +113,7 @@ final class AofFiles {
   private void reopen(AofTask.Reopen task) throws IOException {
     inForce = task.manifest();
     sweep();
-    Path path = folder.resolve(task.manifest().lastIncrement().orElseThrow().name());
+    Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     open = IncrAofFile.reopen(path, task.validBytes(), task.offset());
     open.sync();
   }
@@ -137,8 +137,8 @@ final class AofFiles {
 
   private void prepare() throws IOException {
     closeOpen();
-    Files.createDirectories(folder);
-    inForce = read(folder.resolve(AofManifest.fileName(fileName)));
+    Files.createDirectories(directory);
+    inForce = read(directory.resolve(AofManifest.fileName(fileName)));
     sweep();
   }
 
@@ -162,19 +162,19 @@ final class AofFiles {
 
   private void putInForce(AofManifest manifest) throws IOException {
     String name = AofManifest.fileName(fileName);
-    Path temporary = folder.resolve(TEMPORARY + name);
+    Path temporary = directory.resolve(TEMPORARY + name);
     DurableFile.write(temporary, ByteBuffer.wrap(manifest.toBytes()));
-    DurableFile.rename(temporary, folder.resolve(name));
+    DurableFile.rename(temporary, directory.resolve(name));
     // From here on a crash may bring back either manifest, so the files of both must stay.
     inForce = manifest;
-    DurableFile.syncFolder(folder);
+    DurableFile.syncDirectory(directory);
   }
 
   /** Finds files with our names that the manifest in force does not list. */
   private void sweep() throws IOException {
     Set<String> listed = new HashSet<>();
     inForce.toLoad().stream().map(AofFile::name).forEach(listed::add);
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       files
           .filter(path -> isOurs(path.getFileName().toString(), !seen))
           .filter(path -> !listed.contains(path.getFileName().toString()))

@@ -8,7 +8,7 @@ import java.nio.file.Path;
  */
 public final class AofSettings {
   /** {@code dir}/{@code appenddirname}; never changes. */
-  public final Path folder;
+  public final Path directory;
 
   /** {@code appendfilename}: what all file names begin with; never changes. */
   public final String fileName;
@@ -35,8 +35,8 @@ public final class AofSettings {
   public boolean timestamps;
 
   /** Settings for files of this name in this folder. */
-  public AofSettings(Path folder, String fileName) {
-    this.folder = folder;
+  public AofSettings(Path directory, String fileName) {
+    this.directory = directory;
     this.fileName = fileName;
   }
 }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * what that has done comes back as a message: then replies leave that waited for it.
  */
 public final class AofSubsystem implements Subsystem, AofContext, AofListener {
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(AofDirectives.all(), AofInfo.METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(AofDirectives.all(), AofInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -54,12 +54,12 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     this.snapshots = snapshots;
     this.own =
         new AofSettings(
-            place.folder().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
+            place.directory().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
     AofDisk disk = files.orElseGet(this::disk);
     this.aof =
         new AppendOnlyFile(
-            own, stream.log(), this, new FileBaseSnapshots(own.folder, stream, snapshots), disk, this);
+            own, stream.log(), this, new FileBaseSnapshots(own.directory, stream, snapshots), disk, this);
     copy.commands().later(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
     follow(copy.settings());
   }
@@ -69,7 +69,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   private AofDisk disk() {
-    return new AofAdapter(own.folder, own.fileName, copy.ports(), this::done, this::woken);
+    return new AofAdapter(own.directory, own.fileName, copy.ports(), this::done, this::woken);
   }
 
   private void follow(CopySettings settings) {
@@ -117,7 +117,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   /** Where the files are that hold the stream; empty while none does. */
   public Optional<AofLocation> place() {
     return aof.isInForce()
-        ? Optional.of(new AofLocation(own.folder, own.fileName, true))
+        ? Optional.of(new AofLocation(own.directory, own.fileName, true))
         : Optional.empty();
   }
 

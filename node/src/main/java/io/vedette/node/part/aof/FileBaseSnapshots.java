@@ -9,7 +9,7 @@ import java.nio.file.Path;
 final class FileBaseSnapshots implements BaseSnapshots {
   private static final String SUPERSEDED = "superseded";
 
-  private final Path folder;
+  private final Path directory;
   private final WriteStream stream;
   private final FileSnapshots snapshots;
 
@@ -18,8 +18,8 @@ final class FileBaseSnapshots implements BaseSnapshots {
 
   private long lastSnapshot;
 
-  FileBaseSnapshots(Path folder, WriteStream stream, FileSnapshots snapshots) {
-    this.folder = folder;
+  FileBaseSnapshots(Path directory, WriteStream stream, FileSnapshots snapshots) {
+    this.directory = directory;
     this.stream = stream;
     this.snapshots = snapshots;
   }
@@ -29,7 +29,7 @@ final class FileBaseSnapshots implements BaseSnapshots {
     long number = lastSnapshot + 1;
     boolean begun =
         snapshots.begin(
-            new SnapshotTarget(folder.resolve(file), true),
+            new SnapshotTarget(directory.resolve(file), true),
             stream.identity(),
             new FileSnapshots.Listener() {
               @Override

@@ -111,8 +111,8 @@ final class IncrAofFile {
       cutBack();
     }
     try {
-      long mostBytes = write.endOffset() - wholeOffset + MAX_LINES_BYTES;
-      if (!reserve.takes(wholeBytes, mostBytes, write.sync())) {
+      long maxBytes = write.endOffset() - wholeOffset + MAX_LINES_BYTES;
+      if (!reserve.takes(wholeBytes, maxBytes, write.sync())) {
         reserve.giveUp(wholeBytes);
       }
       if (write.unixSeconds() >= 0) {

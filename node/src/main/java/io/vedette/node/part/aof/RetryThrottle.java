@@ -20,7 +20,7 @@ final class RetryThrottle {
   }
 
   /** An attempt has ended. */
-  void ended(boolean inVain) {
-    vain = inVain ? vain + 1 : 0;
+  void ended(boolean failedAttempts) {
+    vain = failedAttempts ? vain + 1 : 0;
   }
 }

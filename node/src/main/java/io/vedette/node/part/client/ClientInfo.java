@@ -32,10 +32,10 @@ final class ClientInfo {
     out.count("connected_clients", sessions.size() - replicas)
         .count("cluster_connections", 0)
         .count("maxclients", copy.policy().maxClients)
-        .count("client_recent_max_input_buffer", most(sessions, Session::inputBytes))
+        .count("client_recent_max_input_buffer", maximum(sessions, Session::inputBytes))
         .count(
             "client_recent_max_output_buffer",
-            most(sessions, session -> session.socket().outputBytes()))
+            maximum(sessions, session -> session.socket().outputBytes()))
         .count("blocked_clients", waiting + blocked.besideSessions())
         .count(
             "tracking_clients",
@@ -54,7 +54,7 @@ final class ClientInfo {
     return session.watches().size();
   }
 
-  private static long most(Collection<Session> sessions, ToLongFunction<Session> figure) {
+  private static long maximum(Collection<Session> sessions, ToLongFunction<Session> figure) {
     return sessions.stream().mapToLong(figure).max().orElse(0);
   }
 }

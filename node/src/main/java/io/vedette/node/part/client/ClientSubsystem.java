@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /** Connections of clients: how many, how long, and what each may take. */
 public final class ClientSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ClientDirectives.all(), ClientInfo.METRICS);
 
   private static final long SECOND_MS = 1000;

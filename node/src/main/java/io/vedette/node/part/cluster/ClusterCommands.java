@@ -167,13 +167,13 @@ final class ClusterCommands {
 
   private void getKeys(Execution x) {
     long slot = x.integer(2);
-    long most = x.integer(3);
-    if (slot < 0 || slot >= SlotRange.SLOTS || most < 0) {
+    long maximum = x.integer(3);
+    if (slot < 0 || slot >= SlotRange.SLOTS || maximum < 0) {
       throw new CommandError("ERR Invalid slot or number of keys");
     }
     keys.answer(
         x,
-        new SlotKeys(x.keyspace(), (int) slot, most),
+        new SlotKeys(x.keyspace(), (int) slot, maximum),
         (walk, reply) -> {
           reply.array(walk.keys().size());
           walk.keys().forEach(reply::bulk);

@@ -23,7 +23,7 @@ public final class ClusterSubsystem implements Subsystem {
     ClusterCommands commands =
         new ClusterCommands(copy, membership, slots, control.control(), surroundings);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
-    control.onSealed(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onSealed);
+    control.onFenceAck(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onFenceAck);
     copy.settings().follow(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
     copy.settings()
         .follow(

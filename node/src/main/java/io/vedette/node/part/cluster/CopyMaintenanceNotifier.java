@@ -24,7 +24,7 @@ final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> 
     this.slots = slots;
   }
 
-  void onSealed() {
+  void onFenceAck() {
     if (!ticks) {
       tick();
     }

@@ -69,7 +69,7 @@ final class SlotStats {
       }
     }
     List<Integer> own = own().boxed().toList();
-    long most = limit;
+    long maximum = limit;
     boolean fewestFirst = isAscending;
     keys.answer(
         x,
@@ -77,7 +77,7 @@ final class SlotStats {
         (walk, reply) -> {
           Comparator<Integer> byCount = Comparator.comparing(walk::count);
           Comparator<Integer> order = fewestFirst ? byCount : byCount.reversed();
-          write(reply, own.stream().sorted(order).limit(most).toList(), walk);
+          write(reply, own.stream().sorted(order).limit(maximum).toList(), walk);
         });
   }
 

@@ -37,10 +37,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
       confirm_fallbacks vedette_confirm_fallbacks_total 1 Times that confirm-fallback took effect
       """;
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(ConfirmDirectives.all(), METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(ConfirmDirectives.all(), METRICS);
 
   /** A tick comes ten times a second, unless this process gets to run too seldom. */
-  private static final long MOST_PER_TICK_MS = 200;
+  private static final long MAX_PER_TICK_MS = 200;
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
@@ -203,7 +203,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   public void tick() {
     long nowMs = copy.clock().monotonicMs();
     // Whoever stood still finds answers in its queue that it has not looked at yet.
-    long passedMs = Math.min(nowMs - tickedAtMs, MOST_PER_TICK_MS);
+    long passedMs = Math.min(nowMs - tickedAtMs, MAX_PER_TICK_MS);
     tickedAtMs = nowMs;
     if (!isWanted && held.unconfirmed() == 0) {
       return;

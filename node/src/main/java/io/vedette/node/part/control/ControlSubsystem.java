@@ -40,7 +40,7 @@ public final class ControlSubsystem implements Subsystem {
   private static final int NEWS_MS = 1_000;
 
   private final ShardCopyContext copy;
-  private final ReplicationSubsystem replicationPart;
+  private final ReplicationSubsystem replicationSubsystem;
   private final ConfirmSubsystem confirm;
   private final BooleanSupplier scriptPaused;
   private final Supplier<SlotGuard> slotGuard;
@@ -73,19 +73,19 @@ public final class ControlSubsystem implements Subsystem {
   public ControlSubsystem(
       ShardCopyContext copy,
       CopyMembership membership,
-      ReplicationSubsystem replicationPart,
+      ReplicationSubsystem replicationSubsystem,
       ConfirmSubsystem confirm,
       AccessSubsystem access,
       UserReplication shared,
       BooleanSupplier scriptPaused,
       Supplier<SlotGuard> slotGuard) {
     this.copy = copy;
-    this.replicationPart = replicationPart;
+    this.replicationSubsystem = replicationSubsystem;
     this.confirm = confirm;
     this.scriptPaused = scriptPaused;
     this.slotGuard = slotGuard;
     this.clock = copy.clock();
-    this.replication = replicationPart.replication();
+    this.replication = replicationSubsystem.replication();
     this.outbox = membership.outbox();
     this.control =
         new CopyRoleController(
@@ -135,7 +135,7 @@ public final class ControlSubsystem implements Subsystem {
   public void connect(ProxiedBlockedClients waits) {
     ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
     confirm.answersProxies();
-    replicationPart.onSynced(control::onSynced);
+    replicationSubsystem.onSynced(control::onSynced);
   }
 
   @Override
@@ -177,7 +177,7 @@ public final class ControlSubsystem implements Subsystem {
   }
 
   /** Says what to do after each seal. */
-  public void onSealed(Runnable action) {
+  public void onFenceAck(Runnable action) {
     sealed = action;
   }
 
@@ -208,10 +208,10 @@ public final class ControlSubsystem implements Subsystem {
             report.with(new HealthReport.More(report.announced(), slots.progress(), weight)));
         releaseWrites();
       }
-      case Fence seal -> {
+      case Fence fence -> {
         // It is repeated.
-        if (!seal.handover() || slots.mayHandOver()) {
-          outbox.send(seal.from(), control.onSeal(seal));
+        if (!fence.handover() || slots.mayHandOver()) {
+          outbox.send(fence.from(), control.onFence(fence));
           sealed.run();
         }
       }
@@ -230,7 +230,7 @@ public final class ControlSubsystem implements Subsystem {
         if (changed) {
           copy.clients().sendAway(slotGuard.get().guidesClients());
         } else if (control.epoch() != epoch) {
-          copy.clients().appointedAnew();
+          copy.clients().reappointed();
         }
         slots.onTopology(update.topology());
         topologyListener.accept(update.topology());

@@ -49,7 +49,7 @@ public final class CopyRoleController {
   private final String runId;
   private final CopyReplication replication;
   private final Lease lease;
-  private final HeartbeatResponder standIn;
+  private final HeartbeatResponder responder;
 
   private CopyRole role = CopyRole.NONE;
   private long roleEpoch;
@@ -74,7 +74,7 @@ public final class CopyRoleController {
    * @param incarnation of the node's process
    * @param runId of the copy, 40 hex digits
    * @param sentinels how many sentinels there are
-   * @param standIn keeps the grants that come while the copy is busy
+   * @param responder keeps the grants that come while the copy is busy
    */
   public CopyRoleController(
       Endpoint control,
@@ -83,7 +83,7 @@ public final class CopyRoleController {
       long incarnation,
       String runId,
       int sentinels,
-      HeartbeatResponder standIn,
+      HeartbeatResponder responder,
       CopyReplication replication) {
     this.control = control;
     this.shardName = shardName;
@@ -92,7 +92,7 @@ public final class CopyRoleController {
     this.runId = runId;
     this.replication = replication;
     this.lease = new Lease(sentinels);
-    this.standIn = standIn;
+    this.responder = responder;
   }
 
   /** Of how many copies the shard consists; 0: none is known yet. */
@@ -272,10 +272,10 @@ public final class CopyRoleController {
   }
 
   /** Fences everything below the seal's epoch and answers. */
-  public FenceAck onSeal(Fence seal) {
-    if (seal.epoch() >= promisedEpoch) {
-      promisedEpoch = seal.epoch();
-      if (role == CopyRole.REPLICA && roleEpoch < promisedEpoch && !seal.handover()) {
+  public FenceAck onFence(Fence fence) {
+    if (fence.epoch() >= promisedEpoch) {
+      promisedEpoch = fence.epoch();
+      if (role == CopyRole.REPLICA && roleEpoch < promisedEpoch && !fence.handover()) {
         replication.cutLink();
       }
     }
@@ -285,7 +285,7 @@ public final class CopyRoleController {
         node,
         incarnation,
         promisedEpoch,
-        seal.epoch(),
+        fence.epoch(),
         role,
         progress(),
         priority);
@@ -318,7 +318,7 @@ public final class CopyRoleController {
   /** After a long command the grants that came meanwhile still wait in the copy's queue. */
   private boolean isLeased(long nowMs) {
     if (!lease.isHeld(nowMs)) {
-      standIn.renew(lease, nowMs);
+      responder.renew(lease, nowMs);
     }
     return lease.isHeld(nowMs);
   }

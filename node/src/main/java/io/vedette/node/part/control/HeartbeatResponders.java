@@ -11,14 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The way of a node's copies to the sentinels, and a {@link HeartbeatResponder} for each of them. */
 public final class HeartbeatResponders implements ControlOutbox {
   private final ControlOutbox outbox;
-  private final Map<String, HeartbeatResponder> standIns = new ConcurrentHashMap<>();
+  private final Map<String, HeartbeatResponder> responders = new ConcurrentHashMap<>();
 
   public HeartbeatResponders(ControlOutbox outbox) {
     this.outbox = outbox;
   }
 
   HeartbeatResponder of(String shard) {
-    return standIns.computeIfAbsent(shard, name -> new HeartbeatResponder());
+    return responders.computeIfAbsent(shard, name -> new HeartbeatResponder());
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class ProxyHandlers {
       ShardClock clock) {
     ProxyHandlers handlers = new ProxyHandlers(control, replication, clock);
     commands.register("vedette|proxy", handlers::shakeHands);
-    commands.register("vedette|trunk", ProxyHandlers::becomeTrunk);
+    commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|wait", handlers::await);
     commands.register("vedette|waitaof", handlers::awaitDurable);
     commands.register("vedette|await", new OfferHandler(waits, clock)::await);
@@ -70,8 +70,8 @@ public final class ProxyHandlers {
     x.reply().ok();
   }
 
-  private static void becomeTrunk(Execution x) {
-    Optional<String> offer = x.session().socket().becomeTrunk();
+  private static void becomeMux(Execution x) {
+    Optional<String> offer = x.session().socket().becomeMux();
     x.session().closeAfterReply(offer.isPresent());
     x.reply().simple(offer.orElse("NO"));
   }

@@ -67,7 +67,7 @@ final class CopyReloads implements DebugCommands.Reloads {
   @Override
   public void appendOnly(Consumer<Optional<String>> done) {
     // Its folder stays what it was at the start.
-    Optional<AofLocation> files = CopyRecovery.aof(place.folder(), config).map(AofLocation::inUse);
+    Optional<AofLocation> files = CopyRecovery.aof(place.directory(), config).map(AofLocation::inUse);
     reload.fromAppendOnly(
         into(LoadMergePolicy.INSTEAD), () -> request(new DataFiles(rdb(), files, false)), done);
   }

@@ -19,7 +19,7 @@ public final class KeyspaceSubsystem implements Subsystem {
   private static final Directive<Long> KEEP_EXPIRED_UNTIL =
       Directive.number("keep-expired-until", 0, 0, Long.MAX_VALUE / 1000);
 
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(
           Stream.concat(ValueDirectives.all().stream(), Stream.of(KEEP_EXPIRED_UNTIL)).toList());
 

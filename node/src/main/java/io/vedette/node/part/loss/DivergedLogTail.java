@@ -29,8 +29,8 @@ record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
       return new DivergedLogTail(List.of(), List.of());
     }
     long begin = moments.getFirst().offset();
-    long most = Math.min(maxBytes, log.offset() - Math.max(from, begin));
-    long end = Math.max(from, begin) + most;
+    long maximum = Math.min(maxBytes, log.offset() - Math.max(from, begin));
+    long end = Math.max(from, begin) + maximum;
     LogReader kept = log.read(begin);
     List<Piece> pieces = new ArrayList<>();
     try (LogReader next = log.read(begin)) {

@@ -79,7 +79,7 @@ final class LostWritesActor {
   static void start(
       ShardPorts ports,
       Loss loss,
-      LostWritesDirectory folder,
+      LostWritesDirectory directory,
       Consumer<LostWritesDirectory.Kept> kept,
       Consumer<String> failed) {
     Behavior<Void> keeping =
@@ -87,7 +87,7 @@ final class LostWritesActor {
             _ -> {
               try {
                 LostWritesDirectory.Kept done =
-                    folder.keep(loss.head(), loss.tail().moments(), loss::show);
+                    directory.keep(loss.head(), loss.tail().moments(), loss::show);
                 ports.shard().execute(() -> kept.accept(done));
               } catch (IOException | RuntimeException | Error e) {
                 ports.shard().execute(() -> failed.accept(e.toString()));

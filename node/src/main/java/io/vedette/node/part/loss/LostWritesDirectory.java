@@ -21,19 +21,19 @@ import java.util.stream.Stream;
  * by that time, so the order of their names is theirs. Blocks.
  */
 final class LostWritesDirectory {
-  private static final int MOST_FILES = 100;
+  private static final int MAX_FILES = 100;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final String UNFINISHED = ".new";
   private static final Duration LONG_AT_WORK = Duration.ofHours(1);
 
-  private final Path folder;
+  private final Path directory;
   private final long maxBytes;
 
   /**
    * @param maxBytes of all files together; older ones make room for a new one
    */
-  LostWritesDirectory(Path folder, long maxBytes) {
-    this.folder = folder;
+  LostWritesDirectory(Path directory, long maxBytes) {
+    this.directory = directory;
     this.maxBytes = maxBytes;
   }
 
@@ -51,9 +51,9 @@ final class LostWritesDirectory {
 
   /** Makes a file, unless nothing was lost but questions and signs of life. */
   Kept keep(LostWritesHeader head, List<OffsetTimeline.Moment> moments, Content content) throws IOException {
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     sweep(head.at());
-    Path file = folder.resolve(head.at().toString().replace(':', '-') + LostWritesHeader.SUFFIX);
+    Path file = directory.resolve(head.at().toString().replace(':', '-') + LostWritesHeader.SUFFIX);
     Path temporary = Path.of(file + UNFINISHED);
     try (FileChannel channel =
         FileChannel.open(
@@ -96,7 +96,7 @@ final class LostWritesDirectory {
 
   /** The oldest first. */
   private List<Path> files(String suffix) throws IOException {
-    try (Stream<Path> found = Files.list(folder)) {
+    try (Stream<Path> found = Files.list(directory)) {
       return found.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
     }
   }
@@ -106,7 +106,7 @@ final class LostWritesDirectory {
     long sum = bytes;
     for (int i = 0; i < files.size(); i++) {
       sum += Files.size(files.get(i));
-      if (sum > maxBytes || i + 1 >= MOST_FILES) {
+      if (sum > maxBytes || i + 1 >= MAX_FILES) {
         Files.delete(files.get(i));
         Files.deleteIfExists(Path.of(files.get(i) + LostWritesHeader.PLAYED_SUFFIX));
       }

@@ -38,7 +38,7 @@ public final class LostWritesSubsystem implements Subsystem {
       Bytes of lost writes that could not be saved
       """;
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(MAX_BYTES), METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(MAX_BYTES), METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -112,7 +112,7 @@ public final class LostWritesSubsystem implements Subsystem {
     LostWritesActor.start(
         copy.ports(),
         new LostWritesActor.Loss(head, DivergedLogTail.of(log, moments, from, maxBytes), aof.place()),
-        new LostWritesDirectory(place.folder().resolve(LostWritesHeader.FOLDER), maxBytes),
+        new LostWritesDirectory(place.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
         this::kept,
         reason -> failed(head, reason));
   }

@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class OffsetTimeline {
   /** At ten a second, those of the last half minute and some of before. */
-  private static final int MOST = 512;
+  private static final int MAX_ENTRIES = 512;
 
   /**
    * One of them.
@@ -29,8 +29,8 @@ final class OffsetTimeline {
     }
     if (!all.isEmpty() && all.getLast().offset == now.offset) {
       all.removeLast();
-    } else if (all.size() == MOST) {
-      for (int i = MOST / 2 - 1; i > 0; i -= 2) {
+    } else if (all.size() == MAX_ENTRIES) {
+      for (int i = MAX_ENTRIES / 2 - 1; i > 0; i -= 2) {
         all.remove(i);
       }
     }

@@ -43,7 +43,7 @@ public final class MemorySubsystem implements Subsystem {
   private static final Directive<Boolean> LAZYFREE_LAZY_SERVER_DEL =
       Directive.yesNo("lazyfree-lazy-server-del", false);
 
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(
           List.of(
               MAXMEMORY,

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 
 /** What the copy does, for who watches: counts, SLOWLOG, LATENCY, MONITOR, events of keys. */
 public final class DiagnosticsSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(DiagnosticsDirectives.all(), StatsInfo.METRICS);
 
   private final ShardCopyContext copy;

@@ -18,7 +18,7 @@ public final class PubSubSubsystem implements Subsystem {
       pubsubshard_channels redis_pubsubshard_channels 1 Shard channels with subscribers
       """;
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(), METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
   private final PubSub pubSub;
 

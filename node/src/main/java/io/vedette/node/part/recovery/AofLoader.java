@@ -64,7 +64,7 @@ final class AofLoader {
   static long bytes(AofLocation place, AofManifest manifest) throws LoadException {
     long sum = 0;
     for (AofFile file : manifest.toLoad()) {
-      Path path = place.folder().resolve(file.name());
+      Path path = place.directory().resolve(file.name());
       try {
         sum += Files.size(path);
       } catch (IOException e) {
@@ -77,7 +77,7 @@ final class AofLoader {
   RecoveredState load() throws LoadException {
     List<AofFile> files = manifest.toLoad();
     for (AofFile file : files) {
-      Path path = place.folder().resolve(file.name());
+      Path path = place.directory().resolve(file.name());
       boolean last = file.equals(files.getLast());
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         long size = channel.size();

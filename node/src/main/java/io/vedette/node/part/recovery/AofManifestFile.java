@@ -28,7 +28,7 @@ final class AofManifestFile {
           DataFiles.isThere(place.manifest()) ? read(place.manifest()) : AofManifest.empty();
       if (DataFiles.isThere(place.singleFile()) && isTakenOver(place, manifest)) {
         manifest = takeOver(place);
-        observer.warning("Successfully migrated an old-style AOF into " + place.folder());
+        observer.warning("Successfully migrated an old-style AOF into " + place.directory());
       }
       return manifest.toLoad().isEmpty() ? Optional.empty() : Optional.of(manifest);
     } catch (IOException e) {
@@ -52,16 +52,16 @@ final class AofManifestFile {
     Optional<AofFile> base = manifest.base();
     return base.isEmpty()
         || base.get().name().equals(place.fileName())
-            && !Files.exists(place.folder().resolve(place.fileName()));
+            && !Files.exists(place.directory().resolve(place.fileName()));
   }
 
   /** In this order, a crash at any point leaves something that the next start goes on with. */
   private static AofManifest takeOver(AofLocation place) throws IOException {
-    Files.createDirectories(place.folder());
+    Files.createDirectories(place.directory());
     AofManifest manifest = AofManifest.ofSingleFile(place.fileName());
-    Path temporary = place.folder().resolve(TEMPORARY + place.manifest().getFileName());
+    Path temporary = place.directory().resolve(TEMPORARY + place.manifest().getFileName());
     DurableFile.replace(place.manifest(), temporary, ByteBuffer.wrap(manifest.toBytes()));
-    DurableFile.install(place.singleFile(), place.folder().resolve(place.fileName()));
+    DurableFile.install(place.singleFile(), place.directory().resolve(place.fileName()));
     return manifest;
   }
 }

@@ -39,7 +39,7 @@ public record DataFiles(
     if (!Files.exists(aof.manifest()) || !Files.exists(rdb)) {
       return Files.exists(aof.manifest());
     }
-    try (Stream<Path> files = Files.list(aof.folder())) {
+    try (Stream<Path> files = Files.list(aof.directory())) {
       FileTime saved = Files.getLastModifiedTime(rdb);
       for (Path file : files.toList()) {
         if (Files.getLastModifiedTime(file).compareTo(saved) > 0) {

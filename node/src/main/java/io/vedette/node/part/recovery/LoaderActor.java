@@ -44,7 +44,7 @@ public final class LoaderActor {
   private static LoadEvent load(LoadRequest request, Consumer<LoadEvent> shard) {
     try {
       return new LoadEvent.Done(
-          new DataLoader(request, new Teller(shard, request.keyDelayMicros())).load());
+          new DataLoader(request, new Reporter(shard, request.keyDelayMicros())).load());
     } catch (LoadException e) {
       return new LoadEvent.Failed(e.getMessage());
     } catch (OutOfMemoryError e) {
@@ -55,14 +55,14 @@ public final class LoaderActor {
     }
   }
 
-  private static final class Teller implements LoadObserver {
+  private static final class Reporter implements LoadObserver {
     private final Consumer<LoadEvent> shard;
     private final LongSupplier keyDelayMicros;
     private boolean isDelayed = true;
     private long toldNs = System.nanoTime();
     private long writerMemoryBytes;
 
-    Teller(Consumer<LoadEvent> shard, LongSupplier keyDelayMicros) {
+    Reporter(Consumer<LoadEvent> shard, LongSupplier keyDelayMicros) {
       this.keyDelayMicros = keyDelayMicros;
       this.shard = shard;
     }

@@ -22,7 +22,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   static final Directive<Integer> KEY_LOAD_DELAY =
       Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(KEY_LOAD_DELAY));
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(KEY_LOAD_DELAY));
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
@@ -55,7 +55,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   @Override
   public void begin() {
     begunMs = copy.clock().monotonicMs();
-    CopyRecovery.files(place.folder(), copy.settings().config(), place.isMember())
+    CopyRecovery.files(place.directory(), copy.settings().config(), place.isMember())
         .ifPresentOrElse(
             files -> loading.begin(files, this, copy.clock().wallMs()),
             () -> begins(Optional.empty(), copy.parts()));

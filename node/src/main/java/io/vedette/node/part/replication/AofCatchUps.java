@@ -43,7 +43,7 @@ final class AofCatchUps {
         port.readFiles(
             new BacklogRange(
                 member.progress.sessionId(),
-                place.get().folder(),
+                place.get().directory(),
                 place.get().fileName(),
                 from,
                 behind.position()));

@@ -63,9 +63,9 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
    * Where a copy's sockets run.
    *
    * @param dialer of the event loop of its port
-   * @param asksForTrunks whether that loop has so many links that they should share sockets
+   * @param asksForMuxes whether that loop has so many links that they should share sockets
    */
-  public record Sockets(Dialer dialer, BooleanSupplier asksForTrunks) {}
+  public record Sockets(Dialer dialer, BooleanSupplier asksForMuxes) {}
 
   /**
    * Where a copy's links run and whom they tell.
@@ -127,14 +127,14 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   private void beginToConnect() {
     tell(new LinkEvent.Changed(target.number(), MasterView.Link.CONNECTING));
     Sockets sockets = environment.sockets;
-    Optional<byte[]> trunkLogin =
-        sockets.asksForTrunks.getAsBoolean()
+    Optional<byte[]> muxLogin =
+        sockets.asksForMuxes.getAsBoolean()
             ? Optional.of(target.settings().login())
             : Optional.empty();
     hangUp =
         sockets.dialer.dial(
             new Dialer.Call(
-                target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), trunkLogin),
+                target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), muxLogin),
             socket);
   }
 

@@ -20,7 +20,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
    * What may wait to be handled. A master sends as fast as it is read, and the loop reads as long
    * as anything comes: clients of the same loop would wait for seconds until all is handled.
    */
-  private static final int MOST_WAITING_BYTES = 1 << 20;
+  private static final int MAX_WAITING_BYTES = 1 << 20;
 
   private final ActorRef<MasterLink.Message> link;
   private final ArrayDeque<byte[]> free = new ArrayDeque<>();
@@ -95,7 +95,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
         waitingBytes += length;
         link.tell(new MasterLink.Received(array, length));
       }
-      if (!isFull && waitingBytes >= MOST_WAITING_BYTES) {
+      if (!isFull && waitingBytes >= MAX_WAITING_BYTES) {
         full(true);
       }
     } finally {

@@ -230,12 +230,12 @@ public final class Replication implements WriteStream {
       return;
     }
     epochBeganAt = log.offset();
-    branchOff();
+    openStream();
     durableWaits.disk().historyChanged();
     replicas.closeAll();
   }
 
-  private void branchOff() {
+  private void openStream() {
     if (!isMaster() || restored) {
       restored = false;
       if (!isMaster()) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** The stream of writes: from a master, to replicas, and the snapshots that it follows on. */
 public final class ReplicationSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ReplicationDirectives.all(), ReplicationInfo.METRICS);
 
   private static final long SECOND_MS = 1000;

@@ -35,7 +35,7 @@ final class RedisLibrary {
     LuaTable globals = world.globals();
     globals.set("redis", redis);
     globals.set("pcall", new ProtectedCall((LuaFunction) globals.get("pcall")));
-    world.seal();
+    world.fence();
   }
 
   /** What a script of EVAL sees. */

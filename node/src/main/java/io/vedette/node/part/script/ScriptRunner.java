@@ -142,7 +142,7 @@ final class ScriptRunner {
     calls.begin(x.session());
     port.begin(x);
     int before = x.reply().size();
-    CommandError inVain;
+    CommandError failedAttempts;
     try {
       Object result = LuaFunction.first(world.call(callee.body(), arguments));
       if (!speculation.isDoomed()) {
@@ -158,11 +158,11 @@ final class ScriptRunner {
       if (x.mayBlock() && x.session().proxy() != null) {
         maskRefusal(x.reply(), before);
       }
-      inVain = port.end(x);
+      failedAttempts = port.end(x);
       run.end();
     }
-    if (inVain != null) {
-      throw inVain;
+    if (failedAttempts != null) {
+      throw failedAttempts;
     }
   }
 

@@ -19,7 +19,7 @@ public final class ScriptSubsystem implements Subsystem {
   private static final Directive<Long> BUSY_REPLY_THRESHOLD =
       Directive.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE).alias("lua-time-limit");
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(BUSY_REPLY_THRESHOLD));
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(BUSY_REPLY_THRESHOLD));
 
   private final ScriptEngine scripts;
 

@@ -200,7 +200,7 @@ public final class CommandCommands {
   }
 
   private static List<String> flags(Execution x, CommandSpec spec, KeySpec keys) {
-    return VariableKeyFlags.isOf(keys)
+    return VariableKeyFlags.appliesTo(keys)
         ? VariableKeyFlags.of(spec, x.batch(), x.commandIndex(), COMMAND).flags()
         : keys.flags();
   }

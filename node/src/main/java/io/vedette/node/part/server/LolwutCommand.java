@@ -43,8 +43,8 @@ public final class LolwutCommand {
     x.reply().verbatim(drawing + "\nAfter Georg Nees, Schotter, 1968. " + VERSION_LINE);
   }
 
-  private static int size(Execution x, int argument, int usual, int most) {
-    return argument < x.argumentCount() ? Math.clamp(x.integer(argument), 1, most) : usual;
+  private static int size(Execution x, int argument, int usual, int maximum) {
+    return argument < x.argumentCount() ? Math.clamp(x.integer(argument), 1, maximum) : usual;
   }
 
   private static String draw(int columns, int perRow, int wantedRows, RandomGenerator random) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** What is asked and told about the process: INFO, CONFIG, SHUTDOWN and their like. */
 public final class ServerSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS), ServerInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** How the copy makes ready for the end of its process. */
 public final class ShutdownSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(ShutdownDirectives.all());
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(ShutdownDirectives.all());
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long SECOND_MS = 1000;

@@ -23,7 +23,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   /** How far copied keys may run ahead of replicas: a fraction of what these may lack at most. */
-  private static final long MOST_AHEAD_BYTES = 16L << 20;
+  private static final long MAX_AHEAD_BYTES = 16L << 20;
 
   private final ShardCopyContext copy;
   private final Replication replication;
@@ -128,7 +128,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
 
   @Override
   public boolean areReplicasBehind() {
-    return replication.replicas().isAnyBehind(MOST_AHEAD_BYTES);
+    return replication.replicas().isAnyBehind(MAX_AHEAD_BYTES);
   }
 
   @Override

@@ -163,7 +163,7 @@ final class SlotImport {
       }
     }
     if (isFlushed && promisedEpoch == 0) {
-      beginAnew();
+      startOver();
     }
   }
 
@@ -177,7 +177,7 @@ final class SlotImport {
       if (promisedEpoch == 0) {
         surroundings.note(
             "Restarting the copy of slots " + move.slots() + ": databases were flushed");
-        beginAnew();
+        startOver();
       }
     }
   }
@@ -224,7 +224,7 @@ final class SlotImport {
         known ? reachedOffset + 1 : -1);
   }
 
-  private void beginAnew() {
+  private void startOver() {
     link++;
     surroundings.disconnect();
     retryAtMs = NEVER;
@@ -249,7 +249,7 @@ final class SlotImport {
     switch (event) {
       case LinkEvent.Changed changed -> {
         if (changed.link() == MasterView.Link.SYNC && reachedOffset >= 0) {
-          mustBeginAnew(nowMs);
+          mustStartOver(nowMs);
         }
       }
       case LinkEvent.Loaded snapshot -> onLoaded(snapshot, nowMs);
@@ -268,10 +268,10 @@ final class SlotImport {
   }
 
   /** The other side does not know any more where we were. */
-  private void mustBeginAnew(long nowMs) {
+  private void mustStartOver(long nowMs) {
     if (promisedEpoch == 0) {
       surroundings.note("Restarting the copy of slots " + move.slots() + " from " + master);
-      beginAnew();
+      startOver();
     } else {
       link++;
       surroundings.disconnect();
@@ -353,7 +353,7 @@ final class SlotImport {
     } else {
       surroundings.note(
           "Restarting the copy of slots " + move.slots() + ": a command changed a whole database");
-      beginAnew();
+      startOver();
     }
   }
 

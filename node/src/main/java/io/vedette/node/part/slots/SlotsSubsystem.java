@@ -50,10 +50,10 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   public static final Directive<Boolean> CLUSTER_CLIENTS =
       Directive.yesNo("cluster-clients", false);
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(), METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
   /** What replicas may lack of the copied keys when these are said to be here. */
-  private static final long MOST_BEHIND_BYTES = 4L << 20;
+  private static final long MAX_BEHIND_BYTES = 4L << 20;
 
   private final ShardCopyContext copy;
   private final ControlSubsystem control;
@@ -301,7 +301,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private boolean areReplicasNear() {
     int others = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
     return others == 0
-        || replication.offset() - replication.replicas().heldBy(others, false) <= MOST_BEHIND_BYTES;
+        || replication.offset() - replication.replicas().heldBy(others, false) <= MAX_BEHIND_BYTES;
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /** What an operator may set about saving. Changed and read on the shard's thread only. */
 public final class SaveSettings {
   /** The copy's own folder. */
-  public Path folder = Path.of("");
+  public Path directory = Path.of("");
 
   /** {@code dbfilename}. */
   public String fileName = "dump.rdb";
@@ -18,6 +18,6 @@ public final class SaveSettings {
 
   /** Where the next snapshot goes. */
   public Path path() {
-    return folder.resolve(fileName);
+    return directory.resolve(fileName);
   }
 }

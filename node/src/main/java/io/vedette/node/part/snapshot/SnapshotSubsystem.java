@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Snapshots of the data in files: SAVE, BGSAVE, and by itself at save points. */
 public final class SnapshotSubsystem implements Subsystem {
-  public static final SubsystemDescriptor SUBSYSTEM =
+  public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(SnapshotDirectives.all(), SnapshotInfo.METRICS);
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -39,7 +39,7 @@ public final class SnapshotSubsystem implements Subsystem {
       KeyspaceSnapshots source,
       Optional<SnapshotPorts> files) {
     this.copy = copy;
-    own.folder = place.folder();
+    own.directory = place.directory();
     this.snapshots =
         new FileSnapshots(
             source,

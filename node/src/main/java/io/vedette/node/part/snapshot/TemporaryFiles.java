@@ -26,9 +26,9 @@ public final class TemporaryFiles {
    *
    * @return how many there were
    */
-  public static int removeLeftovers(Path folder) throws IOException {
+  public static int removeLeftovers(Path directory) throws IOException {
     int removed = 0;
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "temp-*.rdb")) {
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "temp-*.rdb")) {
       for (Path file : found) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         if (name.matches() && isGone(Long.parseLong(name.group(1))) && Files.deleteIfExists(file)) {

@@ -11,25 +11,25 @@ import java.util.List;
 /** A folder that exists; shown as an absolute path, as redis-server shows its {@code dir}. */
 final class DirectoryType implements DirectiveType<Path> {
   /** Where the process was started. */
-  static final Path WORKING_FOLDER = Path.of("").toAbsolutePath();
+  static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();
 
   @Override
   public Path parse(List<String> arguments, Path current) throws InvalidValueException {
     byte[] bytes = arguments.getFirst().getBytes(StandardCharsets.ISO_8859_1);
     String name = new String(bytes, StandardCharsets.UTF_8);
-    Path folder;
+    Path directory;
     try {
-      folder = WORKING_FOLDER.resolve(name).normalize();
+      directory = WORKING_DIRECTORY.resolve(name).normalize();
     } catch (InvalidPathException e) {
       throw new InvalidValueException("No such file or directory");
     }
-    if (name.isEmpty() || !Files.exists(folder)) {
+    if (name.isEmpty() || !Files.exists(directory)) {
       throw new InvalidValueException("No such file or directory");
     }
-    if (!Files.isDirectory(folder)) {
+    if (!Files.isDirectory(directory)) {
       throw new InvalidValueException("Not a directory");
     }
-    return folder;
+    return directory;
   }
 
   @Override

@@ -21,7 +21,7 @@ public final class ServerDirectives {
           .alias("slaveof")
           .immutable();
   public static final Directive<Path> DIR =
-      Directive.of("dir", new DirectoryType(), DirectoryType.WORKING_FOLDER).guarded();
+      Directive.of("dir", new DirectoryType(), DirectoryType.WORKING_DIRECTORY).guarded();
   public static final Directive<OomScore.Mode> OOM_SCORE_ADJ =
       Directive.choice("oom-score-adj", OomScore.Mode.NO);
   public static final Directive<List<Integer>> OOM_SCORE_ADJ_VALUES =
@@ -74,14 +74,14 @@ public final class ServerDirectives {
 
   /** Permissions of a file in octal. */
   private static final class PermissionsType implements DirectiveType<Integer> {
-    private static final int MOST = 0777;
+    private static final int MAX_VALUE = 0777;
 
     @Override
     public Integer parse(List<String> arguments, Integer current) throws InvalidValueException {
       try {
         String text = arguments.getFirst();
         int value = text.isEmpty() ? 0 : Integer.parseInt(text, 8);
-        if (value >= 0 && value <= MOST) {
+        if (value >= 0 && value <= MAX_VALUE) {
           return value;
         }
       } catch (NumberFormatException e) {
@@ -98,7 +98,7 @@ public final class ServerDirectives {
 
   /** Three numbers: of a master, of a replica, of a child process. */
   private static final class ScoresType implements DirectiveType<List<Integer>> {
-    private static final int MOST = 2000;
+    private static final int MAX_VALUE = 2000;
 
     @Override
     public List<Integer> parse(List<String> arguments, List<Integer> current)
@@ -108,7 +108,7 @@ public final class ServerDirectives {
       }
       try {
         List<Integer> scores = arguments.stream().map(Integer::valueOf).toList();
-        if (scores.stream().allMatch(score -> Math.abs(score) <= MOST)) {
+        if (scores.stream().allMatch(score -> Math.abs(score) <= MAX_VALUE)) {
           return scores;
         }
       } catch (NumberFormatException _) {

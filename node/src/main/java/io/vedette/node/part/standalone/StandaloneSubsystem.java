@@ -24,7 +24,7 @@ public final class StandaloneSubsystem implements Subsystem {
     this.config = copy.settings().config();
     this.replication = replication;
     copy.commands().rename(config.get(ServerDirectives.RENAME_COMMAND));
-    copy.settings().follow(ServerDirectives.DIR, path -> saves.settings().folder = path);
+    copy.settings().follow(ServerDirectives.DIR, path -> saves.settings().directory = path);
     for (Directive<?> said :
         List.of(ServerDirectives.PORT, TlsDirectives.PORT, TlsDirectives.REPLICATION)) {
       copy.settings()

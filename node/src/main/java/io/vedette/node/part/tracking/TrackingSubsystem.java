@@ -15,7 +15,7 @@ public final class TrackingSubsystem implements Subsystem {
   private static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
       Directive.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(TRACKING_TABLE_MAX_KEYS));
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(TRACKING_TABLE_MAX_KEYS));
 
   private final CacheInvalidation tracking;
 

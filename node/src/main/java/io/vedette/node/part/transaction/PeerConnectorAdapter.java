@@ -27,13 +27,13 @@ record PeerConnectorAdapter(
 
   @Override
   public Connection connect(Endpoint to, Listener listener) {
-    Optional<byte[]> trunkLogin =
-        sockets.asksForTrunks().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
+    Optional<byte[]> muxLogin =
+        sockets.asksForMuxes().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
     Socket socket = new Socket(listener);
     socket.hangUp =
         sockets
             .dialer()
-            .dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), trunkLogin), socket);
+            .dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), muxLogin), socket);
     return socket;
   }
 

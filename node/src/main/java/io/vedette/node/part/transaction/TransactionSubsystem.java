@@ -40,7 +40,7 @@ public final class TransactionSubsystem implements Subsystem {
       lent_keys_orphans vedette_loan_orphans_total 1 Inquiries about in-doubt transactions
       """;
 
-  public static final SubsystemDescriptor SUBSYSTEM = new SubsystemDescriptor(List.of(), METRICS);
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
   /** The longest that transactions keep the shard from its sockets. */
   private static final long SLICE_NS = 5_000_000;

@@ -22,11 +22,11 @@ import java.util.TreeMap;
  * </pre>
  *
  * <p>When several shards have something, the first key in the order of the arguments gives; a shard
- * that owes its answer holds up later keys for {@link #PATIENCE_MS} at most. Pure.
+ * that owes its answer holds up later keys for {@link #WAIT_TIMEOUT_MS} at most. Pure.
  */
 final class MultiShardPop {
   /** How long keys wait for what a shard says of earlier ones. */
-  static final long PATIENCE_MS = 200;
+  static final long WAIT_TIMEOUT_MS = 200;
 
   /** After how long a shard is asked again that could not say anything; twice as long each time. */
   static final long FIRST_PAUSE_MS = 10;
@@ -255,7 +255,7 @@ final class MultiShardPop {
   private void bePatient() {
     if (hurry == null) {
       List<Look> awaited = looks.stream().filter(look -> look.awaited).toList();
-      hurry = world.after(PATIENCE_MS, () -> passOver(awaited));
+      hurry = world.after(WAIT_TIMEOUT_MS, () -> passOver(awaited));
     }
   }
 

@@ -16,10 +16,10 @@ import java.util.TreeMap;
  *                                                                              to answer ──▶ end
  * </pre>
  *
- * <p>A shard that owes an answer is waited for {@link #PATIENCE_MS} at most. Pure.
+ * <p>A shard that owes an answer is waited for {@link #WAIT_TIMEOUT_MS} at most. Pure.
  */
 final class MultiShardRead {
-  static final long PATIENCE_MS = 200;
+  static final long WAIT_TIMEOUT_MS = 200;
 
   /** After how long a shard is asked again that could not say anything; twice as long each time. */
   static final long FIRST_PAUSE_MS = 10;
@@ -106,7 +106,7 @@ final class MultiShardRead {
     /** It was told to answer, and had nothing. */
     void givesNothing() {
       if (end == null) {
-        isLost();
+        markLost();
       } else {
         isOver = true;
         decide();
@@ -114,7 +114,7 @@ final class MultiShardRead {
     }
 
     /** The shard has another master, or has these streams no more. */
-    void isLost() {
+    void markLost() {
       isOver = true;
       if (end == null) {
         parts.remove(this);
@@ -190,7 +190,7 @@ final class MultiShardRead {
       if (allSaid) {
         end(End.ANSWERED);
       } else if (hurry == null) {
-        hurry = world.after(PATIENCE_MS, () -> end(End.ANSWERED));
+        hurry = world.after(WAIT_TIMEOUT_MS, () -> end(End.ANSWERED));
       }
     } else if (end != null && parts.stream().allMatch(part -> part.isOver)) {
       finish();
@@ -213,7 +213,7 @@ final class MultiShardRead {
     if (hurry != null) {
       hurry.run();
     }
-    hurry = world.after(PATIENCE_MS, this::finish);
+    hurry = world.after(WAIT_TIMEOUT_MS, this::finish);
     List.copyOf(parts).stream()
         .filter(part -> part.isWaiting && !part.isOver)
         .forEach(part -> part.answerNow.run());

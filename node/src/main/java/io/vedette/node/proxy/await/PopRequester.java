@@ -78,18 +78,18 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   @Override
   public Runnable look(int shard, int[] keys, Look look) {
-    UpstreamConnection lane = lane(shard);
+    UpstreamConnection upstream = upstream(shard);
     long id = core.nextWaitId();
     asked.put(id, look);
     PendingCommand part = part(Kind.WAIT);
     part.waitId = id;
-    part.gather = (_, bytes, from, to) -> onLook(id, lane.shard(), bytes, from, to);
+    part.gather = (_, bytes, from, to) -> onLook(id, upstream.shard(), bytes, from, to);
     ReplyBuffer request = core.request();
     request.clear();
     command.writeLook(request, id, keys);
-    lane.add(part, null, request.bytes(), 0, request.size());
+    upstream.add(part, null, request.bytes(), 0, request.size());
     return () ->
-        lane.addInternal(
+        upstream.addInternal(
             Kind.UNBLOCK,
             CommandText.of(
                 ProxyCommands.VEDETTE,
@@ -118,7 +118,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     request.raw(MULTI);
     command.write(request, keys);
     request.raw(EXEC);
-    lane(shard).add(part, session.preface(), request.bytes(), 0, request.size());
+    upstream(shard).add(part, session.preface(), request.bytes(), 0, request.size());
     endOffer.run();
   }
 

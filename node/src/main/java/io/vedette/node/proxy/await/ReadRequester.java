@@ -49,7 +49,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public Runnable read(int shard, int[] streams, Part of) {
-    UpstreamConnection lane = lane(shard);
+    UpstreamConnection upstream = upstream(shard);
     long id = core.nextWaitId();
     asked.put(id, of);
     PendingCommand part = part(isOfGroup ? Kind.BLOCKING : Kind.BLOCKING_READ);
@@ -60,8 +60,8 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     request.clear();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
     command.write(request, streams);
-    lane.add(part, session.preface(), request.bytes(), 0, request.size());
-    return () -> lane.interruptWait(id, false);
+    upstream.add(part, session.preface(), request.bytes(), 0, request.size());
+    return () -> upstream.interruptWait(id, false);
   }
 
   private void onReply(long id, byte[] bytes, int from, int to) {
@@ -71,7 +71,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
     } else if (bytes[from] != '-') {
       of.gives(Arrays.copyOfRange(bytes, from, to));
     } else if (TransientErrors.are(bytes, from, to, isOfGroup)) {
-      of.isLost();
+      of.markLost();
     } else {
       of.fails(Arrays.copyOfRange(bytes, from, to));
     }

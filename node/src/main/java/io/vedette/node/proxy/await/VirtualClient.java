@@ -35,8 +35,8 @@ abstract class VirtualClient implements Requester, WaitLocation {
     return core.routing().shardOf(key, 0, key.length);
   }
 
-  final UpstreamConnection lane(int shard) {
-    return session.sharedLane(core.shard(shard));
+  final UpstreamConnection upstream(int shard) {
+    return session.sharedUpstream(core.shard(shard));
   }
 
   final PendingCommand part(Kind kind) {

@@ -32,8 +32,8 @@ public final class ClientRegistry {
   }
 
   /** Sets how many may come; those that are there stay. */
-  public void maxClients(int most) {
-    maxClients = most;
+  public void maxClients(int maximum) {
+    maxClients = maximum;
   }
 
   /** Takes a place for a connection; false if there are too many. */

@@ -16,7 +16,7 @@ public final class CrossShardScripts {
   private static final int REMEMBERED = 4096;
 
   /** After how many calls in a row that needed no such keys a script is forgotten. */
-  private static final byte PATIENCE = 100;
+  private static final byte WAIT_TIMEOUT = 100;
 
   private static final byte[] CARRIER = ProxyCommands.VEDETTE.getBytes(StandardCharsets.US_ASCII);
 
@@ -24,7 +24,7 @@ public final class CrossShardScripts {
   private static final int CARRIED = 4;
 
   private final long[] names = new long[REMEMBERED];
-  private final byte[] patience = new byte[REMEMBERED];
+  private final byte[] timeout = new byte[REMEMBERED];
 
   /** Whether the script that a command calls is one of them. */
   public boolean has(CommandBatch batch, int command) {
@@ -44,8 +44,8 @@ public final class CrossShardScripts {
         int place = place(name);
         if (roamed) {
           names[place] = name;
-          patience[place] = PATIENCE;
-        } else if (names[place] == name && --patience[place] == 0) {
+          timeout[place] = WAIT_TIMEOUT;
+        } else if (names[place] == name && --timeout[place] == 0) {
           names[place] = 0;
         }
       }

@@ -86,7 +86,7 @@ final class KnownShards {
       }
     }
     for (ShardState gone : old.values()) {
-      gone.retire(farewell(gone));
+      gone.retire(handoff(gone));
       former.add(gone);
     }
   }
@@ -106,7 +106,7 @@ final class KnownShards {
   }
 
   /** The error of a command that only this shard could have answered. */
-  static String farewell(ShardState gone) {
+  static String handoff(ShardState gone) {
     return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
   }
 

@@ -39,8 +39,8 @@ public final class LoopSubscribers {
     PendingCommand place = session.begin(PendingCommand.Kind.READ, 0);
     PendingSubscription who = new PendingSubscription(this, session, place, kind, names, core.nowMs());
     for (ChannelName name : names) {
-      for (SubscriptionConnection lane : lanes(kind, name)) {
-        lane.want(kind, name, who);
+      for (SubscriptionConnection upstream : upstreams(kind, name)) {
+        upstream.want(kind, name, who);
       }
     }
     if (who.isConfirmed()) {
@@ -54,7 +54,7 @@ public final class LoopSubscribers {
     }
   }
 
-  private List<SubscriptionConnection> lanes(ChannelKind kind, ChannelName name) {
+  private List<SubscriptionConnection> upstreams(ChannelKind kind, ChannelName name) {
     if (kind == ChannelKind.SHARD_CHANNEL) {
       byte[] bytes = name.bytes();
       int shard = core.routing().shardOf(bytes, 0, bytes.length);
@@ -125,7 +125,7 @@ public final class LoopSubscribers {
   private boolean dropUnlessWanted(ChannelKind kind, ChannelName name) {
     boolean drops = index.subscribers(kind, name) == 0 && expected.subscribers(kind, name) == 0;
     if (drops) {
-      lanes(kind, name).forEach(lane -> lane.drop(kind, name));
+      upstreams(kind, name).forEach(upstream -> upstream.drop(kind, name));
     }
     return drops;
   }
@@ -133,7 +133,7 @@ public final class LoopSubscribers {
   /** Whoever publishes learns how many clients hear it, not how many event loops. */
   private void tellHearers(ChannelKind kind, ChannelName name) {
     int count = Math.max(1, index.subscribers(kind, name));
-    lanes(kind, name).forEach(lane -> lane.hearers(kind, name, count));
+    upstreams(kind, name).forEach(upstream -> upstream.hearers(kind, name, count));
   }
 
   /** The client left, or was reset. */
@@ -152,7 +152,7 @@ public final class LoopSubscribers {
   private void giveUp(PendingSubscription who) {
     waitsNoMore(who);
     for (ChannelName name : who.names) {
-      lanes(who.kind, name).forEach(lane -> lane.forget(who.kind, name, who));
+      upstreams(who.kind, name).forEach(upstream -> upstream.forget(who.kind, name, who));
       dropUnlessWanted(who.kind, name);
     }
   }
@@ -163,9 +163,9 @@ public final class LoopSubscribers {
     List<Runnable> wishes = new ArrayList<>();
     for (PendingSubscription who : waiting) {
       for (ChannelName name : who.names) {
-        for (SubscriptionConnection lane : lanes(who.kind, name)) {
-          if (!lane.wants(who.kind, name)) {
-            wishes.add(() -> lane.want(who.kind, name, who));
+        for (SubscriptionConnection upstream : upstreams(who.kind, name)) {
+          if (!upstream.wants(who.kind, name)) {
+            wishes.add(() -> upstream.want(who.kind, name, who));
           }
         }
       }
@@ -173,7 +173,7 @@ public final class LoopSubscribers {
     wishes.forEach(Runnable::run);
     for (ChannelKind kind : ChannelKind.values()) {
       for (ChannelName name : index.allNames(kind)) {
-        lanes(kind, name).forEach(lane -> lane.want(kind, name, null));
+        upstreams(kind, name).forEach(upstream -> upstream.want(kind, name, null));
         tellHearers(kind, name);
       }
     }
@@ -185,13 +185,13 @@ public final class LoopSubscribers {
       }
     }
     for (ChannelName name : ofShards) {
-      formerHomes(name).forEach(lane -> lane.drop(ChannelKind.SHARD_CHANNEL, name));
+      formerHomes(name).forEach(upstream -> upstream.drop(ChannelKind.SHARD_CHANNEL, name));
     }
   }
 
   private void awaitNoFormerHome(ChannelName name, PendingSubscription who) {
-    for (SubscriptionConnection lane : formerHomes(name)) {
-      if (lane.forget(who.kind, name, who)) {
+    for (SubscriptionConnection upstream : formerHomes(name)) {
+      if (upstream.forget(who.kind, name, who)) {
         who.confirmed();
       }
     }
@@ -203,7 +203,7 @@ public final class LoopSubscribers {
     for (int i = 0; i < core.routing().shards(); i++) {
       others.add(core.shard(i).subscriptions());
     }
-    others.removeAll(lanes(ChannelKind.SHARD_CHANNEL, name));
+    others.removeAll(upstreams(ChannelKind.SHARD_CHANNEL, name));
     return others;
   }
 

@@ -56,9 +56,9 @@ public final class LoopTrackers {
         part.gather = registration;
         part.part = i;
         part.db = session.db();
-        UpstreamConnection lane = session.sharedLane(core.shard(i));
-        lane.markTracking();
-        lane.add(part, request, 0, request.length);
+        UpstreamConnection upstream = session.sharedUpstream(core.shard(i));
+        upstream.markTracking();
+        upstream.add(part, request, 0, request.length);
       }
     }
     session.info().tracking = tracking;
@@ -97,12 +97,12 @@ public final class LoopTrackers {
       session.info().tracking = null;
       byId.remove(session.info().id());
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).tell(farewell(session));
+        core.shard(i).tell(handoff(session));
       }
     }
   }
 
-  private static byte[] farewell(ProxySession session) {
+  private static byte[] handoff(ProxySession session) {
     String id = Long.toString(session.info().id());
     return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
   }
@@ -110,8 +110,8 @@ public final class LoopTrackers {
   /** The client's commands take other lanes from now on, since it speaks another version. */
   public void moved(ProxySession session, int oldProtocol) {
     for (int i = 0; i < core.routing().shards(); i++) {
-      returned(session, core.shard(i).lane(oldProtocol, session.policyAt(core.shard(i))));
-      lent(session, session.sharedLane(core.shard(i)));
+      returned(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
+      lent(session, session.sharedUpstream(core.shard(i)));
     }
   }
 
@@ -119,34 +119,34 @@ public final class LoopTrackers {
   void moved(ProxySession session) {
     if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).tell(farewell(session));
-        lent(session, session.sharedLane(core.shard(i)));
+        core.shard(i).tell(handoff(session));
+        lent(session, session.sharedUpstream(core.shard(i)));
       }
     }
   }
 
   /** The client's reads go over this lane as well from now on. */
-  void lent(ProxySession session, UpstreamConnection lane) {
+  void lent(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
-      lane.markTracking();
-      lane.addInternal(Kind.PROBE, tracking.registration(true));
+      upstream.markTracking();
+      upstream.addInternal(Kind.PROBE, tracking.registration(true));
     }
   }
 
   /** The client's reads go over this lane no more; what it read there is still remembered. */
-  void returned(ProxySession session, UpstreamConnection lane) {
+  void returned(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
-      lane.addInternalIfConnected(farewell(session));
+      upstream.addInternalIfConnected(handoff(session));
     }
   }
 
   /** A lane has a connection whose shard knows nothing of the clients yet. */
-  void connected(UpstreamConnection lane) {
+  void connected(UpstreamConnection upstream) {
     for (ProxySession session : byId.values()) {
-      if (session.sharedLane(lane.shard()) == lane || session.transaction.has(lane)) {
-        lent(session, lane);
+      if (session.sharedUpstream(upstream.shard()) == upstream || session.transaction.has(upstream)) {
+        lent(session, upstream);
       }
     }
   }

@@ -13,50 +13,50 @@ final class MisroutedCommandRouter {
     this.core = core;
   }
 
-  boolean isAtHome(UpstreamConnection lane, CommandBatch request) {
-    int home = core.homes().shardOf(request);
-    int index = home == SlotRouting.ANY_SHARD ? lane.shard().index() : home;
-    return index >= 0 && index < core.shards().size() && core.shard(index) == lane.shard();
+  boolean isAtHome(UpstreamConnection upstream, CommandBatch request) {
+    int home = core.shardResolver().shardOf(request);
+    int index = home == SlotRouting.ANY_SHARD ? upstream.shard().index() : home;
+    return index >= 0 && index < core.shards().size() && core.shard(index) == upstream.shard();
   }
 
-  void sendHome(UpstreamConnection lane, PendingCommand stray) {
-    ShardResolver homes = core.homes();
+  void sendHome(UpstreamConnection upstream, PendingCommand stray) {
+    ShardResolver shardResolver = core.shardResolver();
     if (stray.lacked != null) {
       Runnable behind = stray.behind;
-      if (!homes.spread(stray, stray.wholeCommands(), lane)) {
-        fail(lane, stray, "ERR " + ProxyCommands.FOREIGN_KEY);
+      if (!shardResolver.spread(stray, stray.wholeCommands(), upstream)) {
+        fail(upstream, stray, "ERR " + ProxyCommands.FOREIGN_KEY);
         behind.run();
       }
       return;
     }
     CommandBatch request = stray.commands();
-    int home = homes.shardOf(request);
-    if (home >= 0 && homes.isMessage(request)) {
-      core.publishOrder().onceHeard(home, () -> sendMessage(lane, stray, home));
+    int home = shardResolver.shardOf(request);
+    if (home >= 0 && shardResolver.isMessage(request)) {
+      core.publishOrder().onceHeard(home, () -> sendMessage(upstream, stray, home));
     } else if (home >= 0) {
-      pass(lane, stray, home);
+      pass(upstream, stray, home);
     } else if (home == SlotRouting.ANY_SHARD) {
-      fail(lane, stray, KnownShards.farewell(lane.shard()));
-    } else if (!homes.spread(stray, stray.wholeCommands(), lane)) {
-      fail(lane, stray, CommandErrors.CROSS_SLOT);
+      fail(upstream, stray, KnownShards.handoff(upstream.shard()));
+    } else if (!shardResolver.spread(stray, stray.wholeCommands(), upstream)) {
+      fail(upstream, stray, CommandErrors.CROSS_SLOT);
     }
   }
 
   /** Its subscribers were awaited at that shard; meanwhile it may have moved once more. */
-  private void sendMessage(UpstreamConnection lane, PendingCommand stray, int home) {
-    if (core.homes().shardOf(stray.commands()) == home) {
-      pass(lane, stray, home);
+  private void sendMessage(UpstreamConnection upstream, PendingCommand stray, int home) {
+    if (core.shardResolver().shardOf(stray.commands()) == home) {
+      pass(upstream, stray, home);
     } else {
-      sendHome(lane, stray);
+      sendHome(upstream, stray);
     }
   }
 
-  private void pass(UpstreamConnection lane, PendingCommand stray, int home) {
-    lane.transfer(stray, core.shard(home).lane(lane.protocol(), lane.policy()));
+  private void pass(UpstreamConnection upstream, PendingCommand stray, int home) {
+    upstream.transfer(stray, core.shard(home).upstream(upstream.protocol(), upstream.policy()));
   }
 
-  private void fail(UpstreamConnection lane, PendingCommand stray, String error) {
-    lane.release(stray);
+  private void fail(UpstreamConnection upstream, PendingCommand stray, String error) {
+    upstream.release(stray);
     core.fail(stray, error);
   }
 }

@@ -30,7 +30,7 @@ public final class ProxyCore implements UpstreamContext {
   /** What the core asks of the event loop around it. */
   public interface Shell extends SiblingLoop {
     /** Begins to connect a lane to its shard's target; the outcome is reported to the lane. */
-    UpstreamSocket connect(SocketOwner lane);
+    UpstreamSocket connect(SocketOwner upstream);
 
     /** Wants {@link ProxyCore#flush} called at the end of this loop iteration. */
     void scheduleFlush();
@@ -75,7 +75,7 @@ public final class ProxyCore implements UpstreamContext {
   private final KnownShards shards = new KnownShards(this);
   private final MisroutedCommandRouter strays = new MisroutedCommandRouter(this);
   private final CrossShardScripts roamingScripts = new CrossShardScripts();
-  private ShardResolver homes;
+  private ShardResolver shardResolver;
   private CrossShardExecutor across;
 
   private List<UpstreamConnection> dirty = new ArrayList<>();
@@ -162,17 +162,17 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /** Says who knows where commands belong that were accepted before. */
-  public void homes(ShardResolver who) {
-    homes = who;
+  public void shardResolver(ShardResolver who) {
+    shardResolver = who;
   }
 
-  ShardResolver homes() {
-    return homes;
+  ShardResolver shardResolver() {
+    return shardResolver;
   }
 
   /** All keys that commands name, as often as they do. */
   public List<byte[]> keysOf(CommandBatch commands) {
-    return homes.keysOf(commands);
+    return shardResolver.keysOf(commands);
   }
 
   /** Says who sees to commands whose keys belong to several shards. */
@@ -249,18 +249,18 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public boolean isAtHome(UpstreamConnection lane, CommandBatch request) {
-    return strays.isAtHome(lane, request);
+  public boolean isAtHome(UpstreamConnection upstream, CommandBatch request) {
+    return strays.isAtHome(upstream, request);
   }
 
   @Override
-  public void sendHome(UpstreamConnection lane, PendingCommand stray) {
-    strays.sendHome(lane, stray);
+  public void sendHome(UpstreamConnection upstream, PendingCommand stray) {
+    strays.sendHome(upstream, stray);
   }
 
   @Override
-  public UpstreamSocket connect(SocketOwner lane) {
-    return shell.connect(lane);
+  public UpstreamSocket connect(SocketOwner upstream) {
+    return shell.connect(upstream);
   }
 
   /** Does something after so many milliseconds; returns what calls that off. */
@@ -289,10 +289,10 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public void dirty(UpstreamConnection lane) {
-    if (!lane.dirty) {
-      lane.dirty = true;
-      dirty.add(lane);
+  public void dirty(UpstreamConnection upstream) {
+    if (!upstream.dirty) {
+      upstream.dirty = true;
+      dirty.add(upstream);
       shell.scheduleFlush();
     }
   }
@@ -312,15 +312,15 @@ public final class ProxyCore implements UpstreamContext {
         session.resume();
       }
     }
-    List<UpstreamConnection> lanes = dirty;
+    List<UpstreamConnection> upstreams = dirty;
     dirty = flushing;
-    flushing = lanes;
-    for (int i = 0; i < lanes.size(); i++) {
-      UpstreamConnection lane = lanes.get(i);
-      lane.dirty = false;
-      lane.flush();
+    flushing = upstreams;
+    for (int i = 0; i < upstreams.size(); i++) {
+      UpstreamConnection upstream = upstreams.get(i);
+      upstream.dirty = false;
+      upstream.flush();
     }
-    lanes.clear();
+    upstreams.clear();
     if (subscriptionsAreDirty) {
       subscriptionsAreDirty = false;
       shards.flushSubscriptions();
@@ -396,8 +396,8 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public void connected(UpstreamConnection lane) {
-    trackers.connected(lane);
+  public void connected(UpstreamConnection upstream) {
+    trackers.connected(upstream);
   }
 
   @Override

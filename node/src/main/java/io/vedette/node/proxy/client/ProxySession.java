@@ -157,8 +157,8 @@ public final class ProxySession implements Requester {
   }
 
   /** Returns the shared upstream connection for the client's RESP version and policy. */
-  public UpstreamConnection sharedLane(ShardState to) {
-    return to.lane(protocol(), policyAt(to));
+  public UpstreamConnection sharedUpstream(ShardState to) {
+    return to.upstream(protocol(), policyAt(to));
   }
 
   /** Handles a possible change of the write confirmation policy. No command may be in flight. */

@@ -94,14 +94,14 @@ public final class ProxyTransaction {
   }
 
   /** Whether the lane is the client's own at present. */
-  boolean has(UpstreamConnection lane) {
-    return watches.have(lane);
+  boolean has(UpstreamConnection upstream) {
+    return watches.have(upstream);
   }
 
   /** The lane for a command of this client: its own one if it watches keys of that shard. */
-  public UpstreamConnection laneFor(ShardState to) {
+  public UpstreamConnection upstreamFor(ShardState to) {
     UpstreamConnection own = watches.to(to);
-    return own != null ? own : session.sharedLane(to);
+    return own != null ? own : session.sharedUpstream(to);
   }
 
   public void multi() {
@@ -125,7 +125,7 @@ public final class ProxyTransaction {
     if (handovers != core.handovers()) {
       handovers = core.handovers();
       if (shard >= 0) {
-        shard = core.homes().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
+        shard = core.shardResolver().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
       }
     }
   }
@@ -332,16 +332,16 @@ public final class ProxyTransaction {
     }
     block.raw(EXEC);
     Kind kind = writes ? Kind.WRITE : Kind.READ;
-    UpstreamConnection lane = watches.only();
-    if (lane != null) {
+    UpstreamConnection upstream = watches.only();
+    if (upstream != null) {
       kind = writes ? Kind.WATCHED_EXEC : Kind.WATCHED_READS;
     } else {
-      lane = session.sharedLane(core.shard(Math.max(0, shard)));
+      upstream = session.sharedUpstream(core.shard(Math.max(0, shard)));
     }
     PendingCommand pending =
         deferred == null ? session.begin(kind, block.size()) : deferred.beginBlock(kind, count);
     pending.blockReplies = count + 1;
-    lane.add(pending, block.bytes(), 0, block.size());
+    upstream.add(pending, block.bytes(), 0, block.size());
     if (!watches.isEmpty()) {
       watches.release();
     }

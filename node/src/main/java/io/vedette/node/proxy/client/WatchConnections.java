@@ -25,7 +25,7 @@ public final class WatchConnections {
 
   private final ProxyCore core;
   private final ProxySession session;
-  private final Map<ShardState, UpstreamConnection> lanes = new LinkedHashMap<>();
+  private final Map<ShardState, UpstreamConnection> upstreams = new LinkedHashMap<>();
   private final List<byte[]> keys = new ArrayList<>();
   private boolean releasing;
 
@@ -41,31 +41,31 @@ public final class WatchConnections {
   }
 
   boolean isEmpty() {
-    return lanes.isEmpty();
+    return upstreams.isEmpty();
   }
 
   /** Whether there is nothing that the next EXEC would have to know. */
   boolean areAtRest() {
-    return lanes.isEmpty() && !releasing && !broken;
+    return upstreams.isEmpty() && !releasing && !broken;
   }
 
-  boolean have(UpstreamConnection lane) {
-    return lanes.containsValue(lane);
+  boolean have(UpstreamConnection upstream) {
+    return upstreams.containsValue(upstream);
   }
 
   /** The client's own lane to a shard, or null. */
   public UpstreamConnection to(ShardState shard) {
-    return lanes.get(shard);
+    return upstreams.get(shard);
   }
 
   /** The only lane; null if there are none or several. */
   UpstreamConnection only() {
-    return lanes.size() == 1 ? lanes.values().iterator().next() : null;
+    return upstreams.size() == 1 ? upstreams.values().iterator().next() : null;
   }
 
   /** Returns the connections on which keys are watched. */
-  public List<UpstreamConnection> lanes() {
-    return List.copyOf(lanes.values());
+  public List<UpstreamConnection> upstreams() {
+    return List.copyOf(upstreams.values());
   }
 
   /** What is watched. */
@@ -75,12 +75,12 @@ public final class WatchConnections {
 
   /** Whether any of the keys may have changed unseen, so that EXEC answers null. */
   boolean areBroken() {
-    return broken || lanes.values().stream().anyMatch(UpstreamConnection::watchBroken);
+    return broken || upstreams.values().stream().anyMatch(UpstreamConnection::watchBroken);
   }
 
   /** Watches the keys of a WATCH, each at its shard. */
   void watch(CommandBatch batch, int command) {
-    if (lanes.values().stream().anyMatch(UpstreamConnection::watchBroken)) {
+    if (upstreams.values().stream().anyMatch(UpstreamConnection::watchBroken)) {
       // EXEC will answer null, whatever else is watched.
       ok();
       return;
@@ -99,25 +99,25 @@ public final class WatchConnections {
     wanted.values().forEach(keys::addAll);
     session.info().watchedKeys = keys.size();
     if (wanted.size() == 1) {
-      UpstreamConnection lane = lanes.get(core.shard(wanted.keySet().iterator().next()));
+      UpstreamConnection upstream = upstreams.get(core.shard(wanted.keySet().iterator().next()));
       ReplyBuffer request = core.request(batch, command);
-      lane.add(session.begin(Kind.WATCH, request.size()), request.bytes(), 0, request.size());
+      upstream.add(session.begin(Kind.WATCH, request.size()), request.bytes(), 0, request.size());
     } else {
       watchAtSeveral(wanted);
     }
   }
 
   private boolean take(ShardState shard) {
-    UpstreamConnection lane = lanes.get(shard);
-    if (lane == null) {
-      lane = shard.takeWatchLane(session.protocol(), session.policyAt(shard));
-      if (lane == null) {
+    UpstreamConnection upstream = upstreams.get(shard);
+    if (upstream == null) {
+      upstream = shard.takeWatchUpstream(session.protocol(), session.policyAt(shard));
+      if (upstream == null) {
         session.error("ERR max number of clients watching keys on " + shard.name() + " reached");
         return false;
       }
-      lanes.put(shard, lane);
+      upstreams.put(shard, upstream);
     }
-    core.trackers().lent(session, lane);
+    core.trackers().lent(session, upstream);
     return true;
   }
 
@@ -143,7 +143,7 @@ public final class WatchConnections {
                   core.answer(place, answer[0]);
                 }
               };
-          lanes.get(core.shard(shard)).add(part, request, 0, request.length);
+          upstreams.get(core.shard(shard)).add(part, request, 0, request.length);
         });
   }
 
@@ -153,7 +153,7 @@ public final class WatchConnections {
     if (only != null && !only.watchBroken()) {
       only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
     } else {
-      isToForget = !lanes.isEmpty();
+      isToForget = !upstreams.isEmpty();
       ok();
     }
     release();
@@ -161,7 +161,7 @@ public final class WatchConnections {
 
   /** Keys of several shards were looked at by other words than EXEC. */
   void releaseOfSeveral() {
-    isToForget = !lanes.isEmpty();
+    isToForget = !upstreams.isEmpty();
     release();
   }
 
@@ -169,7 +169,7 @@ public final class WatchConnections {
   void release() {
     broken = false;
     session.info().watchedKeys = 0;
-    if (!lanes.isEmpty()) {
+    if (!upstreams.isEmpty()) {
       releasing = true;
       if (session.hasUnanswered()) {
         session.waitForAnswers();
@@ -184,20 +184,20 @@ public final class WatchConnections {
     if (!releasing) {
       return;
     }
-    List<UpstreamConnection> given = List.copyOf(lanes.values());
+    List<UpstreamConnection> given = List.copyOf(upstreams.values());
     boolean forgets = isToForget;
     clear();
-    for (UpstreamConnection lane : given) {
-      core.trackers().returned(session, lane);
+    for (UpstreamConnection upstream : given) {
+      core.trackers().returned(session, upstream);
       if (forgets) {
-        lane.addInternalIfConnected(UNWATCH);
+        upstream.addInternalIfConnected(UNWATCH);
       }
-      lane.shard().giveWatchLane(lane);
+      upstream.shard().giveWatchUpstream(upstream);
     }
   }
 
   private void clear() {
-    lanes.clear();
+    upstreams.clear();
     keys.clear();
     releasing = false;
     isToForget = false;
@@ -211,7 +211,7 @@ public final class WatchConnections {
 
   /** What is watched is lost, so that EXEC will answer null. */
   void breakAll() {
-    if (!lanes.isEmpty()) {
+    if (!upstreams.isEmpty()) {
       drop();
       broken = true;
     }
@@ -219,7 +219,7 @@ public final class WatchConnections {
 
   /** The same if what is to confirm its writes now is not what a lane has them confirmed by. */
   void breakThoseOfOthers() {
-    if (lanes.values().stream().anyMatch(lane -> lane.policy() != session.policyAt(lane.shard()))) {
+    if (upstreams.values().stream().anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
       breakAll();
     }
   }
@@ -227,9 +227,9 @@ public final class WatchConnections {
   /** Only closing the connections makes the shards forget what their client has left behind. */
   void drop() {
     session.info().watchedKeys = 0;
-    List<UpstreamConnection> dropped = List.copyOf(lanes.values());
+    List<UpstreamConnection> dropped = List.copyOf(upstreams.values());
     clear();
-    dropped.forEach(lane -> lane.shard().dropWatchLane(lane));
+    dropped.forEach(upstream -> upstream.shard().dropWatchUpstream(upstream));
   }
 
   private void ok() {

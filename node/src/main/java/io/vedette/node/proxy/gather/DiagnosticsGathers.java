@@ -30,13 +30,13 @@ final class DiagnosticsGathers {
 
     private final List<Timed> entries = new ArrayList<>();
     private final Comparator<Timed> order;
-    private final long most;
+    private final long maximum;
 
-    ByTime(ProxyCore core, PendingCommand place, int parts, boolean latestFirst, long most) {
+    ByTime(ProxyCore core, PendingCommand place, int parts, boolean latestFirst, long maximum) {
       super(core, place, parts);
       Comparator<Timed> ascending = Comparator.comparingLong(Timed::time);
       this.order = latestFirst ? ascending.reversed() : ascending;
-      this.most = most;
+      this.maximum = maximum;
     }
 
     /**
@@ -68,7 +68,7 @@ final class DiagnosticsGathers {
     @Override
     final void finish(ReplyBuffer out) {
       entries.sort(order);
-      int shown = (int) Math.min(most, entries.size());
+      int shown = (int) Math.min(maximum, entries.size());
       out.array(shown);
       entries.subList(0, shown).forEach(timed -> out.raw(timed.entry()));
     }
@@ -105,10 +105,10 @@ final class DiagnosticsGathers {
   /** The latest entries: SLOWLOG GET. Their ids are unique for each shard only. */
   static final class Slowest extends ByTime {
     Slowest(ProxyCore core, PendingCommand place, int parts, CommandBatch batch, int command) {
-      super(core, place, parts, true, most(wanted(batch, command)));
+      super(core, place, parts, true, maximum(wanted(batch, command)));
     }
 
-    private static long most(long count) {
+    private static long maximum(long count) {
       return count < 0 ? Long.MAX_VALUE : count;
     }
 

@@ -155,7 +155,7 @@ final class Gathers {
   static final class Least extends Gather {
     private final long wanted;
     private final ShardState[] asked;
-    private long least = Long.MAX_VALUE;
+    private long minimum = Long.MAX_VALUE;
 
     /**
      * @param wanted number of replicas the client asked for
@@ -170,7 +170,7 @@ final class Gathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       long count = numberOf(bytes, from);
-      least = Math.min(least, count);
+      minimum = Math.min(minimum, count);
       if (count > 0 && count >= wanted || client().written().hasLost(asked[index])) {
         client().written().confirmed(asked[index]);
       }
@@ -178,7 +178,7 @@ final class Gathers {
 
     @Override
     void finish(ReplyBuffer out) {
-      out.integer(least);
+      out.integer(minimum);
     }
   }
 
@@ -187,8 +187,8 @@ final class Gathers {
     private final long wantedLocally;
     private final long wantedReplicas;
     private final ShardState[] asked;
-    private long leastLocally = Long.MAX_VALUE;
-    private long leastReplicas = Long.MAX_VALUE;
+    private long minLocally = Long.MAX_VALUE;
+    private long minReplicas = Long.MAX_VALUE;
 
     /**
      * @param wantedLocally whether the masters' disks count, 0 or 1
@@ -214,8 +214,8 @@ final class Gathers {
       int second = isPair ? afterLine(bytes, from) : from;
       long locally = isPair ? numberOf(bytes, second) : 0;
       long replicas = isPair ? numberOf(bytes, afterLine(bytes, second)) : 0;
-      leastLocally = Math.min(leastLocally, locally);
-      leastReplicas = Math.min(leastReplicas, replicas);
+      minLocally = Math.min(minLocally, locally);
+      minReplicas = Math.min(minReplicas, replicas);
       // A write that only its master has may be lost with it, however durable.
       boolean enough = replicas > 0 && locally >= wantedLocally && replicas >= wantedReplicas;
       if (enough || client().written().hasLost(asked[index])) {
@@ -226,8 +226,8 @@ final class Gathers {
     @Override
     void finish(ReplyBuffer out) {
       out.array(2);
-      out.integer(leastLocally);
-      out.integer(leastReplicas);
+      out.integer(minLocally);
+      out.integer(minReplicas);
     }
   }
 }

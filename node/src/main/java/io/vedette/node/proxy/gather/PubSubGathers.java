@@ -61,27 +61,27 @@ final class PubSubGathers {
 
   /** For each channel the count of the shard where it is published: NUMSUB, SHARDNUMSUB. */
   static final class OfHomes extends Gather {
-    private final int[] homes;
+    private final int[] shardResolver;
     private final byte[][] names;
     private final long[] counts;
 
     /**
-     * @param homes for each channel the index of its shard
+     * @param shardResolver for each channel the index of its shard
      * @param names of the channels
      */
-    OfHomes(ProxyCore core, PendingCommand place, int parts, int[] homes, byte[][] names) {
+    OfHomes(ProxyCore core, PendingCommand place, int parts, int[] shardResolver, byte[][] names) {
       super(core, place, parts);
-      this.homes = homes;
+      this.shardResolver = shardResolver;
       this.names = names;
-      this.counts = new long[homes.length];
+      this.counts = new long[shardResolver.length];
     }
 
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       int at = afterLine(bytes, from);
-      for (int i = 0; i < homes.length; i++) {
+      for (int i = 0; i < shardResolver.length; i++) {
         int count = afterLine(bytes, at) + (int) numberOf(bytes, at) + 2;
-        if (homes[i] == index) {
+        if (shardResolver[i] == index) {
           counts[i] = numberOf(bytes, count);
         }
         at = afterLine(bytes, count);
@@ -90,8 +90,8 @@ final class PubSubGathers {
 
     @Override
     void finish(ReplyBuffer out) {
-      out.array(2 * homes.length);
-      for (int i = 0; i < homes.length; i++) {
+      out.array(2 * shardResolver.length);
+      for (int i = 0; i < shardResolver.length; i++) {
         out.bulk(names[i]);
         out.integer(counts[i]);
       }

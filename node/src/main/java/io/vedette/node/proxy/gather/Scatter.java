@@ -118,12 +118,12 @@ public final class Scatter {
           }
         }
         ShardState home = core.shard(shard);
-        UpstreamConnection lane =
+        UpstreamConnection upstream =
             from == null
-                ? session.transaction.laneFor(home)
-                : home.lane(from.protocol(), from.policy());
+                ? session.transaction.upstreamFor(home)
+                : home.upstream(from.protocol(), from.policy());
         PendingCommand part = gather.part(partOfShard[shard], kind, place.db);
-        lane.add(part, preface, request.bytes(), 0, request.size());
+        upstream.add(part, preface, request.bytes(), 0, request.size());
       }
     }
   }
@@ -192,8 +192,8 @@ public final class Scatter {
       return;
     }
     for (int shard = 0; shard < shards; shard++) {
-      UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
-      lane.add(gather.part(shard, kind, session.db()), bytes, 0, size);
+      UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
+      upstream.add(gather.part(shard, kind, session.db()), bytes, 0, size);
     }
     if (own != null) {
       gather.onPart(shards, own, 0, own.length);
@@ -215,8 +215,8 @@ public final class Scatter {
     gather.startsOverBy(() -> askOfAllKeys(session, place, spec, request));
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     for (int shard = 0; shard < shards; shard++) {
-      UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
-      lane.add(gather.part(shard, kind, place.db), request, 0, request.length);
+      UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
+      upstream.add(gather.part(shard, kind, place.db), request, 0, request.length);
     }
   }
 
@@ -241,15 +241,15 @@ public final class Scatter {
 
   private Gather ofHomes(PendingCommand place, CommandBatch batch, int command, int shards) {
     int channels = batch.argumentCount(command) - 2;
-    int[] homes = new int[channels];
+    int[] shardResolver = new int[channels];
     byte[][] names = new byte[channels][];
     for (int i = 0; i < channels; i++) {
       int offset = batch.offset(command, i + 2);
       int length = batch.length(command, i + 2);
-      homes[i] = core.routing().shardOf(batch.bytes(), offset, length);
+      shardResolver[i] = core.routing().shardOf(batch.bytes(), offset, length);
       names[i] = Arrays.copyOfRange(batch.bytes(), offset, offset + length);
     }
-    return new PubSubGathers.OfHomes(core, place, shards, homes, names);
+    return new PubSubGathers.OfHomes(core, place, shards, shardResolver, names);
   }
 
   /**
@@ -379,8 +379,8 @@ public final class Scatter {
   }
 
   private void add(ProxySession session, PendingCommand part, int shard, ReplyBuffer request) {
-    UpstreamConnection lane = session.transaction.laneFor(core.shard(shard));
-    lane.add(part, request.bytes(), 0, request.size());
+    UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
+    upstream.add(part, request.bytes(), 0, request.size());
   }
 
   private static void copy(ReplyBuffer to, CommandBatch batch, int command, int argument) {
@@ -399,7 +399,7 @@ public final class Scatter {
     Gather gather = new ShardsInfo(core, place, shards, own);
     for (int shard = 0; shard < shards; shard++) {
       PendingCommand part = gather.part(shard, Kind.READ, 0);
-      core.shard(shard).lane(2).add(part, request, 0, request.length);
+      core.shard(shard).upstream(2).add(part, request, 0, request.length);
     }
   }
 }

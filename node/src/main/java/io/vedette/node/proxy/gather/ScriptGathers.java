@@ -38,7 +38,7 @@ final class ScriptGathers {
 
   /** Which scripts every shard knows: SCRIPT EXISTS. */
   static final class Everywhere extends Gather {
-    private long[] least;
+    private long[] minimum;
 
     Everywhere(ProxyCore core, PendingCommand place, int parts) {
       super(core, place, parts);
@@ -47,21 +47,21 @@ final class ScriptGathers {
     @Override
     void merge(int index, byte[] bytes, int from, int to) {
       int count = (int) numberOf(bytes, from);
-      if (least == null) {
-        least = new long[count];
-        Arrays.fill(least, 1);
+      if (minimum == null) {
+        minimum = new long[count];
+        Arrays.fill(minimum, 1);
       }
       int at = afterLine(bytes, from);
       for (int i = 0; i < count; i++) {
-        least[i] = Math.min(least[i], numberOf(bytes, at));
+        minimum[i] = Math.min(minimum[i], numberOf(bytes, at));
         at = afterLine(bytes, at);
       }
     }
 
     @Override
     void finish(ReplyBuffer out) {
-      out.array(least.length);
-      for (long known : least) {
+      out.array(minimum.length);
+      for (long known : minimum) {
         out.integer(known);
       }
     }

@@ -29,7 +29,7 @@ final class ConfirmPolicyExchange {
   private boolean toldOfUsers;
 
   /** Whether the shard cannot do for this lane what it is for. */
-  private boolean isInVain;
+  private boolean isPolicyUnsupported;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {
     this.shard = shard;
@@ -40,7 +40,7 @@ final class ConfirmPolicyExchange {
   int write(ReplyBuffer out) {
     toldOfLocks = false;
     toldOfUsers = false;
-    isInVain = false;
+    isPolicyUnsupported = false;
     out.array(2);
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.LOCKS);
@@ -72,13 +72,13 @@ final class ConfirmPolicyExchange {
       return bytes[from] != '-' || isUnknown;
     }
     // Who asks for less than the database may get more.
-    isInVain = isUnknown && policy != ConfirmPolicy.NO;
-    return bytes[from] != '-' || isUnknown && !isInVain;
+    isPolicyUnsupported = isUnknown && policy != ConfirmPolicy.NO;
+    return bytes[from] != '-' || isUnknown && !isPolicyUnsupported;
   }
 
   /** Why commands need not wait for a connection; null if they may. */
   String refusal() {
-    return isInVain ? UpstreamErrors.knowsNoPolicies(shard.name()) : null;
+    return isPolicyUnsupported ? UpstreamErrors.knowsNoPolicies(shard.name()) : null;
   }
 
   /** Takes a push frame about users; false if it is another one. */

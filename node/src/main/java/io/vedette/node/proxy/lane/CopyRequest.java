@@ -21,7 +21,7 @@ final class CopyRequest implements SocketOwner {
   private final long askedAtMs;
 
   /** Gets the reply, or an error in its place; null once it has. */
-  private Consumer<byte[]> asker;
+  private Consumer<byte[]> requester;
 
   private UpstreamSocket socket;
 
@@ -31,13 +31,13 @@ final class CopyRequest implements SocketOwner {
       Endpoint copy,
       int protocol,
       byte[] request,
-      Consumer<byte[]> asker) {
+      Consumer<byte[]> requester) {
     this.core = core;
     this.shard = shard;
     this.protocol = protocol;
     this.target = new ShardTarget(shard.name(), copy, 0, 0);
     this.request = request;
-    this.asker = asker;
+    this.requester = requester;
     this.askedAtMs = core.nowMs();
   }
 
@@ -95,10 +95,10 @@ final class CopyRequest implements SocketOwner {
 
   /** Time passed; answers whether it waits on. */
   boolean tick() {
-    if (asker != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
+    if (requester != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
       fail("no reply within " + TIMEOUT_MS + " ms");
     }
-    return asker != null;
+    return requester != null;
   }
 
   private void fail(String reason) {
@@ -106,8 +106,8 @@ final class CopyRequest implements SocketOwner {
   }
 
   private void answer(byte[] reply) {
-    Consumer<byte[]> waiting = asker;
-    asker = null;
+    Consumer<byte[]> waiting = requester;
+    requester = null;
     if (waiting != null) {
       socket.close();
       waiting.accept(reply);

@@ -14,16 +14,16 @@ import java.util.List;
  */
 final class InFlightCommands {
   private final UpstreamContext core;
-  private final UpstreamConnection lane;
+  private final UpstreamConnection upstream;
   private final ResendBuffer log;
   private final List<PendingCommand> refused = new ArrayList<>();
   private final ArrayDeque<PendingCommand> unknown = new ArrayDeque<>();
   private final ArrayDeque<PendingCommand> ended = new ArrayDeque<>();
   private long unknownSinceMs;
 
-  InFlightCommands(UpstreamContext core, UpstreamConnection lane, ResendBuffer log) {
+  InFlightCommands(UpstreamContext core, UpstreamConnection upstream, ResendBuffer log) {
     this.core = core;
-    this.lane = lane;
+    this.upstream = upstream;
     this.log = log;
   }
 
@@ -90,7 +90,7 @@ final class InFlightCommands {
   }
 
   private boolean losesItsWrites(PendingCommand pending) {
-    return pending.kind == Kind.WAIT && pending.client.written().hasUnconfirmed(lane.shard());
+    return pending.kind == Kind.WAIT && pending.client.written().hasUnconfirmed(upstream.shard());
   }
 
   /**
@@ -123,14 +123,14 @@ final class InFlightCommands {
     while (!ended.isEmpty()) {
       PendingCommand pending = ended.removeFirst();
       boolean isWait = pending.kind == Kind.WAIT;
-      core.answer(pending, isWait ? UpstreamWaits.NONE : core.nullArray(lane.protocol()));
+      core.answer(pending, isWait ? UpstreamWaits.NONE : core.nullArray(upstream.protocol()));
     }
   }
 
   /** A master is known: writes of unknown fate get their error. */
   void resolveUnknown() {
     while (!unknown.isEmpty()) {
-      core.fail(unknown.removeFirst(), UpstreamErrors.unknownFate(lane.shard().name()));
+      core.fail(unknown.removeFirst(), UpstreamErrors.unknownFate(upstream.shard().name()));
     }
   }
 

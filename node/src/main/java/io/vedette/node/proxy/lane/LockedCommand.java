@@ -17,7 +17,7 @@ final class LockedCommand {
           + " executed.";
 
   private final UpstreamContext core;
-  private final UpstreamConnection lane;
+  private final UpstreamConnection upstream;
   private final PendingCommand refused;
   private final List<PendingCommand> behind = new ArrayList<>();
   private final Consumer<List<PendingCommand>> resend;
@@ -28,9 +28,9 @@ final class LockedCommand {
    *
    * @param resend puts commands back on their way, in order
    */
-  LockedCommand(UpstreamContext core, UpstreamConnection lane, PendingCommand refused, Consumer<List<PendingCommand>> resend) {
+  LockedCommand(UpstreamContext core, UpstreamConnection upstream, PendingCommand refused, Consumer<List<PendingCommand>> resend) {
     this.core = core;
-    this.lane = lane;
+    this.upstream = upstream;
     this.refused = refused;
     this.resend = resend;
     this.reservation = core.nextWaitId();
@@ -48,12 +48,12 @@ final class LockedCommand {
     refused.lockedKeys.forEach(words::add);
     refused.lockedKeys = null;
     PendingCommand wait =
-        core.pool().take(new InternalRequester(lane.protocol(), new UnconfirmedWrites()), Kind.WAIT);
+        core.pool().take(new InternalRequester(upstream.protocol(), new UnconfirmedWrites()), Kind.WAIT);
     wait.waitId = reservation;
     wait.db = refused.db;
     wait.gather = (_, bytes, from, _) -> resume(bytes[from] == ':' && bytes[from + 1] == '1');
     byte[] request = words.toBytes();
-    lane.add(wait, null, request, 0, request.length);
+    upstream.add(wait, null, request, 0, request.length);
   }
 
   private long remainingMs() {
@@ -65,19 +65,19 @@ final class LockedCommand {
     if (isReserved || remainingMs() > 0) {
       behind.addFirst(refused);
     } else {
-      lane.release(refused);
-      core.fail(refused, UpstreamErrors.lockedTooLong(lane.shard().name(), core.parking().timeoutMs()));
+      upstream.release(refused);
+      core.fail(refused, UpstreamErrors.lockedTooLong(upstream.shard().name(), core.parking().timeoutMs()));
     }
     List<PendingCommand> abandoned =
         behind.stream().filter(each -> each.client.hasAbandoned(each)).toList();
     behind.removeAll(abandoned);
     for (PendingCommand pop : abandoned) {
-      lane.release(pop);
+      upstream.release(pop);
       core.fail(pop, ABANDONED);
     }
     resend.accept(behind);
     if (isReserved) {
-      lane.addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.RELEASE, reservation));
+      upstream.addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.RELEASE, reservation));
     }
   }
 }

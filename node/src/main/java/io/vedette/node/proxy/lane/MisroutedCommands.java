@@ -17,7 +17,7 @@ final class MisroutedCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final UpstreamContext core;
-  private final UpstreamConnection lane;
+  private final UpstreamConnection upstream;
   private List<PendingCommand> taken = List.of();
   private boolean expected;
   private boolean left;
@@ -25,9 +25,9 @@ final class MisroutedCommands {
   /** Whether commands were refused for their keys, so that the lane can go on at once. */
   private boolean isMasterHealthy;
 
-  MisroutedCommands(UpstreamContext core, UpstreamConnection lane) {
+  MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
     this.core = core;
-    this.lane = lane;
+    this.upstream = upstream;
   }
 
   static void holdClient(PendingCommand pending) {
@@ -101,7 +101,7 @@ final class MisroutedCommands {
   void send() {
     if (left) {
       left = false;
-      lane.invalidateClientCaches();
+      upstream.invalidateClientCaches();
     }
     List<PendingCommand> all = taken;
     taken = List.of();
@@ -114,32 +114,32 @@ final class MisroutedCommands {
     List<PendingCommand> lacking = new ArrayList<>();
     for (PendingCommand pending : all) {
       List<PendingCommand> waiting = pending.isOwn() ? null : behind.get(pending.client);
-      boolean isVoid = isOfWatch(pending) && lane.watchBroken();
+      boolean isVoid = isOfWatch(pending) && upstream.watchBroken();
       if (waiting != null) {
         waiting.add(pending);
       } else if (pending.lockedKeys != null) {
-        locked.add(new LockedCommand(core, lane, pending, this::send));
+        locked.add(new LockedCommand(core, upstream, pending, this::send));
         behind.put(pending.client, locked.getLast().behind());
       } else if (pending.lacked != null) {
         List<PendingCommand> later = new ArrayList<>();
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
         lacking.add(pending);
-      } else if (pending.isOwn() || !isVoid && core.isAtHome(lane, pending.commands())) {
-        lane.requeue(pending);
+      } else if (pending.isOwn() || !isVoid && core.isAtHome(upstream, pending.commands())) {
+        upstream.requeue(pending);
       } else if (pending.kind == Kind.WAIT) {
-        lane.release(pending);
+        upstream.release(pending);
         core.answer(pending, UpstreamWaits.NONE);
       } else if (isOfWatch(pending)) {
-        lane.breakWatch();
-        lane.release(pending);
-        core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(lane.protocol()));
+        upstream.breakWatch();
+        upstream.release(pending);
+        core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(upstream.protocol()));
       } else {
-        core.sendHome(lane, pending);
+        core.sendHome(upstream, pending);
       }
     }
     // These can fail at once, so the lists of what waits behind them must be complete first.
-    lacking.forEach(pending -> core.sendHome(lane, pending));
+    lacking.forEach(pending -> core.sendHome(upstream, pending));
     locked.forEach(LockedCommand::reserve);
   }
 }

@@ -7,7 +7,7 @@ final class ReconnectBackoff {
   static final long REFUSED_RETRY_MS = 20;
 
   /** How long a master may refuse a connection that it knows: it may be about to be appointed. */
-  static final long PATIENCE_MS = 1000;
+  static final long WAIT_TIMEOUT_MS = 1000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -34,7 +34,7 @@ final class ReconnectBackoff {
   boolean stillRefused(long nowMs) {
     refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
     failed(nowMs);
-    return nowMs - refusedSinceMs < PATIENCE_MS;
+    return nowMs - refusedSinceMs < WAIT_TIMEOUT_MS;
   }
 
   void succeeded() {

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** How long a command may still wait for keys that has waited for them at another shard. */
 final class RemainingTimeout {
-  private static final long LEAST_MS = 1;
+  private static final long MIN_MS = 1;
 
   private RemainingTimeout() {}
 
@@ -40,7 +40,7 @@ final class RemainingTimeout {
     if (allMs == 0 && waitedMs < Long.MAX_VALUE) {
       return timeout;
     }
-    long leftMs = (long) Math.max(LEAST_MS, allMs - waitedMs);
+    long leftMs = (long) Math.max(MIN_MS, allMs - waitedMs);
     return isInMillis
         ? Long.toString(leftMs)
         : String.format(Locale.ROOT, "%d.%03d", leftMs / 1000, leftMs % 1000);

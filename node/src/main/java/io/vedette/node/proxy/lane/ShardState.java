@@ -29,8 +29,8 @@ public final class ShardState {
   /** Those, and what clients with policies of their own have needed so far: twelve at most. */
   private UpstreamConnection[] shared;
 
-  private final ArrayDeque<UpstreamConnection> idleWatchLanes = new ArrayDeque<>();
-  private final Set<UpstreamConnection> watchLanes = new LinkedHashSet<>();
+  private final ArrayDeque<UpstreamConnection> idleWatchUpstreams = new ArrayDeque<>();
+  private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
   private final List<CopyRequest> questions = new ArrayList<>();
   private ShardTarget target;
@@ -72,49 +72,49 @@ public final class ShardState {
     if (now.equals(target)) {
       return;
     }
-    boolean isAppointedAnew = now.isProcessOf(target);
+    boolean isReappointed = now.isProcessOf(target);
     target = now;
-    if (isAppointedAnew) {
+    if (isReappointed) {
       onNewEpoch();
       return;
     }
     generation++;
-    for (UpstreamConnection lane : shared) {
-      lane.onMasterChanged();
+    for (UpstreamConnection upstream : shared) {
+      upstream.onMasterChanged();
     }
-    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
-      lane.onMasterChanged();
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onMasterChanged();
     }
     subscriptions.onTarget();
   }
 
   /** The master keeps what it knows of its connections, and what they have written to it. */
   private void onNewEpoch() {
-    for (UpstreamConnection lane : shared) {
-      lane.onNewEpoch();
+    for (UpstreamConnection upstream : shared) {
+      upstream.onNewEpoch();
     }
-    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
-      lane.onNewEpoch();
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onNewEpoch();
     }
     subscriptions.onNewEpoch();
   }
 
   /** Slots have gone from here to other shards, and what waits for their keys is to follow them. */
   public void onSlotsLeft() {
-    while (!idleWatchLanes.isEmpty()) {
-      dropWatchLane(idleWatchLanes.poll());
+    while (!idleWatchUpstreams.isEmpty()) {
+      dropWatchUpstream(idleWatchUpstreams.poll());
     }
-    for (UpstreamConnection lane : shared) {
-      lane.onSlotsLeft();
+    for (UpstreamConnection upstream : shared) {
+      upstream.onSlotsLeft();
     }
-    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
-      lane.breakWatch();
-      lane.onSlotsLeft();
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.breakWatch();
+      upstream.onSlotsLeft();
     }
   }
 
   /** The lane that all clients of a RESP version share, except for those with policies. */
-  public UpstreamConnection lane(int protocol) {
+  public UpstreamConnection upstream(int protocol) {
     return usual[protocol - 2];
   }
 
@@ -124,19 +124,19 @@ public final class ShardState {
    *
    * @param policy null for clients without one of their own
    */
-  public UpstreamConnection lane(int protocol, ConfirmPolicy policy) {
+  public UpstreamConnection upstream(int protocol, ConfirmPolicy policy) {
     if (policy == null) {
       return usual[protocol - 2];
     }
-    for (UpstreamConnection lane : shared) {
-      if (lane.protocol() == protocol && lane.policy() == policy) {
-        return lane;
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        return upstream;
       }
     }
-    UpstreamConnection lane = new UpstreamConnection(core, this, protocol, policy);
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
     shared = Arrays.copyOf(shared, shared.length + 1);
-    shared[shared.length - 1] = lane;
-    return lane;
+    shared[shared.length - 1] = upstream;
+    return upstream;
   }
 
   /** Its master says what confirms the writes of some users. */
@@ -165,84 +165,84 @@ public final class ShardState {
   /**
    * A lane for one client that watches keys; null when too many have one.
    *
-   * @param policy as for {@link #lane(int, ConfirmPolicy)}
+   * @param policy as for {@link #upstream(int, ConfirmPolicy)}
    */
-  public UpstreamConnection takeWatchLane(int protocol, ConfirmPolicy policy) {
-    for (UpstreamConnection lane : idleWatchLanes) {
-      if (lane.protocol() == protocol && lane.policy() == policy) {
-        idleWatchLanes.remove(lane);
-        return lane;
+  public UpstreamConnection takeWatchUpstream(int protocol, ConfirmPolicy policy) {
+    for (UpstreamConnection upstream : idleWatchUpstreams) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        idleWatchUpstreams.remove(upstream);
+        return upstream;
       }
     }
-    if (watchLanes.size() >= MAX_WATCH_LANES) {
+    if (watchUpstreams.size() >= MAX_WATCH_LANES) {
       return null;
     }
-    UpstreamConnection lane = new UpstreamConnection(core, this, protocol, policy);
-    watchLanes.add(lane);
-    return lane;
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    watchUpstreams.add(upstream);
+    return upstream;
   }
 
   /** The client watches nothing any more and all of its commands on this lane are answered. */
-  public void giveWatchLane(UpstreamConnection lane) {
-    boolean isClean = !lane.watchBroken();
-    lane.resetWatch();
-    if (isClean && idleWatchLanes.size() < MAX_IDLE_WATCH_LANES) {
-      idleWatchLanes.add(lane);
+  public void giveWatchUpstream(UpstreamConnection upstream) {
+    boolean isClean = !upstream.watchBroken();
+    upstream.resetWatch();
+    if (isClean && idleWatchUpstreams.size() < MAX_IDLE_WATCH_LANES) {
+      idleWatchUpstreams.add(upstream);
     } else {
-      dropWatchLane(lane);
+      dropWatchUpstream(upstream);
     }
   }
 
   /** The client left while it watched: only closing the connection makes the shard forget. */
-  public void dropWatchLane(UpstreamConnection lane) {
-    watchLanes.remove(lane);
-    lane.close(UpstreamErrors.parkedTooLong(name, 0));
+  public void dropWatchUpstream(UpstreamConnection upstream) {
+    watchUpstreams.remove(upstream);
+    upstream.close(UpstreamErrors.parkedTooLong(name, 0));
   }
 
   /** Commands in flight or parked, over all lanes. */
   int load() {
     int load = 0;
-    for (UpstreamConnection lane : shared) {
-      load += lane.inFlightCount() + lane.unsentCount();
+    for (UpstreamConnection upstream : shared) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
     }
-    for (UpstreamConnection lane : watchLanes) {
-      load += lane.inFlightCount() + lane.unsentCount();
+    for (UpstreamConnection upstream : watchUpstreams) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
     }
     return load;
   }
 
   /** Whether commands wait because no master takes them. */
   public boolean awaitsMaster() {
-    for (UpstreamConnection lane : shared) {
-      if (lane.isWaitingForMaster()) {
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.isWaitingForMaster()) {
         return true;
       }
     }
-    return !watchLanes.isEmpty() && watchLanes.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
+    return !watchUpstreams.isEmpty() && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
   }
 
   /** Says something on every connection that there is. */
   public void tell(byte[] request) {
-    for (UpstreamConnection lane : shared) {
-      lane.addInternalIfConnected(request);
+    for (UpstreamConnection upstream : shared) {
+      upstream.addInternalIfConnected(request);
     }
-    for (UpstreamConnection lane : watchLanes) {
-      lane.addInternalIfConnected(request);
+    for (UpstreamConnection upstream : watchUpstreams) {
+      upstream.addInternalIfConnected(request);
     }
   }
 
   /** A client is gone, and waits for nothing any more. */
   public void forgetWaits(Requester gone) {
-    for (UpstreamConnection lane : shared) {
-      lane.cancelWaits(gone);
+    for (UpstreamConnection upstream : shared) {
+      upstream.cancelWaits(gone);
     }
   }
 
   /** Connects before anybody asks for it; answers whether the connections stand. */
   public boolean connect() {
     boolean all = true;
-    for (UpstreamConnection lane : usual) {
-      all &= lane.connect();
+    for (UpstreamConnection upstream : usual) {
+      all &= upstream.connect();
     }
     return all;
   }
@@ -250,8 +250,8 @@ public final class ShardState {
   /** Asks idle connections for a sign of life; returns after how long to call again. */
   public long probe() {
     long pauseMs = Long.MAX_VALUE;
-    for (UpstreamConnection lane : shared) {
-      pauseMs = Math.min(pauseMs, lane.probe());
+    for (UpstreamConnection upstream : shared) {
+      pauseMs = Math.min(pauseMs, upstream.probe());
     }
     return pauseMs;
   }
@@ -260,10 +260,10 @@ public final class ShardState {
    * Asks one copy of the shard, be it a replica, over a connection of its own.
    *
    * @param protocol of the reply, 2 or 3
-   * @param asker gets the reply, or {@link #UNREACHED} and why there is none
+   * @param requester gets the reply, or {@link #UNREACHED} and why there is none
    */
-  public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> asker) {
-    CopyRequest question = new CopyRequest(core, this, copy, protocol, request, asker);
+  public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
+    CopyRequest question = new CopyRequest(core, this, copy, protocol, request, requester);
     questions.add(question);
     question.ask();
   }
@@ -275,22 +275,22 @@ public final class ShardState {
       questions.removeAll(List.copyOf(questions).stream().filter(each -> !each.tick()).toList());
       again |= !questions.isEmpty();
     }
-    for (UpstreamConnection lane : shared) {
-      again |= tick(lane);
+    for (UpstreamConnection upstream : shared) {
+      again |= tick(upstream);
     }
-    if (!watchLanes.isEmpty()) {
-      for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
-        again |= tick(lane);
+    if (!watchUpstreams.isEmpty()) {
+      for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+        again |= tick(upstream);
       }
     }
     return again;
   }
 
-  private static boolean tick(UpstreamConnection lane) {
-    if (lane.needsTick()) {
-      lane.tick();
+  private static boolean tick(UpstreamConnection upstream) {
+    if (upstream.needsTick()) {
+      upstream.tick();
     }
-    return lane.needsTick();
+    return upstream.needsTick();
   }
 
   /**
@@ -298,11 +298,11 @@ public final class ShardState {
    * #tick} until that is over.
    */
   public void retire(String error) {
-    for (UpstreamConnection lane : shared) {
-      lane.retire(error);
+    for (UpstreamConnection upstream : shared) {
+      upstream.retire(error);
     }
-    for (UpstreamConnection lane : watchLanes.toArray(UpstreamConnection[]::new)) {
-      lane.retire(error);
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.retire(error);
     }
     subscriptions.close();
   }

@@ -307,7 +307,7 @@ public final class SubscriptionConnection implements SocketOwner {
     } else {
       retry.succeeded();
       if (refused > 0) {
-        askAnew();
+        requestAgain();
       }
     }
     confirmations.begun();
@@ -315,7 +315,7 @@ public final class SubscriptionConnection implements SocketOwner {
   }
 
   /** Something was refused, and it is not known what. */
-  private void askAnew() {
+  private void requestAgain() {
     refused = 0;
     countsToCome = 0;
     unsent = 0;

@@ -17,10 +17,10 @@ public interface UpstreamContext {
   long nextWaitId();
 
   /** Starts a connection for a lane, which hears of its fate. */
-  UpstreamSocket connect(SocketOwner lane);
+  UpstreamSocket connect(SocketOwner upstream);
 
   /** The lane has something to send at the end of the iteration. */
-  void dirty(UpstreamConnection lane);
+  void dirty(UpstreamConnection upstream);
 
   /** Has every {@link SubscriptionConnection} flush at the end of the iteration. */
   void flushSubscriptions();
@@ -40,16 +40,16 @@ public interface UpstreamContext {
   byte[] nullArray(int protocol);
 
   /** Whether the keys of a request that waits at a lane are its shard's. */
-  boolean isAtHome(UpstreamConnection lane, CommandBatch request);
+  boolean isAtHome(UpstreamConnection upstream, CommandBatch request);
 
   /** Sends a command on for which that is not so. */
-  void sendHome(UpstreamConnection lane, PendingCommand stray);
+  void sendHome(UpstreamConnection upstream, PendingCommand stray);
 
   /** Some users' writes are confirmed by other policies from now on. */
   void policiesChanged();
 
   /** A lane for clients' commands has a new connection. */
-  void connected(UpstreamConnection lane);
+  void connected(UpstreamConnection upstream);
 
   /** A lane for clients' commands has lost its connection. */
   void lost();

@@ -33,7 +33,7 @@ public final class UpstreamHandshake {
   }
 
   /** What gives leave to ask for a trunk; empty where the shards know none. */
-  public Optional<byte[]> trunkLogin() {
+  public Optional<byte[]> muxLogin() {
     String password = masterAuth.get();
     return toVedette
         ? Optional.of(password.isEmpty() ? new byte[0] : CommandText.of("AUTH", password))

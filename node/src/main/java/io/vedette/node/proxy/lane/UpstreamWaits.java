@@ -25,15 +25,15 @@ public final class UpstreamWaits {
           .getBytes(StandardCharsets.US_ASCII);
 
   private final UpstreamContext core;
-  private final UpstreamConnection lane;
+  private final UpstreamConnection upstream;
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
   /** Those of them that wait for keys. */
   private final Map<Long, MovableWait> movable = new HashMap<>();
 
-  UpstreamWaits(UpstreamContext core, UpstreamConnection lane) {
+  UpstreamWaits(UpstreamContext core, UpstreamConnection upstream) {
     this.core = core;
-    this.lane = lane;
+    this.upstream = upstream;
   }
 
   /** Has the next command wait under an id, or ends that. */
@@ -64,8 +64,8 @@ public final class UpstreamWaits {
       movable.put(
           wait.waitId, new MovableWait(wait.requestCopy(), wait.blockReplies, core.nowMs()));
     }
-    lane.release(wait);
-    wait.client.beginsToWait(wait, lane);
+    upstream.release(wait);
+    wait.client.beginsToWait(wait, upstream);
     return true;
   }
 
@@ -83,7 +83,7 @@ public final class UpstreamWaits {
     }
     movable.remove(wait.waitId);
     wait.client.waitEnded(wait);
-    lane.endWait(wait.waitId);
+    upstream.endWait(wait.waitId);
     core.answer(wait, NONE);
   }
 
@@ -92,7 +92,7 @@ public final class UpstreamWaits {
     MovableWait wait = movable.get(id);
     if (wait != null) {
       wait.end(byError);
-      lane.addInternal(Kind.UNBLOCK, interruption(id, byError));
+      upstream.addInternal(Kind.UNBLOCK, interruption(id, byError));
     }
   }
 
@@ -101,9 +101,9 @@ public final class UpstreamWaits {
     movable.forEach(
         (id, wait) -> {
           byte[] request = wait.request;
-          if (!core.isAtHome(lane, BufferedRequest.parse(request, 0, request.length, -1))) {
+          if (!core.isAtHome(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
-            lane.addInternal(Kind.UNBLOCK, interruption(id, true));
+            upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
         });
   }
@@ -128,7 +128,7 @@ public final class UpstreamWaits {
       wait.client.waitEnded(wait);
     }
     if (forKeys != null && forKeys.isToGoOn(bytes, countFrom, to)) {
-      lane.retryBlockedCommand(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
+      upstream.retryBlockedCommand(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
@@ -147,9 +147,9 @@ public final class UpstreamWaits {
     for (PendingCommand wait : all) {
       wait.client.waitEnded(wait);
       if (wait.mayWaitForKeys()) {
-        core.fail(wait, UpstreamErrors.lostWhileWaiting(lane.shard().name()));
+        core.fail(wait, UpstreamErrors.lostWhileWaiting(upstream.shard().name()));
       } else if (wait.kind == Kind.TRANSACTION) {
-        core.fail(wait, UpstreamErrors.unknownFate(lane.shard().name()));
+        core.fail(wait, UpstreamErrors.unknownFate(upstream.shard().name()));
       } else {
         core.answer(wait, NONE);
       }

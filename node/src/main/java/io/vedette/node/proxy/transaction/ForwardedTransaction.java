@@ -58,7 +58,7 @@ final class ForwardedTransaction {
   private final PendingCommand place;
   private final CrossShardCommands commands;
   private final CommandBatch parsed;
-  private final Requester asker;
+  private final Requester requester;
 
   /** Named keys first, then undeclared and watched ones. */
   private final List<byte[]> keys;
@@ -87,7 +87,7 @@ final class ForwardedTransaction {
     this.place = place;
     this.commands = commands;
     this.parsed = BufferedRequest.parse(commands.requests(), 0, commands.requests().length, -1);
-    this.asker =
+    this.requester =
         new InternalRequester(
             session.protocol(), commands.writes() ? session.written() : new UnconfirmedWrites());
     List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
@@ -146,7 +146,7 @@ final class ForwardedTransaction {
   }
 
   private void bindWatches() {
-    List<UpstreamConnection> lanes = commands.watched() == null ? List.of() : commands.watched().lanes();
+    List<UpstreamConnection> upstreams = commands.watched() == null ? List.of() : commands.watched().upstreams();
     if (!watchedKeys.isEmpty()) {
       watchToken =
           Long.toHexString(core.wallMicros())
@@ -155,19 +155,19 @@ final class ForwardedTransaction {
               + '.'
               + core.nextWaitId();
     }
-    if (lanes.isEmpty()) {
+    if (upstreams.isEmpty()) {
       submit(shardOfFirstKey());
       return;
     }
     state = State.BINDING_WATCHES;
-    watchConnections = lanes.size();
+    watchConnections = upstreams.size();
     unboundWatches = watchConnections;
     byte[] request = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.WATCHED, watchToken);
-    lanes.forEach(lane -> lane.add(part(Kind.WATCH), null, request, 0, request.length));
+    upstreams.forEach(upstream -> upstream.add(part(Kind.WATCH), null, request, 0, request.length));
   }
 
   private PendingCommand part(Kind kind) {
-    PendingCommand part = core.pool().take(asker, kind);
+    PendingCommand part = core.pool().take(requester, kind);
     part.db = place.db;
     part.gather = (_, bytes, from, to) -> on(bytes, from, to);
     return part;
@@ -199,7 +199,7 @@ final class ForwardedTransaction {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
     byte[] request = words.toBytes();
-    session.sharedLane(shard).add(part, null, request, 0, request.length);
+    session.sharedUpstream(shard).add(part, null, request, 0, request.length);
   }
 
   private void onError(byte[] reply, int from, int to) {

@@ -24,7 +24,7 @@ class AofActorTest {
 
   private final ActorTestKit kit = ActorTestKit.create("aof-actor");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void stop() {
@@ -34,13 +34,13 @@ class AofActorTest {
   @Test
   void anUnlistedFileGoesButWhoeverReadsOrHasLinkedItKeepsIt() throws IOException {
     Path old =
-        folder.resolve(AofManifest.empty().withNextIncrement(NAME).lastIncrement().get().name());
+        directory.resolve(AofManifest.empty().withNextIncrement(NAME).lastIncrement().get().name());
     Files.write(old, new byte[FILE_BYTES]);
-    Path backup = Files.createLink(folder.resolve("backup"), old);
+    Path backup = Files.createLink(directory.resolve("backup"), old);
     TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
     try (InputStream reader = Files.newInputStream(old)) {
       assertThat(reader.read()).isZero();
-      kit.spawn(AofActor.create(folder, NAME, shard.getRef()::tell, new DiskWait()))
+      kit.spawn(AofActor.create(directory, NAME, shard.getRef()::tell, new DiskWait()))
           .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
       assertThat(shard.receiveMessage().failure()).isNull();
       await().until(() -> !Files.exists(old));

@@ -28,7 +28,7 @@ class AofFilesTest {
   private static final String NAME = "appendonly.aof";
   private static final String ID = "a".repeat(40);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private final AofChain chain = new AofChain(NAME);
   private AofFiles files;
@@ -38,7 +38,7 @@ class AofFilesTest {
 
   @BeforeEach
   void open() {
-    files = new AofFiles(folder, NAME);
+    files = new AofFiles(directory, NAME);
   }
 
   @Test
@@ -50,9 +50,9 @@ class AofFilesTest {
 
   @Test
   void filesStayWhileTheManifestCannotBeRead() throws IOException {
-    Path manifest = folder.resolve(AofManifest.fileName(NAME));
+    Path manifest = directory.resolve(AofManifest.fileName(NAME));
     Files.createSymbolicLink(manifest, manifest);
-    Files.writeString(folder.resolve(NAME + ".1.incr.aof"), "data");
+    Files.writeString(directory.resolve(NAME + ".1.incr.aof"), "data");
     assertThat(files.run(1, new AofTask.Prepare()).failure()).isNotNull();
     assertThat(files.takeUnlisted()).isEmpty();
   }
@@ -70,7 +70,7 @@ class AofFilesTest {
     int rewrittenAt = stream.size();
     write("SET", "b", "2");
     assertThat(loaded()).isEqualTo(text(0));
-    Files.writeString(folder.resolve(base), "RDB");
+    Files.writeString(directory.resolve(base), "RDB");
     assertThat(loaded()).as("before the manifest names the base").isEqualTo(text(0));
     AofManifest rewritten = chain.rewritten();
     run(new AofTask.Install(rewritten, stream.size()));
@@ -88,10 +88,10 @@ class AofFilesTest {
   void findsWhatACrashLeft() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
-    Files.writeString(folder.resolve(NAME + ".7.incr.aof"), "orphan");
-    Files.writeString(folder.resolve("temp-1-1.rdb"), "half a base");
-    Files.writeString(folder.resolve("mine.txt"), "not ours");
-    files = new AofFiles(folder, NAME);
+    Files.writeString(directory.resolve(NAME + ".7.incr.aof"), "orphan");
+    Files.writeString(directory.resolve("temp-1-1.rdb"), "half a base");
+    Files.writeString(directory.resolve("mine.txt"), "not ours");
+    files = new AofFiles(directory, NAME);
     AofTaskResult seen = run(new AofTask.Prepare());
     assertThat(seen.inForce().toLoad()).hasSize(2);
     assertThat(files.takeUnlisted())
@@ -103,12 +103,12 @@ class AofFilesTest {
   void goesOnBehindATornTail() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
-    Path increment = folder.resolve(NAME + ".1.incr.aof");
+    Path increment = directory.resolve(NAME + ".1.incr.aof");
     long whole = Files.size(increment);
     Files.write(increment, new byte[17], java.nio.file.StandardOpenOption.APPEND);
-    files = new AofFiles(folder, NAME);
+    files = new AofFiles(directory, NAME);
     AofManifest manifest =
-        AofManifest.parse(Files.readAllBytes(folder.resolve(AofManifest.fileName(NAME))));
+        AofManifest.parse(Files.readAllBytes(directory.resolve(AofManifest.fileName(NAME))));
     run(new AofTask.Reopen(manifest, whole, stream.size()));
     write("SET", "d", "4");
     assertThat(loaded()).isEqualTo(text(0));
@@ -118,7 +118,7 @@ class AofFilesTest {
   void smallSyncedBlocksAreWrittenOverAReserve() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
-    Path increment = folder.resolve(NAME + ".1.incr.aof");
+    Path increment = directory.resolve(NAME + ".1.incr.aof");
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS - 1; i++) {
       write(true, "SET", "a", "1");
     }
@@ -144,7 +144,7 @@ class AofFilesTest {
   void otherBlocksGiveTheReserveUp() throws Exception {
     run(new AofTask.Prepare());
     firstChain();
-    Path increment = folder.resolve(NAME + ".1.incr.aof");
+    Path increment = directory.resolve(NAME + ".1.incr.aof");
     String large = "v".repeat(AofPreallocation.MAX_BLOCK_BYTES);
     for (boolean sync : new boolean[] {true, false}) {
       for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
@@ -166,13 +166,13 @@ class AofFilesTest {
     }
     AofManifest continued = chain.takeIncrement();
     run(new AofTask.Increment(continued, head(), true));
-    assertThat(Files.readAllBytes(folder.resolve(NAME + ".1.incr.aof"))).endsWith('\r', '\n');
+    assertThat(Files.readAllBytes(directory.resolve(NAME + ".1.incr.aof"))).endsWith('\r', '\n');
     assertThat(loaded()).isEqualTo(text(0));
   }
 
   @Test
   void saysWhyAFileCannotBeMade() throws Exception {
-    Path inTheWay = Files.writeString(folder.resolve("file"), "");
+    Path inTheWay = Files.writeString(directory.resolve("file"), "");
     files = new AofFiles(inTheWay.resolve("sub"), NAME);
     AofTaskResult done = files.run(1, new AofTask.Prepare());
     assertThat(done.failure()).isNotEmpty();
@@ -187,7 +187,7 @@ class AofFilesTest {
         new AofAnnotation.History(
             ID, stream.size(), AofAnnotation.NO_ID, AofAnnotation.NO_OFFSET, 1, 3);
     run(new AofTask.Increment(chain.takeIncrement(), head, false));
-    Path increment = folder.resolve(NAME + ".1.incr.aof");
+    Path increment = directory.resolve(NAME + ".1.incr.aof");
     assertThat(Files.readString(increment)).contains("*2\r\n$6\r\nSELECT\r\n$1\r\n3\r\n#VC:");
     assertThat(scan(increment, new ByteArrayOutputStream())).isEqualTo(stream.size());
   }
@@ -199,7 +199,7 @@ class AofFilesTest {
     chain.continued(first, 0);
     write("SET", "a", "1");
     assertThat(loaded()).as("nothing is in force").isEmpty();
-    Files.writeString(folder.resolve(base), "RDB");
+    Files.writeString(directory.resolve(base), "RDB");
     AofManifest manifest = chain.rewritten();
     run(new AofTask.Install(manifest, stream.size()));
     chain.installed(manifest, 3);
@@ -245,13 +245,13 @@ class AofFilesTest {
 
   /** What a start after a crash at this moment would execute. */
   private String loaded() throws Exception {
-    Path manifest = folder.resolve(AofManifest.fileName(NAME));
+    Path manifest = directory.resolve(AofManifest.fileName(NAME));
     if (!Files.exists(manifest)) {
       return "";
     }
     ByteArrayOutputStream executed = new ByteArrayOutputStream();
     for (AofFile file : AofManifest.parse(Files.readAllBytes(manifest)).toLoad()) {
-      Path path = folder.resolve(file.name());
+      Path path = directory.resolve(file.name());
       assertThat(path).exists();
       if (file.kind() == AofFile.Kind.INCREMENT) {
         scan(path, executed);

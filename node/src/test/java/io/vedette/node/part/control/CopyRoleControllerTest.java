@@ -110,7 +110,7 @@ class CopyRoleControllerTest {
   @Test
   void aSealCutsAReplicasLinkAndFencesOlderTopologies() {
     copy.onTopology(appointing("node-2", 5), 0);
-    FenceAck sealed = copy.onSeal(seal(7, false));
+    FenceAck sealed = copy.onFence(fence(7, false));
     assertThat(sealed.epoch()).isEqualTo(7);
     assertThat(told).containsExactly("follow h2:6002 5", "cut");
     copy.onTopology(appointing("node-3", 6), 0);
@@ -122,7 +122,7 @@ class CopyRoleControllerTest {
   @Test
   void aHandoverKeepsTheReplicasLinkAndStopsTheMastersWrites() {
     copy.onTopology(appointing("node-2", 5), 0);
-    copy.onSeal(seal(7, true));
+    copy.onFence(fence(7, true));
     assertThat(told).doesNotContain("cut");
 
     CopyRoleController master =
@@ -139,7 +139,7 @@ class CopyRoleControllerTest {
     master.onHealthCheck(new HealthCheck(sentinel(1), "shard-0", 1, 5, 0, LEASE_MS), 1);
     assertThat(master.refusal(1)).isNull();
     assertThat(master.isHandingOver()).isFalse();
-    master.onSeal(seal(7, true));
+    master.onFence(fence(7, true));
     assertThat(master.isHandingOver()).as("proxies shall not send it more").isTrue();
     assertThat(master.refusal(1)).startsWith("READONLY").contains("handing over");
     assertThat(master.mayAcknowledge(1)).as("what it wrote before still counts").isTrue();
@@ -152,8 +152,8 @@ class CopyRoleControllerTest {
   @Test
   void anOlderSealIsAnsweredWithTheNewerPromise() {
     copy.onTopology(appointing("node-2", 5), 0);
-    copy.onSeal(seal(9, false));
-    FenceAck refused = copy.onSeal(seal(8, false));
+    copy.onFence(fence(9, false));
+    FenceAck refused = copy.onFence(fence(8, false));
     assertThat(refused.epoch()).isEqualTo(9);
     assertThat(refused.asked()).isEqualTo(8);
   }
@@ -162,7 +162,7 @@ class CopyRoleControllerTest {
   @Test
   void whoIsNamedNoMoreForgetsAllAndMayFollowTheSameMasterLater() {
     copy.onTopology(appointing("node-2", 5), 0);
-    copy.onSeal(seal(7, false));
+    copy.onFence(fence(7, false));
     Shard shard = appointing("node-2", 5).shards().getFirst();
     Topology without = new Topology(new TopologyVersion(7, 1), List.of(shard.withoutCopy("node-1")));
     assertThat(copy.onTopology(without, 0)).isTrue();
@@ -178,7 +178,7 @@ class CopyRoleControllerTest {
         new HealthCheck(sentinel(sentinel), "shard-0", ++seq, epoch, echoMs, LEASE_MS), nowMs);
   }
 
-  private static Fence seal(long epoch, boolean handover) {
+  private static Fence fence(long epoch, boolean handover) {
     return new Fence(sentinel(1), "shard-0", epoch, handover);
   }
 

@@ -98,7 +98,7 @@ class OfferHandlerTest {
     await(proxy, 2, "a");
     await(other, 3, "a");
     client.send("RPUSH a 1");
-    rig.nowMs += ElementOffers.PATIENCE_MS - 1;
+    rig.nowMs += ElementOffers.WAIT_TIMEOUT_MS - 1;
     rig.blocking.clients().offers().tick(rig.nowMs);
     client.send("PING");
     assertThat(other.take()).isEmpty();

@@ -22,7 +22,7 @@ class LostWritesTest {
   private static final long MUCH = 1 << 20;
   private static final String LONG = "v".repeat(200_000);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final ReplicationLog log = new ReplicationLog(ReplicationLog.MIN_BACKLOG_BYTES, 0);
   private final OffsetTimeline moments = new OffsetTimeline();
@@ -49,7 +49,7 @@ class LostWritesTest {
             Instant.ofEpochSecond(1000 + losses++), "host:1", "id", from, log.offset(), 0, 0);
     LostWritesActor.Loss loss =
         new LostWritesActor.Loss(head, DivergedLogTail.of(log, moments, from, maxBytes), Optional.empty());
-    return new LostWritesDirectory(folder, maxBytes).keep(head, moments.from(0, 0), loss::show);
+    return new LostWritesDirectory(directory, maxBytes).keep(head, moments.from(0, 0), loss::show);
   }
 
   private static String body(LostWritesDirectory.Kept kept) throws IOException, AofException {
@@ -110,7 +110,7 @@ class LostWritesTest {
     long shared = log.offset();
     log.appendAside(CommandText.of("PING"));
     assertThat(keep(shared, MUCH).file()).isEmpty();
-    assertThat(folder).isEmptyDirectory();
+    assertThat(directory).isEmptyDirectory();
   }
 
   /** It begins between two commands, whatever a value there looks like. */
@@ -141,7 +141,7 @@ class LostWritesTest {
     assertThat(first.missingBytes()).isPositive();
     assertThat(body(first)).contains("k0").doesNotContain("k9");
     LostWritesDirectory.Kept second = keep(0, 1000);
-    assertThat(folder).isDirectoryNotContaining(file -> file.toString().equals(first.file()));
+    assertThat(directory).isDirectoryNotContaining(file -> file.toString().equals(first.file()));
     assertThat(Path.of(second.file())).exists();
   }
 }

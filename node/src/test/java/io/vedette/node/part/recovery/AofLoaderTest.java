@@ -40,12 +40,12 @@ class AofLoaderTest {
   private static final String NAME = "appendonly.aof";
 
   @TempDir Path dir;
-  private Path folder;
+  private Path directory;
   private final List<String> warnings = new ArrayList<>();
 
   @BeforeEach
-  void makeFolder() throws IOException {
-    folder = Files.createDirectories(dir.resolve("appendonlydir"));
+  void makeDirectory() throws IOException {
+    directory = Files.createDirectories(dir.resolve("appendonlydir"));
   }
 
   private static Keyspace keyspace() {
@@ -62,11 +62,11 @@ class AofLoaderTest {
   private RecoveredState load(boolean truncated) throws LoadException {
     return load(
         new DataFiles(
-            dir.resolve("dump.rdb"), Optional.of(new AofLocation(folder, NAME, truncated)), false));
+            dir.resolve("dump.rdb"), Optional.of(new AofLocation(directory, NAME, truncated)), false));
   }
 
   private RecoveredState loadOfMember(boolean appendOnly) throws LoadException {
-    AofLocation aof = new AofLocation(folder, NAME, true);
+    AofLocation aof = new AofLocation(directory, NAME, true);
     return load(DataFiles.ofMember(dir.resolve("dump.rdb"), aof, appendOnly));
   }
 
@@ -145,7 +145,7 @@ class AofLoaderTest {
   }
 
   private Path file(String name, byte[] content) throws IOException {
-    return Files.write(folder.resolve(name), content);
+    return Files.write(directory.resolve(name), content);
   }
 
   private void manifest(AofManifest manifest) throws IOException {
@@ -234,7 +234,7 @@ class AofLoaderTest {
             new RecoveredAof(
                 baseAnd(2),
                 two.length,
-                Files.size(folder.resolve(NAME + ".1.base.rdb")),
+                Files.size(directory.resolve(NAME + ".1.base.rdb")),
                 one.length + two.length,
                 true));
     assertThat(warnings).isEmpty();
@@ -370,7 +370,7 @@ class AofLoaderTest {
     ByteArrayOutputStream old = new ByteArrayOutputStream();
     old.writeBytes(rdb(ID, 1000, "base"));
     old.writeBytes(ascii(command("SELECT", "0") + command("SET", "a", "1")));
-    Files.delete(folder);
+    Files.delete(directory);
     Files.write(dir.resolve(NAME), old.toByteArray());
     for (int start = 0; start < 2; start++) {
       RecoveredState recovered = load(true);
@@ -380,7 +380,7 @@ class AofLoaderTest {
           .isEqualTo(AofManifest.ofSingleFile(NAME));
     }
     assertThat(dir.resolve(NAME)).doesNotExist();
-    assertThat(folder.resolve(NAME)).exists();
+    assertThat(directory.resolve(NAME)).exists();
     assertThat(warnings).hasSize(1);
   }
 

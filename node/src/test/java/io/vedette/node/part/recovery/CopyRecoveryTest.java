@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CopyRecoveryTest {
   private final ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private static byte[] dumpWithAKeyThatRanOut() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -37,9 +37,9 @@ class CopyRecoveryTest {
 
   @Test
   void aMasterDeletesWhatRanOutWhileItWasDownSoThatReplicasHearOfIt() throws Exception {
-    Files.write(folder.resolve("dump.rdb"), dumpWithAKeyThatRanOut());
+    Files.write(directory.resolve("dump.rdb"), dumpWithAKeyThatRanOut());
     RecoveredState recovered =
-        new DataLoader(CopyRecovery.files(folder, config, false).orElseThrow(), LoadObserver.NOBODY)
+        new DataLoader(CopyRecovery.files(directory, config, false).orElseThrow(), LoadObserver.NOBODY)
             .load();
     assertThat(recovered.history().isKnown()).isTrue();
     List<String> told = new ArrayList<>();

@@ -22,7 +22,7 @@ class LoaderActorTest {
   private final ActorTestKit kit = ActorTestKit.create("loader");
   private final TestProbe<LoadEvent> shard = kit.createTestProbe(LoadEvent.class);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void stop() {
@@ -49,7 +49,7 @@ class LoaderActorTest {
 
   @Test
   void whateverGoesWrongIsTold() {
-    DataFiles files = DataFiles.snapshot(folder.resolve("dump.rdb"));
+    DataFiles files = DataFiles.snapshot(directory.resolve("dump.rdb"));
     Supplier<Keyspace> broken =
         () -> {
           throw new IllegalStateException("broken");
@@ -59,13 +59,13 @@ class LoaderActorTest {
 
   @Test
   void aFileThatCannotBeLookedAtIsNotTakenForNone() throws IOException {
-    Path rdb = folder.resolve("dump.rdb");
+    Path rdb = directory.resolve("dump.rdb");
     Files.createSymbolicLink(rdb, rdb);
     assertThat(DataFiles.snapshot(rdb).exist()).isTrue();
     assertThat(failure(DataFiles.snapshot(rdb), LoaderActorTest::keyspace)).contains("dump.rdb");
-    AofLocation place = new AofLocation(folder, "aof", true);
+    AofLocation place = new AofLocation(directory, "aof", true);
     Files.createSymbolicLink(place.manifest(), place.manifest());
-    DataFiles files = new DataFiles(folder.resolve("none"), Optional.of(place), false);
+    DataFiles files = new DataFiles(directory.resolve("none"), Optional.of(place), false);
     assertThat(files.exist()).isTrue();
     assertThat(failure(files, LoaderActorTest::keyspace)).contains("aof.manifest");
   }

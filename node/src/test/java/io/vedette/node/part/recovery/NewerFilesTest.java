@@ -53,9 +53,9 @@ class NewerFilesTest {
     "valkey-9.1, ea83be43166a10e4a362ce46fb8a78d5a9cc3223"
   })
   void snapshotsAndCommandsLoad(String server, String digest) throws LoadException {
-    Path folder = FILES.resolve(server);
-    AofLocation aof = new AofLocation(folder.resolve("appendonlydir"), "appendonly.aof", false);
-    DataFiles files = new DataFiles(folder.resolve("dump.rdb"), Optional.of(aof), false);
+    Path directory = FILES.resolve(server);
+    AofLocation aof = new AofLocation(directory.resolve("appendonlydir"), "appendonly.aof", false);
+    DataFiles files = new DataFiles(directory.resolve("dump.rdb"), Optional.of(aof), false);
     LoadRequest request =
         new LoadRequest(
             files, NewerFilesTest::keyspace, NewerFilesTest::executor, () -> 1_000, () -> 0);

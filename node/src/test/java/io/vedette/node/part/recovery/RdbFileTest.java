@@ -20,7 +20,7 @@ class RdbFileTest {
   private static final long NOW_MS = 1_800_000_000_000L;
   private static final String ID = "0123456789abcdef0123456789abcdef01234567";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static Keyspace keyspace() {
     Keyspace keyspace = new Keyspace(16, new Random(1), (database, key) -> {});
@@ -60,7 +60,7 @@ class RdbFileTest {
   }
 
   private Path file(byte[] content) throws Exception {
-    return Files.write(folder.resolve("dump.rdb"), content);
+    return Files.write(directory.resolve("dump.rdb"), content);
   }
 
   @Test
@@ -130,7 +130,7 @@ class RdbFileTest {
   @Test
   void aMissingFileIsSaidToBeMissing() {
     assertThatThrownBy(
-            () -> RdbFile.load(folder.resolve("no.rdb"), keyspace(), LoadObserver.NOBODY))
+            () -> RdbFile.load(directory.resolve("no.rdb"), keyspace(), LoadObserver.NOBODY))
         .isInstanceOf(LoadException.class)
         .hasMessageContaining("no.rdb");
   }

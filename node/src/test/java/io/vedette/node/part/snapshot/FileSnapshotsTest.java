@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileSnapshotsTest {
   private static final SnapshotIdentity IDENTITY = new SnapshotIdentity("a".repeat(40), 7, 3, 2);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final Keyspace keyspace = keyspace();
   private final Disk disk = new Disk();
@@ -60,7 +60,7 @@ class FileSnapshotsTest {
   }
 
   private Path dump() {
-    return folder.resolve("dump.rdb");
+    return directory.resolve("dump.rdb");
   }
 
   private void set(int database, String key, byte[] value) {
@@ -89,7 +89,7 @@ class FileSnapshotsTest {
   }
 
   private String names() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return String.join(" ", files.map(f -> f.getFileName().toString()).sorted().toList());
     }
   }
@@ -192,7 +192,7 @@ class FileSnapshotsTest {
       disk.queue.clear();
       disk.open.discardNothing();
       snapshots.abort("crash");
-      TemporaryFiles.removeLeftovers(folder);
+      TemporaryFiles.removeLeftovers(directory);
       assertThat(names()).isEqualTo("dump.rdb");
     }
   }

@@ -17,7 +17,7 @@ class SnapshotFileActorTest {
   private final ActorTestKit kit = ActorTestKit.create("snapshot-file");
   private final TestProbe<SnapshotFileEvent> shard = kit.createTestProbe(SnapshotFileEvent.class);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @AfterEach
   void stop() {
@@ -29,7 +29,7 @@ class SnapshotFileActorTest {
   void soIsAnError() {
     SnapshotFileWriter writer =
         new SnapshotFileWriter(
-            folder.resolve("dump.rdb"), folder.resolve("temp-1-1.rdb"), SnapshotSettings.DEFAULT);
+            directory.resolve("dump.rdb"), directory.resolve("temp-1-1.rdb"), SnapshotSettings.DEFAULT);
     ActorRef<SnapshotFileActor.Command> actor =
         kit.spawn(
             SnapshotFileActor.create(
@@ -50,8 +50,8 @@ class SnapshotFileActorTest {
 
   @Test
   void whateverGoesWrongIsToldAndLeavesNoFile() {
-    Path target = folder.resolve("dump.rdb");
-    Path temporary = folder.resolve("temp-1-1.rdb");
+    Path target = directory.resolve("dump.rdb");
+    Path temporary = directory.resolve("temp-1-1.rdb");
     SnapshotFileWriter writer = new SnapshotFileWriter(target, temporary, SnapshotSettings.DEFAULT);
     ActorRef<SnapshotFileActor.Command> actor =
         kit.spawn(SnapshotFileActor.create(writer, 7, shard.getRef()::tell));

@@ -158,7 +158,7 @@ final class ShardsRig {
       return;
     }
     if (!link.ready) {
-      ShardRig.Connection end = shards.get(link.lane.shard().index()).connect();
+      ShardRig.Connection end = shards.get(link.upstream.shard().index()).connect();
       greet(end);
       wires.put(link, new Wire(end));
       link.accept();

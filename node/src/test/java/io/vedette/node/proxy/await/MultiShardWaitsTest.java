@@ -110,7 +110,7 @@ class MultiShardWaitsTest {
     proxy.accept();
     proxy.link(1).received();
     proxy.link(1).reply(":1");
-    proxy.advance(MultiShardPop.PATIENCE_MS - 5);
+    proxy.advance(MultiShardPop.WAIT_TIMEOUT_MS - 5);
     assertThat(proxy.link(1).received()).isEmpty();
     proxy.advance(10);
     assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");

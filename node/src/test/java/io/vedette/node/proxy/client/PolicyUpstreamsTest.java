@@ -31,7 +31,7 @@ class PolicyUpstreamsTest {
 
   private ProxyHarness.FakeLink link(ConfirmPolicy policy) {
     return proxy.links.stream()
-        .filter(link -> link.lane instanceof UpstreamConnection lane && lane.policy() == policy)
+        .filter(link -> link.upstream instanceof UpstreamConnection upstream && upstream.policy() == policy)
         .reduce((first, second) -> second)
         .orElseThrow();
   }
@@ -55,7 +55,7 @@ class PolicyUpstreamsTest {
   void commandsDoNotOvertakeEachOtherOnTwoWays() {
     client.send("SET a 1", "CLIENT CONFIRM majority", "SET a 2");
     proxy.accept();
-    assertThat(proxy.links).noneMatch(link -> ((UpstreamConnection) link.lane).policy() != null);
+    assertThat(proxy.links).noneMatch(link -> ((UpstreamConnection) link.upstream).policy() != null);
     usual().reply("+OK");
     proxy.accept();
     assertThat(link(ConfirmPolicy.MAJORITY).received()).isEqualTo("SET a 2");
@@ -97,12 +97,12 @@ class PolicyUpstreamsTest {
   private void greetEarlier(ConfirmPolicy policy, boolean isOfUse) {
     ProxyHarness.FakeLink link = link(policy);
     ReplyBuffer said = new ReplyBuffer();
-    assertThat(link.lane.greet(said)).isEqualTo(3);
+    assertThat(link.upstream.greet(said)).isEqualTo(3);
     byte[] unknown = "-ERR unknown subcommand 'CONFIRM'.\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
-    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isTrue();
 
-    assertThat(link.lane.onGreeted(unknown, 0, unknown.length)).isEqualTo(isOfUse);
+    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isEqualTo(isOfUse);
     link.lose();
   }
 }

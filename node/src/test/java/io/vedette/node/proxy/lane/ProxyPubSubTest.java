@@ -103,7 +103,7 @@ class ProxyPubSubTest {
     publisher.send("PUBLISH a x");
     proxy.client().send("MULTI", "PUBLISH a y", "EXEC");
     proxy.accept();
-    assertThat(proxy.links).allMatch(link -> link.lane instanceof SubscriptionConnection);
+    assertThat(proxy.links).allMatch(link -> link.upstream instanceof SubscriptionConnection);
     proxy.messages(0).reply(CONFIRM);
     proxy.messages(1).reply(CONFIRM);
     proxy.accept();
@@ -217,7 +217,7 @@ class ProxyPubSubTest {
     client.send("HELLO 3", "SSUBSCRIBE a");
     proxy.accept();
     assertThat(proxy.links).hasSize(1);
-    int shard = proxy.links.getFirst().lane.shard().index();
+    int shard = proxy.links.getFirst().upstream.shard().index();
     proxy.messages(shard).reply(">3|$10|ssubscribe|$1|a|:1", ">3|$8|smessage|$1|a|$1|x");
     assertThat(client.replies()).endsWith(">3|$10|ssubscribe|$1|a|:1|>3|$8|smessage|$1|a|$1|x");
   }

@@ -411,7 +411,7 @@ class UpstreamConnectionTest {
   void aReplyToNothingIsNoticed() {
     proxy.exchange(client, "GET a", 0, "$-1");
     byte[] stray = "+OK\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
-    assertThat(proxy.link(0).lane.onReply(stray, 0, stray.length)).isFalse();
+    assertThat(proxy.link(0).upstream.onReply(stray, 0, stray.length)).isFalse();
   }
 
   @Test

@@ -139,10 +139,10 @@ class UpstreamTransitionsTest {
     FakeLink old = rehandshakeAfterAWrite();
     proxy.topology(topology(1, 3, 2));
     FakeLink current = proxy.link(0);
-    old.lane.onReady(old);
-    old.lane.onStillRefused(old);
-    old.lane.onConnectFailed(old);
-    old.lane.onSocketLost(old);
+    old.upstream.onReady(old);
+    old.upstream.onStillRefused(old);
+    old.upstream.onConnectFailed(old);
+    old.upstream.onSocketLost(old);
     proxy.iterate();
     assertThat(current.received()).isEmpty();
     current.accept();
@@ -153,9 +153,9 @@ class UpstreamTransitionsTest {
   @Test
   void aClosedConnectionReconnectsAndRepeatsAnOutdatedHandshake() {
     ShardState shard = proxy.core.shard(0);
-    UpstreamConnection lane = shard.takeWatchLane(2, null);
-    shard.dropWatchLane(lane);
-    lane.addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
+    UpstreamConnection upstream = shard.takeWatchUpstream(2, null);
+    shard.dropWatchUpstream(upstream);
+    upstream.addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
     proxy.iterate();
     FakeLink link = proxy.link(0);
     newEpoch(2);

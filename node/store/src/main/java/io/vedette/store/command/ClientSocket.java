@@ -60,7 +60,7 @@ public interface ClientSocket {
    * Has the socket carry connections to other copies from now on; for this one it ends with {@link
    * #close}. Returns what its peer is to be answered; empty if it stays what it is.
    */
-  default Optional<String> becomeTrunk() {
+  default Optional<String> becomeMux() {
     return Optional.empty();
   }
 

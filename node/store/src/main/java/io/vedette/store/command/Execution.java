@@ -145,12 +145,12 @@ public final class Execution {
   }
 
   /** The same with an error of the command's own, also if the number is less than so much. */
-  public long integerAtLeast(int argument, long least, String error) {
+  public long integerAtLeast(int argument, long minimum, String error) {
     int from = offset(argument);
     int length = length(argument);
     if (Decimal.isLong(batch.bytes(), from, length)) {
       long number = Decimal.parse(batch.bytes(), from, length);
-      if (number >= least) {
+      if (number >= minimum) {
         return number;
       }
     }

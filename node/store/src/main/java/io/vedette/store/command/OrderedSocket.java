@@ -161,8 +161,8 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
-  public Optional<String> becomeTrunk() {
-    return connection.becomeTrunk();
+  public Optional<String> becomeMux() {
+    return connection.becomeMux();
   }
 
   @Override

@@ -72,7 +72,7 @@ public final class ProxySocket {
   }
 
   /** The master was appointed anew: it may have other slots, so the proxy must greet it first. */
-  public void appointedAnew() {
+  public void reappointed() {
     broken = true;
   }
 

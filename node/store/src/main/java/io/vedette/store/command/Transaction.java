@@ -55,7 +55,7 @@ public final class Transaction {
   }
 
   /** Its commands have these rights. */
-  public void isOf(Account actor) {
+  public void setUser(Account actor) {
     user = actor;
   }
 

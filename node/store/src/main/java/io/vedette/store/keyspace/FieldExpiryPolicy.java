@@ -68,14 +68,14 @@ final class FieldExpiryPolicy {
    *
    * @return whether there were any
    */
-  static boolean remove(Keyspace keyspace, Database database, Segment segment, int slot, int most) {
+  static boolean remove(Keyspace keyspace, Database database, Segment segment, int slot, int maximum) {
     Object entry = segment.slots[slot];
     PartlyExpiring value = due(entry, keyspace.nowMs());
     if (value == null) {
       return false;
     }
     database.table().beforeChange(segment, slot);
-    List<byte[]> parts = value.removeExpired(keyspace.nowMs(), most);
+    List<byte[]> parts = value.removeExpired(keyspace.nowMs(), maximum);
     if (parts.isEmpty()) {
       return false;
     }

@@ -128,11 +128,11 @@ public final class Keyspace {
     moving = now;
     hidden = now != null && now.areHidden() ? now : null;
     if (!areCounted) {
-      countAnew();
+      recount();
     }
   }
 
-  private void countAnew() {
+  private void recount() {
     for (Database database : databases) {
       if (database != null) {
         counting(database.table());
@@ -498,7 +498,7 @@ public final class Keyspace {
       }
     }
     if (moving != null) {
-      countAnew();
+      recount();
     }
     exchanged();
   }

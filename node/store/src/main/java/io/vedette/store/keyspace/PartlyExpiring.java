@@ -11,7 +11,7 @@ public interface PartlyExpiring extends Value {
   long earliestExpiryMs();
 
   /** Takes away parts whose time has come, at most so many; returns their names. */
-  List<byte[]> removeExpired(long nowMs, int most);
+  List<byte[]> removeExpired(long nowMs, int maximum);
 
   /** What is left of the value at this time, while it keeps all itself; to be read only. */
   Value livingAt(long nowMs);

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 public final class SlotKeys {
   private final Keyspace keyspace;
   private final int slot;
-  private final long most;
+  private final long maximum;
   private final int[] counts = new int[SlotRange.SLOTS];
   private final List<byte[]> keys = new ArrayList<>();
   private long prefix;
@@ -22,12 +22,12 @@ public final class SlotKeys {
    * Begins a walk.
    *
    * @param slot whose keys are noted
-   * @param most so many of them; with these the walk ends
+   * @param maximum so many of them; with these the walk ends
    */
-  public SlotKeys(Keyspace keyspace, int slot, long most) {
+  public SlotKeys(Keyspace keyspace, int slot, long maximum) {
     this.keyspace = keyspace;
     this.slot = slot;
-    this.most = most;
+    this.maximum = maximum;
   }
 
   /** Begins to count only. */
@@ -43,7 +43,7 @@ public final class SlotKeys {
    */
   public boolean run(LongSupplier nanoTime, long budgetNs) {
     Database database = keyspace.existing(0);
-    if (database == null || database.size() == 0 || keys.size() >= most) {
+    if (database == null || database.size() == 0 || keys.size() >= maximum) {
       return true;
     }
     long deadline = nanoTime.getAsLong() + budgetNs;
@@ -51,7 +51,7 @@ public final class SlotKeys {
       Segment segment = database.table().segmentOf(prefix);
       see(database, segment);
       Segment next = database.table().after(segment);
-      if (next == null || keys.size() >= most) {
+      if (next == null || keys.size() >= maximum) {
         return true;
       }
       prefix = next.prefix;
@@ -65,7 +65,7 @@ public final class SlotKeys {
         int of =
             Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
         counts[of]++;
-        if (of == slot && keys.size() < most) {
+        if (of == slot && keys.size() < maximum) {
           keys.add(Entry.copyKey(entry));
         }
       }

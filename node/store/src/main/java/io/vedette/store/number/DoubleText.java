@@ -7,8 +7,8 @@ public final class DoubleText {
   /** Up to here whole numbers are written as such. */
   private static final double MAX_WHOLE = 0x1p62;
 
-  private static final int MOST_ZEROS_BEHIND = 7;
-  private static final int MOST_ZEROS_BEFORE = 7;
+  private static final int MAX_ZEROS_BEHIND = 7;
+  private static final int MAX_ZEROS_BEFORE = 7;
   private static final int PLAIN_EXPONENTS = 4;
 
   private DoubleText() {}
@@ -32,7 +32,7 @@ public final class DoubleText {
       return number > 0 ? "inf" : "-inf";
     }
     String text = Double.toString(number);
-    boolean isShort = text.length() - text.indexOf('.') <= MOST_ZEROS_BEFORE;
+    boolean isShort = text.length() - text.indexOf('.') <= MAX_ZEROS_BEFORE;
     return isShort && text.indexOf('E') < 0 ? text : arranged(number, text);
   }
 
@@ -43,9 +43,9 @@ public final class DoubleText {
     int power = -shortest.scale();
     int exponent = power + digits.length() - 1;
     String sign = number < 0 ? "-" : "";
-    boolean whole = power >= 0 && exponent < digits.length() + MOST_ZEROS_BEHIND;
+    boolean whole = power >= 0 && exponent < digits.length() + MAX_ZEROS_BEHIND;
     boolean fraction =
-        power < 0 && (power > -MOST_ZEROS_BEFORE || Math.abs(exponent) < PLAIN_EXPONENTS);
+        power < 0 && (power > -MAX_ZEROS_BEFORE || Math.abs(exponent) < PLAIN_EXPONENTS);
     if (whole || fraction) {
       return sign + shortest.toPlainString();
     }

@@ -23,7 +23,7 @@ class ProxySocketTest {
   @Test
   void aMasterThatIsAppointedAnewIsGreetedFirst() {
     assertThat(proxy.mustShakeHands(spec("get"))).isFalse();
-    proxy.appointedAnew();
+    proxy.reappointed();
     assertThat(proxy.mustShakeHands(spec("get"))).isTrue();
     assertThat(proxy.mustShakeHands(handshake())).isFalse();
     assertThat(proxy.isFormer()).isFalse();

@@ -117,12 +117,12 @@ class SnapshotEntriesTest {
                 .orElseThrow();
     redis.run("HSET large f0 changed");
     walk.walk(1, 1);
-    long most = 0;
+    long maximum = 0;
     for (int i = 0; i < 1_300; i++) {
       redis.run("SET text" + i + " changed");
-      most = Math.max(most, walk.waitingBytes());
+      maximum = Math.max(maximum, walk.waitingBytes());
     }
-    assertThat(most).isBetween(60L << 20, SnapshotEntries.MAX_WAITING_BYTES);
+    assertThat(maximum).isBetween(60L << 20, SnapshotEntries.MAX_WAITING_BYTES);
     while (walk.walk(1_000, 1 << 20)) {
       assertThat(walk.waitingBytes()).isLessThan(SnapshotEntries.MAX_WAITING_BYTES);
     }

@@ -141,14 +141,14 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
         throws IOException, GeneralSecurityException {
       Path file = file(directive);
       PrivateKey key = PemFile.key(file, config.get(password));
-      if (!isOf(key, certificate)) {
+      if (!matches(key, certificate)) {
         throw new IOException(
             file + " does not contain the private key that matches the certificate");
       }
       return key;
     }
 
-    private static boolean isOf(PrivateKey key, X509Certificate certificate)
+    private static boolean matches(PrivateKey key, X509Certificate certificate)
         throws GeneralSecurityException {
       if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
         return false;
@@ -173,9 +173,9 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
       if (!config.get(TlsDirectives.CA_FILE).isEmpty()) {
         all.addAll(PemFile.certificates(file(TlsDirectives.CA_FILE)));
       }
-      if (!config.get(TlsDirectives.CA_FOLDER).isEmpty()) {
-        Path folder = file(TlsDirectives.CA_FOLDER);
-        try (Stream<Path> inside = Files.list(folder)) {
+      if (!config.get(TlsDirectives.CA_DIRECTORY).isEmpty()) {
+        Path directory = file(TlsDirectives.CA_DIRECTORY);
+        try (Stream<Path> inside = Files.list(directory)) {
           for (Path file : inside.filter(Files::isRegularFile).sorted().toList()) {
             if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("CERTIFICATE-----")) {
               all.addAll(PemFile.certificates(seen(file)));

@@ -30,7 +30,7 @@ public final class TlsDirectives {
   public static final Directive<String> CLIENT_KEY_PASS =
       Directive.text("tls-client-key-file-pass", "").reread();
   static final Directive<String> CA_FILE = Directive.text("tls-ca-cert-file", "").reread();
-  static final Directive<String> CA_FOLDER = Directive.text("tls-ca-cert-dir", "").reread();
+  static final Directive<String> CA_DIRECTORY = Directive.text("tls-ca-cert-dir", "").reread();
   static final Directive<ClientCertificates> AUTH_CLIENTS =
       Directive.choice("tls-auth-clients", ClientCertificates.YES);
   static final Directive<String> PROTOCOLS = Directive.text("tls-protocols", "");
@@ -59,7 +59,7 @@ public final class TlsDirectives {
           CLIENT_KEY_FILE,
           CLIENT_KEY_PASS,
           CA_FILE,
-          CA_FOLDER,
+          CA_DIRECTORY,
           AUTH_CLIENTS,
           PROTOCOLS,
           CIPHERS,

@@ -29,16 +29,16 @@ public final class Dialer {
    * Whom to connect to, and how.
    *
    * @param source the local address; empty: any
-   * @param trunkLogin present if a trunk is to be asked for: the command that gives leave for that,
+   * @param muxLogin present if a trunk is to be asked for: the command that gives leave for that,
    *     or no bytes
    */
-  public record Call(Endpoint to, int timeoutMs, String source, Optional<byte[]> trunkLogin) {}
+  public record Call(Endpoint to, int timeoutMs, String source, Optional<byte[]> muxLogin) {}
 
   private record Way(String source, long loop) {}
 
   private final Transport transport;
   private final EventLoop loop;
-  private final Map<Way, Dialled> trunks = new HashMap<>();
+  private final Map<Way, Dialled> muxes = new HashMap<>();
 
   public Dialer(Transport transport, EventLoop loop) {
     this.transport = transport;
@@ -93,8 +93,8 @@ public final class Dialer {
       socket
           .pipeline()
           .addLast(
-              call.trunkLogin.isPresent()
-                  ? new MuxNegotiation(call.trunkLogin.get(), this::answered, this::fail)
+              call.muxLogin.isPresent()
+                  ? new MuxNegotiation(call.muxLogin.get(), this::answered, this::fail)
                   : caller);
     }
 
@@ -110,22 +110,22 @@ public final class Dialer {
         return;
       }
       Way way = new Way(call.source, offer.get().loop());
-      Dialled trunk = trunks.get(way);
-      boolean isFirst = trunk == null || !trunk.socket.isActive();
+      Dialled mux = muxes.get(way);
+      boolean isFirst = mux == null || !mux.socket.isActive();
       if (isFirst) {
-        trunk = new Dialled(socket, way);
-        trunks.put(way, trunk);
-        socket.pipeline().addLast(trunk);
+        mux = new Dialled(socket, way);
+        muxes.put(way, mux);
+        socket.pipeline().addLast(mux);
       }
-      MuxStream branch =
-          new MuxStream(trunk, trunk.nextId++, trunk.socket.localAddress(), socket.remoteAddress());
+      MuxStream muxStream =
+          new MuxStream(mux, mux.nextId++, mux.socket.localAddress(), socket.remoteAddress());
       if (!isFirst) {
         socket.close();
       }
-      channel = branch;
-      branch.pipeline().addLast(caller);
-      trunk.send(MuxFrame.OPEN, branch.number(), offer.get().door());
-      trunk.add(branch);
+      channel = muxStream;
+      muxStream.pipeline().addLast(caller);
+      mux.send(MuxFrame.OPEN, muxStream.number(), offer.get().muxPort());
+      mux.add(muxStream);
     }
 
     private void fail(String reason) {
@@ -153,14 +153,14 @@ public final class Dialer {
     }
 
     @Override
-    void onOpen(int id, int door) throws ProtocolException {
+    void onOpen(int id, int muxPort) throws ProtocolException {
       throw new ProtocolException(
           "the accepting side of a multiplexed connection must not open streams");
     }
 
     @Override
     void onBare() {
-      trunks.remove(way, this);
+      muxes.remove(way, this);
       close();
     }
   }

@@ -35,11 +35,11 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   private static final int BUFFER_BYTES = 32 * 1024;
 
   /** Less room than that is not worth a frame of its own. */
-  private static final int LEAST_ROOM_BYTES = 256;
+  private static final int MIN_ROOM_BYTES = 256;
 
   final Channel socket;
 
-  private final IntObjectMap<MuxStream> branches = new IntObjectHashMap<>();
+  private final IntObjectMap<MuxStream> muxStreams = new IntObjectHashMap<>();
 
   /** Those that have something to send while the socket takes nothing, each once. */
   private final ArrayDeque<MuxStream> waiting = new ArrayDeque<>();
@@ -62,7 +62,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** The other side wants a new branch. */
-  abstract void onOpen(int id, int door) throws ProtocolException;
+  abstract void onOpen(int id, int muxPort) throws ProtocolException;
 
   /** The last branch has closed. */
   abstract void onBare();
@@ -104,27 +104,27 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     int id = head.readInt();
     int number = head.readInt();
     head.clear();
-    MuxStream branch = branches.get(id);
-    if (kind == null || number < 0 || kind == MuxFrame.OPEN && branch != null) {
+    MuxStream muxStream = muxStreams.get(id);
+    if (kind == null || number < 0 || kind == MuxFrame.OPEN && muxStream != null) {
       throw new ProtocolException("invalid frame on a multiplexed connection");
     }
     switch (kind) {
       case OPEN -> onOpen(id, number);
       case DATA -> {
-        receiver = branch;
+        receiver = muxStream;
         missingBytes = number;
-        if (branch != null) {
-          branch.expect(number);
+        if (muxStream != null) {
+          muxStream.expect(number);
         }
       }
       case CREDIT -> {
-        if (branch != null) {
-          branch.onCredit(number);
+        if (muxStream != null) {
+          muxStream.onCredit(number);
         }
       }
       case END -> {
-        if (branch != null) {
-          branch.onEnd();
+        if (muxStream != null) {
+          muxStream.onEnd();
         }
       }
     }
@@ -133,25 +133,25 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   // ---- for branches
 
   /** Makes a branch's handlers hear of it, and it of its frames. */
-  final void add(MuxStream branch) {
-    branches.put(branch.number(), branch);
-    socket.eventLoop().register(branch);
+  final void add(MuxStream muxStream) {
+    muxStreams.put(muxStream.number(), muxStream);
+    socket.eventLoop().register(muxStream);
   }
 
   /** A branch is closed; the other side is told. */
-  final void remove(MuxStream branch) {
-    branches.remove(branch.number());
-    waiting.remove(branch);
-    send(MuxFrame.END, branch.number(), 0);
-    if (branches.isEmpty()) {
+  final void remove(MuxStream muxStream) {
+    muxStreams.remove(muxStream.number());
+    waiting.remove(muxStream);
+    send(MuxFrame.END, muxStream.number(), 0);
+    if (muxStreams.isEmpty()) {
       onBare();
     }
   }
 
   /** Whether a branch may send now; if not, it is told when. */
-  final boolean isTurnOf(MuxStream branch) {
-    if (!socket.isWritable() && !waiting.contains(branch)) {
-      waiting.add(branch);
+  final boolean isTurnOf(MuxStream muxStream) {
+    if (!socket.isWritable() && !waiting.contains(muxStream)) {
+      waiting.add(muxStream);
     }
     return socket.isWritable();
   }
@@ -163,9 +163,9 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Takes a copy of the first bytes, at most so many; answers how many. */
-  final int sendData(int id, ByteBuf bytes, int mostBytes) {
+  final int sendData(int id, ByteBuf bytes, int maxBytes) {
     ByteBuf to = room();
-    int n = Math.min(mostBytes, to.writableBytes() - MuxFrame.HEAD_BYTES);
+    int n = Math.min(maxBytes, to.writableBytes() - MuxFrame.HEAD_BYTES);
     MuxFrame.DATA.write(to, id, n);
     to.writeBytes(bytes, bytes.readerIndex(), n);
     return n;
@@ -180,7 +180,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   // ---- output
 
   private ByteBuf room() {
-    if (out != null && out.writableBytes() < LEAST_ROOM_BYTES) {
+    if (out != null && out.writableBytes() < MIN_ROOM_BYTES) {
       writeOut();
     }
     if (out == null) {
@@ -240,6 +240,6 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    List.copyOf(branches.values()).forEach(MuxStream::onEnd);
+    List.copyOf(muxStreams.values()).forEach(MuxStream::onEnd);
   }
 }

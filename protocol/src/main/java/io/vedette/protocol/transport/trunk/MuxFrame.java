@@ -22,7 +22,7 @@ enum MuxFrame {
     return kind >= 0 && kind < ALL.length ? ALL[kind] : null;
   }
 
-  void write(ByteBuf out, int branch, int number) {
-    out.writeByte(ordinal()).writeInt(branch).writeInt(number);
+  void write(ByteBuf out, int muxStream, int number) {
+    out.writeByte(ordinal()).writeInt(muxStream).writeInt(number);
   }
 }

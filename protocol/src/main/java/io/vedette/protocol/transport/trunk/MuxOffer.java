@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
  * What a copy answers when a connection has become a trunk.
  *
  * @param loop the same for all copies that one trunk can lead to
- * @param door the number by which a branch leads to this one
+ * @param muxPort the number by which a branch leads to this one
  */
-record MuxOffer(long loop, int door) {
+record MuxOffer(long loop, int muxPort) {
   private static final Pattern REPLY = Pattern.compile("\\+TRUNK ([0-9a-f]{16}) (\\d{1,5})");
 
   /** As the text of a status reply. */
   String text() {
-    return "TRUNK " + HexFormat.of().toHexDigits(loop) + " " + door;
+    return "TRUNK " + HexFormat.of().toHexDigits(loop) + " " + muxPort;
   }
 
   /** Empty for any other reply; it has no line end. */

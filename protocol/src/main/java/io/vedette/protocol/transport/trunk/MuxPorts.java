@@ -12,21 +12,21 @@ import java.util.function.Consumer;
 /** The ports of one event loop that branches may lead to. Confined to that loop. */
 public final class MuxPorts {
   /** No loop with fewer copies takes trunks: next to nothing would leave together. */
-  public static final int FEWEST_COPIES = 4;
+  public static final int MIN_COPIES = 4;
 
   /** Tells this loop from all others, those of earlier processes too; 0 until somebody asks. */
   private long loop;
 
   private final Map<Integer, Consumer<Channel>> open = new HashMap<>();
-  private volatile boolean takesTrunks;
+  private volatile boolean takesMuxes;
 
   /** Says whether trunks are wanted from now on. From any thread. */
-  public void takeTrunks(boolean wanted) {
-    takesTrunks = wanted;
+  public void takeMuxes(boolean wanted) {
+    takesMuxes = wanted;
   }
 
-  public boolean takesTrunks() {
-    return takesTrunks;
+  public boolean takesMuxes() {
+    return takesMuxes;
   }
 
   /**
@@ -49,8 +49,8 @@ public final class MuxPorts {
    * @param former its handler so far, which may still send the answer
    * @return the answer; empty if it stays what it is
    */
-  public Optional<String> makeTrunk(Channel socket, ChannelHandler former) {
-    if (!takesTrunks
+  public Optional<String> makeMux(Channel socket, ChannelHandler former) {
+    if (!takesMuxes
         || socket instanceof MuxStream
         || !socket.isActive()
         || !(socket.localAddress() instanceof InetSocketAddress here)
@@ -73,17 +73,17 @@ public final class MuxPorts {
     }
 
     @Override
-    void onOpen(int id, int door) {
-      Consumer<Channel> accept = open.get(door);
+    void onOpen(int id, int muxPort) {
+      Consumer<Channel> accept = open.get(muxPort);
       if (accept == null) {
         send(MuxFrame.END, id, 0);
         return;
       }
-      MuxStream branch =
+      MuxStream muxStream =
           new MuxStream(
-              this, id, new InetSocketAddress(here.getAddress(), door), socket.remoteAddress());
-      accept.accept(branch);
-      add(branch);
+              this, id, new InetSocketAddress(here.getAddress(), muxPort), socket.remoteAddress());
+      accept.accept(muxStream);
+      add(muxStream);
     }
 
     @Override

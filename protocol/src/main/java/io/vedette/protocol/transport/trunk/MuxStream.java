@@ -28,7 +28,7 @@ final class MuxStream extends AbstractChannel {
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
   private final ChannelConfig config = new DefaultChannelConfig(this);
-  private final MuxConnection trunk;
+  private final MuxConnection mux;
   private final int number;
   private final SocketAddress local;
   private final SocketAddress remote;
@@ -46,9 +46,9 @@ final class MuxStream extends AbstractChannel {
   private boolean isEnded;
   private boolean isOpen = true;
 
-  MuxStream(MuxConnection trunk, int number, SocketAddress local, SocketAddress remote) {
-    super(trunk.socket);
-    this.trunk = trunk;
+  MuxStream(MuxConnection mux, int number, SocketAddress local, SocketAddress remote) {
+    super(mux.socket);
+    this.mux = mux;
     this.number = number;
     this.local = local;
     this.remote = remote;
@@ -89,7 +89,7 @@ final class MuxStream extends AbstractChannel {
   private void deliver(ByteBuf bytes) {
     readBytes += bytes.readableBytes();
     if (readBytes >= CREDIT_BYTES) {
-      trunk.send(MuxFrame.CREDIT, number, readBytes);
+      mux.send(MuxFrame.CREDIT, number, readBytes);
       mayComeBytes += readBytes;
       readBytes = 0;
     }
@@ -138,7 +138,7 @@ final class MuxStream extends AbstractChannel {
 
   /** Sends what was flushed and had to wait. */
   void goOn() {
-    ((BranchUnsafe) unsafe()).goOn();
+    ((StreamUnsafe) unsafe()).goOn();
   }
 
   @Override
@@ -146,8 +146,8 @@ final class MuxStream extends AbstractChannel {
     while (unsent.current() instanceof ByteBuf bytes) {
       if (isEnded || !bytes.isReadable()) {
         unsent.remove();
-      } else if (maySendBytes > 0 && trunk.isTurnOf(this)) {
-        int n = trunk.sendData(number, bytes, Math.min(maySendBytes, bytes.readableBytes()));
+      } else if (maySendBytes > 0 && mux.isTurnOf(this)) {
+        int n = mux.sendData(number, bytes, Math.min(maySendBytes, bytes.readableBytes()));
         maySendBytes -= n;
         unsent.removeBytes(n);
       } else {
@@ -160,7 +160,7 @@ final class MuxStream extends AbstractChannel {
   protected void doClose() {
     isOpen = false;
     held.clear();
-    trunk.remove(this);
+    mux.remove(this);
   }
 
   // ---- what else Netty asks of a channel
@@ -213,10 +213,10 @@ final class MuxStream extends AbstractChannel {
 
   @Override
   protected AbstractUnsafe newUnsafe() {
-    return new BranchUnsafe();
+    return new StreamUnsafe();
   }
 
-  private final class BranchUnsafe extends AbstractUnsafe {
+  private final class StreamUnsafe extends AbstractUnsafe {
     @Override
     public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
       promise.setFailure(

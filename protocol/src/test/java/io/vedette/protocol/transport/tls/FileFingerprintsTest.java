@@ -12,10 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FileFingerprintsTest {
   private static final FileTime TIME = FileTime.fromMillis(1_000_000);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Path version(String name) throws IOException {
-    Path file = Files.createDirectory(folder.resolve(name)).resolve("tls.crt");
+    Path file = Files.createDirectory(directory.resolve(name)).resolve("tls.crt");
     Files.writeString(file, "of " + name);
     return Files.setLastModifiedTime(file, TIME);
   }
@@ -24,7 +24,7 @@ class FileFingerprintsTest {
   void aFolderThatIsChangedForAnotherIsSeenThoughItsFilesAreAsOld() throws IOException {
     Path first = version("1").getParent();
     Path second = version("2").getParent();
-    Path mounted = Files.createSymbolicLink(folder.resolve("mounted"), first);
+    Path mounted = Files.createSymbolicLink(directory.resolve("mounted"), first);
     FileFingerprints before = FileFingerprints.NONE.and(mounted.resolve("tls.crt"));
     assertThat(before.renewed()).isEqualTo(before);
     Files.delete(mounted);

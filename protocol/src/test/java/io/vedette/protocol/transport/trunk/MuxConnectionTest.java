@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MuxConnectionTest {
   private static final int PATIENCE_SECONDS = 60;
 
-  private final MuxPorts doors = new MuxPorts();
+  private final MuxPorts muxPorts = new MuxPorts();
   private final BlockingQueue<End> accepted = new LinkedBlockingQueue<>();
   private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private Transport transport;
@@ -61,7 +61,7 @@ class MuxConnectionTest {
     here = loops.next();
     there = loops.next();
     dialer = new Dialer(transport, here);
-    doors.takeTrunks(true);
+    muxPorts.takeMuxes(true);
   }
 
   @AfterEach
@@ -195,7 +195,7 @@ class MuxConnectionTest {
   @Test
   void aBranchToAPortThatHasClosedMeanwhileEnds() throws Exception {
     start(Transport.best());
-    try (Socket socket = trunkTo(listen())) {
+    try (Socket socket = muxTo(listen())) {
       socket.getOutputStream().write(frame(MuxFrame.OPEN.ordinal(), 7, 1));
       assertThat(socket.getInputStream().readNBytes(MuxFrame.HEAD_BYTES))
           .isEqualTo(frame(MuxFrame.END.ordinal(), 7, 0));
@@ -213,7 +213,7 @@ class MuxConnectionTest {
             frame(MuxFrame.DATA.ordinal(), 1, -1),
             frame(MuxFrame.DATA.ordinal(), 1, MuxStream.WINDOW_BYTES + 1),
             frame(MuxFrame.CREDIT.ordinal(), 1, 1))) {
-      try (Socket socket = trunkTo(port)) {
+      try (Socket socket = muxTo(port)) {
         socket.getOutputStream().write(frame(MuxFrame.OPEN.ordinal(), 1, port));
         End far = accepted.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
         socket.getOutputStream().write(wrong);
@@ -223,16 +223,16 @@ class MuxConnectionTest {
     }
   }
 
-  private static byte[] frame(int kind, int branch, int number) throws IOException {
+  private static byte[] frame(int kind, int muxStream, int number) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeByte(kind);
-    out.writeInt(branch);
+    out.writeInt(muxStream);
     out.writeInt(number);
     return bytes.toByteArray();
   }
 
-  private static Socket trunkTo(int port) throws IOException {
+  private static Socket muxTo(int port) throws IOException {
     Socket socket = new Socket("127.0.0.1", port);
     socket.setSoTimeout(PATIENCE_SECONDS * 1000);
     socket.getOutputStream().write('?');
@@ -273,7 +273,7 @@ class MuxConnectionTest {
             .channel();
     sockets.add(listener);
     int port = ((InetSocketAddress) listener.localAddress()).getPort();
-    there.submit(() -> doors.open(port, this::accept)).sync();
+    there.submit(() -> muxPorts.open(port, this::accept)).sync();
     return port;
   }
 
@@ -309,7 +309,7 @@ class MuxConnectionTest {
       Channel socket = context.channel();
       Consumer<String> say = text -> socket.writeAndFlush(Unpooled.copiedBuffer(text, US_ASCII));
       if (forcedAnswer == null) {
-        say.accept("+" + doors.makeTrunk(socket, this).orElseThrow() + "\r\n");
+        say.accept("+" + muxPorts.makeMux(socket, this).orElseThrow() + "\r\n");
       } else if (forcedAnswer.isEmpty()) {
         socket.close();
       } else {

@@ -25,11 +25,11 @@ final class HostNameCache {
     long usedMs;
   }
 
-  private final SentinelContext station;
+  private final SentinelContext context;
   private final Map<String, Name> names = new HashMap<>();
 
-  HostNameCache(SentinelContext station) {
-    this.station = station;
+  HostNameCache(SentinelContext context) {
+    this.context = context;
   }
 
   static boolean isAddress(String host) {
@@ -38,7 +38,7 @@ final class HostNameCache {
 
   /** Whether it is an address, or names may be used. */
   boolean isAllowed(String host) {
-    return isAddress(host) || station.settings.resolvesNames();
+    return isAddress(host) || context.settings.resolvesNames();
   }
 
   /** Whether it can be told from other processes, which takes its address. */
@@ -54,7 +54,7 @@ final class HostNameCache {
 
   /** How clients, servers, other sentinels and the file are told of it. */
   Endpoint announced(Endpoint endpoint) {
-    return station.settings.announcesNames()
+    return context.settings.announcesNames()
         ? endpoint
         : new Endpoint(address(endpoint.host()), endpoint.port());
   }
@@ -68,9 +68,9 @@ final class HostNameCache {
     if (name == null) {
       return host;
     }
-    if (station.settings.resolvesNames() && !name.isAsked && station.nowMs >= name.dueMs) {
+    if (context.settings.resolvesNames() && !name.isAsked && context.nowMs >= name.dueMs) {
       name.isAsked = true;
-      station.order(new RedisSentinelEffect.LookUp(host));
+      context.order(new RedisSentinelEffect.LookUp(host));
     }
     return name.address == null ? host : name.address;
   }
@@ -82,20 +82,20 @@ final class HostNameCache {
     Name name = use(host);
     if (name != null) {
       name.isAsked = false;
-      name.dueMs = station.nowMs + REFRESH_MS;
+      name.dueMs = context.nowMs + REFRESH_MS;
       name.address = address == null ? name.address : address;
     }
   }
 
   void forgetUnused() {
-    names.values().removeIf(name -> station.nowMs - name.usedMs > FORGET_MS);
+    names.values().removeIf(name -> context.nowMs - name.usedMs > FORGET_MS);
   }
 
   /** Null if there is no room for another name. */
   private Name use(String host) {
     Name name = names.computeIfAbsent(host, _ -> names.size() < MAX_NAMES ? new Name() : null);
     if (name != null) {
-      name.usedMs = station.nowMs;
+      name.usedMs = context.nowMs;
     }
     return name;
   }

@@ -10,20 +10,20 @@ final class InstanceCommands {
     void told(RedisInstance server, String info, long askedMs);
   }
 
-  private final SentinelContext station;
+  private final SentinelContext context;
   private final MonitoredMaster master;
   private final Listener listener;
 
-  InstanceCommands(SentinelContext station, MonitoredMaster master, Listener listener) {
-    this.station = station;
+  InstanceCommands(SentinelContext context, MonitoredMaster master, Listener listener) {
+    this.context = context;
     this.master = master;
     this.listener = listener;
   }
 
   void askInfo(RedisInstance server) {
-    long askedMs = station.nowMs;
+    long askedMs = context.nowMs;
     server.infoAskedMs = askedMs;
-    station.send(
+    context.send(
         server.link,
         reply -> {
           if (!reply.isError() && reply.text() != null) {
@@ -50,29 +50,29 @@ final class InstanceCommands {
     send(server, "CONFIG", "REWRITE");
     send(server, "CLIENT", "KILL", "TYPE", "normal");
     send(server, "CLIENT", "KILL", "TYPE", "pubsub");
-    station.send(server.link, done, name("EXEC"));
+    context.send(server.link, done, name("EXEC"));
   }
 
   private void send(RedisInstance server, String... words) {
     words[0] = name(words[0]);
-    station.send(server.link, reply -> {}, words);
+    context.send(server.link, reply -> {}, words);
   }
 
   /** Tells the other sentinels, who listen there, of this one and of the master. */
   void hello(Instance instance) {
-    instance.helloSentMs = station.nowMs;
+    instance.helloSentMs = context.nowMs;
     Hello hello =
         new Hello(
             new Endpoint(
-                station.settings.announcedHost(instance.link.localHost),
-                station.settings.announcedPort()),
-            station.id,
-            station.epoch,
+                context.settings.announcedHost(instance.link.localHost),
+                context.settings.announcedPort()),
+            context.id,
+            context.epoch,
             master.name,
             master.announced(),
             master.configEpoch);
     String publish = instance instanceof PeerSentinel ? "PUBLISH" : name("PUBLISH");
-    station.send(instance.link, reply -> {}, publish, Hello.CHANNEL, hello.toString());
+    context.send(instance.link, reply -> {}, publish, Hello.CHANNEL, hello.toString());
   }
 
   void helloToAll() {
@@ -82,22 +82,22 @@ final class InstanceCommands {
 
   void ping(Instance instance) {
     InstanceLink link = instance.link;
-    link.pingedMs = station.nowMs;
+    link.pingedMs = context.nowMs;
     if (link.unansweredMs < 0) {
-      link.unansweredMs = station.nowMs;
+      link.unansweredMs = context.nowMs;
     }
-    station.send(
+    context.send(
         link, reply -> answered(instance, reply), instance instanceof PeerSentinel ? "PING" : name("PING"));
   }
 
   private void answered(Instance instance, RedisReply reply) {
     InstanceLink link = instance.link;
-    link.answeredMs = station.nowMs;
-    link.roundTripMs = station.nowMs - link.pingedMs;
+    link.answeredMs = context.nowMs;
+    link.roundTripMs = context.nowMs - link.pingedMs;
     boolean isLoading = reply.beginsWith("LOADING");
     if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
       link.letIn();
-      link.wellMs = station.nowMs;
+      link.wellMs = context.nowMs;
       link.unansweredMs = -1;
       if (instance instanceof RedisInstance server && !isLoading) {
         server.rebootedMs = -1;

@@ -5,14 +5,14 @@ import java.util.Map;
 
 /** What SENTINEL MASTER, REPLICAS and SENTINELS show of one process. */
 final class InstanceFields {
-  private final MasterMonitor vigil;
+  private final MasterMonitor masterMonitor;
   private final MonitoredMaster master;
   private final long nowMs;
   private final Map<String, String> fields = new LinkedHashMap<>();
 
-  InstanceFields(MasterMonitor vigil, long nowMs) {
-    this.vigil = vigil;
-    this.master = vigil.master;
+  InstanceFields(MasterMonitor masterMonitor, long nowMs) {
+    this.masterMonitor = masterMonitor;
+    this.master = masterMonitor.master;
     this.nowMs = nowMs;
   }
 
@@ -30,8 +30,8 @@ final class InstanceFields {
     InstanceLink link = instance.link;
     put("link-pending-commands", link.awaited.size());
     put("link-refcount", 1);
-    if (isMaster && vigil.failover.step() != RedisFailover.Step.NONE) {
-      put("failover-state", vigil.failover.step().text);
+    if (isMaster && masterMonitor.failover.step() != RedisFailover.Step.NONE) {
+      put("failover-state", masterMonitor.failover.step().text);
     }
     put("last-ping-sent", link.unansweredMs < 0 ? 0 : nowMs - link.unansweredMs);
     put("last-ok-ping-reply", nowMs - link.wellMs);
@@ -103,14 +103,14 @@ final class InstanceFields {
     add(flags, isMaster ? "master" : instance instanceof PeerSentinel ? "sentinel" : "slave", true);
     add(flags, "disconnected", !instance.link.isOpen() || instance.link.isShutOut());
     add(flags, "master_down", instance instanceof PeerSentinel peer && peer.saysDown);
-    add(flags, "failover_in_progress", isMaster && vigil.failover.step() != RedisFailover.Step.NONE);
-    add(flags, "promoted", instance == vigil.failover.chosen());
+    add(flags, "failover_in_progress", isMaster && masterMonitor.failover.step() != RedisFailover.Step.NONE);
+    add(flags, "promoted", instance == masterMonitor.failover.chosen());
     if (instance instanceof RedisInstance server) {
       add(flags, "reconf_sent", server.rewiring == RedisInstance.Rewiring.SENT);
       add(flags, "reconf_inprog", server.rewiring == RedisInstance.Rewiring.IN_PROGRESS);
       add(flags, "master_reboot", isMaster && server.rebootedMs >= 0);
     }
-    add(flags, "force_failover", isMaster && vigil.failover.isForced());
+    add(flags, "force_failover", isMaster && masterMonitor.failover.isForced());
     return flags.toString();
   }
 

@@ -25,7 +25,7 @@ final class MasterMonitor {
   final MonitoredMaster master;
   final RedisFailover failover;
   final InstanceCommands talk;
-  private final SentinelContext station;
+  private final SentinelContext context;
   private final RedisElection ballot;
   private final ReplicaReconfiguration following;
   private final Map<Long, MasterMonitor> byLink;
@@ -34,20 +34,20 @@ final class MasterMonitor {
   /**
    * @param byLink where all vigils enter their connections
    */
-  MasterMonitor(SentinelContext station, MonitoredMaster master, Map<Long, MasterMonitor> byLink) {
-    this.station = station;
+  MasterMonitor(SentinelContext context, MonitoredMaster master, Map<Long, MasterMonitor> byLink) {
+    this.context = context;
     this.master = master;
     this.byLink = byLink;
-    this.ballot = new RedisElection(station);
-    this.talk = new InstanceCommands(station, master, this::told);
-    this.following = new ReplicaReconfiguration(station, master, talk);
-    this.failover = new RedisFailover(station, master, ballot, talk, following);
+    this.ballot = new RedisElection(context);
+    this.talk = new InstanceCommands(context, master, this::told);
+    this.following = new ReplicaReconfiguration(context, master, talk);
+    this.failover = new RedisFailover(context, master, ballot, talk, following);
   }
 
   RedisInstance connect(Endpoint endpoint, boolean isMaster) {
-    InstanceLink link = station.connectServer(endpoint, master.settings);
+    InstanceLink link = context.connectServer(endpoint, master.settings);
     byLink.put(link.id, this);
-    return new RedisInstance(endpoint, link, station.nowMs, isMaster);
+    return new RedisInstance(endpoint, link, context.nowMs, isMaster);
   }
 
   /** Null if it is known already, or there are too many. */
@@ -61,9 +61,9 @@ final class MasterMonitor {
   }
 
   PeerSentinel knowPeer(String runId, Endpoint endpoint) {
-    InstanceLink link = station.connectSentinel(endpoint);
+    InstanceLink link = context.connectSentinel(endpoint);
     byLink.put(link.id, this);
-    PeerSentinel peer = new PeerSentinel(runId, endpoint, link, station.nowMs);
+    PeerSentinel peer = new PeerSentinel(runId, endpoint, link, context.nowMs);
     master.peers.put(runId, peer);
     return peer;
   }
@@ -72,11 +72,11 @@ final class MasterMonitor {
   void reconnectServers() {
     master
         .servers()
-        .forEach(each -> relink(each, station.connectServer(each.endpoint, master.settings)));
+        .forEach(each -> relink(each, context.connectServer(each.endpoint, master.settings)));
   }
 
   void reconnectPeers() {
-    master.peers.values().forEach(each -> relink(each, station.connectSentinel(each.endpoint)));
+    master.peers.values().forEach(each -> relink(each, context.connectSentinel(each.endpoint)));
   }
 
   private void relink(Instance instance, InstanceLink link) {
@@ -96,14 +96,14 @@ final class MasterMonitor {
     drop(master.server);
     master.server = connect(master.endpoint(), true);
     master.agreedDownMs = -1;
-    blankUntilMs = station.nowMs + BLANK_MS;
-    station.warn(master, "+reset-master", master.describe());
-    station.save();
+    blankUntilMs = context.nowMs + BLANK_MS;
+    context.warn(master, "+reset-master", master.describe());
+    context.save();
   }
 
   void drop(Instance instance) {
     byLink.remove(instance.link.id);
-    station.disconnect(instance);
+    context.disconnect(instance);
   }
 
   List<Instance> instances() {
@@ -118,7 +118,7 @@ final class MasterMonitor {
 
   void opened(Instance instance) {
     talk.ping(instance);
-    if (instance instanceof RedisInstance server && station.nowMs >= blankUntilMs) {
+    if (instance instanceof RedisInstance server && context.nowMs >= blankUntilMs) {
       talk.askInfo(server);
     }
     talk.hello(instance);
@@ -134,28 +134,28 @@ final class MasterMonitor {
 
   private void tend(Instance instance) {
     InstanceLink link = instance.link;
-    long nowMs = station.nowMs;
+    long nowMs = context.nowMs;
     // Keeps it at hand for the moment of a failover.
-    station.names.address(instance.endpoint.host());
+    context.names.address(instance.endpoint.host());
     if (!link.isOpen() || nowMs < blankUntilMs) {
       return;
     }
     long downAfterMs = master.settings.downAfterMs;
-    long pingMs = station.ms(SentinelPeriod.PING_PERIOD);
+    long pingMs = context.ms(SentinelPeriod.PING_PERIOD);
     if (link.silentMs(nowMs) > downAfterMs / 2
-            && link.isOpenFor(station.ms(SentinelPeriod.MIN_LINK_RECONNECT_PERIOD), nowMs)
+            && link.isOpenFor(context.ms(SentinelPeriod.MIN_LINK_RECONNECT_PERIOD), nowMs)
         || link.needsNewLogin() && link.isOpenFor(pingMs, nowMs)) {
-      station.order(new RedisSentinelEffect.Renew(link.id));
+      context.order(new RedisSentinelEffect.Renew(link.id));
       link.closed();
       return;
     }
     if (nowMs - link.pingedMs >= Math.min(pingMs, Math.max(MIN_PING_MS, downAfterMs / 4))) {
       talk.ping(instance);
     }
-    if (nowMs - instance.helloSentMs >= station.ms(SentinelPeriod.PUBLISH_PERIOD)) {
+    if (nowMs - instance.helloSentMs >= context.ms(SentinelPeriod.PUBLISH_PERIOD)) {
       talk.hello(instance);
     }
-    long infoMs = station.ms(SentinelPeriod.INFO_PERIOD);
+    long infoMs = context.ms(SentinelPeriod.INFO_PERIOD);
     boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
     if (instance instanceof RedisInstance server
         && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
@@ -207,8 +207,8 @@ final class MasterMonitor {
   private void judge(Instance instance) {
     boolean isDown = isSilent(instance) || instance == master.server && isUseless(master.server);
     if (isDown && !instance.isDown()) {
-      instance.down(station.nowMs);
-      station.warn(master, "+sdown", master.describe(instance));
+      instance.down(context.nowMs);
+      context.warn(master, "+sdown", master.describe(instance));
       if (instance == master.server) {
         master.replicas.values().forEach(talk::askInfo);
       }
@@ -217,39 +217,39 @@ final class MasterMonitor {
       if (instance == master.server) {
         master.peers.values().forEach(peer -> peer.saysDown = false);
       }
-      station.warn(master, "-sdown", master.describe(instance));
+      context.warn(master, "-sdown", master.describe(instance));
     }
   }
 
   private boolean isSilent(Instance instance) {
-    if (station.nowMs - station.begunMs < START_MS && !instance.link.hasShownAnything()) {
+    if (context.nowMs - context.begunMs < START_MS && !instance.link.hasShownAnything()) {
       return false;
     }
-    return instance.link.silentMs(station.nowMs) > master.settings.downAfterMs
+    return instance.link.silentMs(context.nowMs) > master.settings.downAfterMs
         || instance.link.isProvenDead();
   }
 
   private boolean isUseless(RedisInstance server) {
     MasterSettings settings = master.settings;
     return !server.info.isMaster()
-            && station.nowMs - server.roleSinceMs
-                > settings.downAfterMs + WRONG_ROLE_INFOS * station.ms(SentinelPeriod.INFO_PERIOD)
+            && context.nowMs - server.roleSinceMs
+                > settings.downAfterMs + WRONG_ROLE_INFOS * context.ms(SentinelPeriod.INFO_PERIOD)
         || server.rebootedMs >= 0
             && settings.rebootDownAfterMs > 0
-            && station.nowMs - server.rebootedMs > settings.rebootDownAfterMs;
+            && context.nowMs - server.rebootedMs > settings.rebootDownAfterMs;
   }
 
   private void agree() {
     int opinions = ballot.opinions(master);
     boolean isAgreed = master.server.isDown() && opinions >= master.settings.quorum;
     if (isAgreed && master.agreedDownMs < 0) {
-      master.agreedDownMs = station.nowMs;
+      master.agreedDownMs = context.nowMs;
       String count = " #quorum " + opinions + "/" + master.settings.quorum;
-      station.warn(master, "+odown", master.describe() + count);
+      context.warn(master, "+odown", master.describe() + count);
       failover.agreed();
     } else if (!isAgreed && master.agreedDownMs >= 0) {
       master.agreedDownMs = -1;
-      station.warn(master, "-odown", master.describe());
+      context.warn(master, "-odown", master.describe());
     }
   }
 
@@ -258,24 +258,24 @@ final class MasterMonitor {
     ReplicationStatus info = ReplicationStatus.parse(text);
     boolean isRestarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
     if (isRestarted) {
-      station.tell("+reboot", master.describe(server));
+      context.tell("+reboot", master.describe(server));
       server.hasFollowed = false;
       if (server == master.server) {
-        server.rebootedMs = station.nowMs;
+        server.rebootedMs = context.nowMs;
       }
     }
     if (info.isMaster() != before.isMaster() || server.infoMs < 0) {
-      server.roleSinceMs = station.nowMs;
+      server.roleSinceMs = context.nowMs;
     }
     server.hasFollowed |= !info.isMaster();
     server.info = info;
-    server.told(text, askedMs, station.nowMs);
+    server.told(text, askedMs, context.nowMs);
     if (server == master.server && info.isMaster()) {
       for (Endpoint replica : info.replicas()) {
-        RedisInstance found = station.names.isKnown(replica) ? knowReplica(replica) : null;
+        RedisInstance found = context.names.isKnown(replica) ? knowReplica(replica) : null;
         if (found != null) {
-          station.tell("+slave", master.describe(found));
-          station.saveIn(0);
+          context.tell("+slave", master.describe(found));
+          context.saveIn(0);
         }
       }
     }
@@ -284,29 +284,29 @@ final class MasterMonitor {
   /** Another sentinel tells of itself and of the master. */
   void heard(Hello hello) {
     PeerSentinel peer = master.peers.get(hello.runId());
-    if (peer == null || !station.names.areSame(peer.endpoint, hello.sentinel())) {
-      peer = station.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
+    if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
+      peer = context.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
       if (peer == null) {
         return;
       }
     }
-    peer.helloMs = station.nowMs;
+    peer.helloMs = context.nowMs;
     peer.configEpoch = hello.configEpoch();
-    station.reach(hello.epoch(), master);
+    context.reach(hello.epoch(), master);
     if (hello.configEpoch() <= master.configEpoch) {
       return;
     }
     RedisInstance successor = master.serverAt(hello.master());
-    if (successor == null && !station.names.isKnown(hello.master())) {
+    if (successor == null && !context.names.isKnown(hello.master())) {
       // The next hello says it again.
       return;
     }
     if (successor == master.server) {
       master.configEpoch = hello.configEpoch();
-      station.save();
+      context.save();
       return;
     }
-    station.warn(master, "+config-update-from", master.describe(peer));
+    context.warn(master, "+config-update-from", master.describe(peer));
     failover.overtaken();
     following.leave();
     if (successor == null) {
@@ -323,7 +323,7 @@ final class MasterMonitor {
     List<PeerSentinel> replaced =
         master.peers.values().stream()
             .filter(
-                peer -> peer == before || station.names.areSame(peer.endpoint, hello.sentinel()))
+                peer -> peer == before || context.names.areSame(peer.endpoint, hello.sentinel()))
             .toList();
     for (PeerSentinel each : replaced) {
       master.peers.remove(each.runId());
@@ -331,20 +331,20 @@ final class MasterMonitor {
     }
     PeerSentinel peer = knowPeer(hello.runId(), hello.sentinel());
     if (before == null) {
-      station.tell("+sentinel", master.describe(peer));
+      context.tell("+sentinel", master.describe(peer));
     } else {
       // Its votes are its own, wherever it is.
       peer.leader = before.leader;
       peer.leaderEpoch = before.leaderEpoch;
-      station.tell("+sentinel-address-switch", master.describe(peer));
+      context.tell("+sentinel-address-switch", master.describe(peer));
     }
-    station.saveIn(0);
+    context.saveIn(0);
     return peer;
   }
 
   /** Casts this sentinel's vote if it is still free. */
   void vote(long epoch, String candidate) {
-    if (ballot.vote(master, epoch, candidate) && !candidate.equals(station.id)) {
+    if (ballot.vote(master, epoch, candidate) && !candidate.equals(context.id)) {
       failover.leaveTo(epoch);
     }
   }

@@ -26,10 +26,10 @@ final class MasterSettings {
   /** What the servers call commands, by their names in capitals. */
   final Map<String, String> renamed = new LinkedHashMap<>();
 
-  MasterSettings(int quorum, SentinelContext station) {
+  MasterSettings(int quorum, SentinelContext context) {
     this.quorum = quorum;
-    downAfterMs = station.ms(SentinelPeriod.DEFAULT_DOWN_AFTER);
-    failoverTimeoutMs = station.ms(SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT);
+    downAfterMs = context.ms(SentinelPeriod.DEFAULT_DOWN_AFTER);
+    failoverTimeoutMs = context.ms(SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT);
   }
 
   String commandName(String command) {
@@ -89,9 +89,9 @@ final class MasterSettings {
     }
   }
 
-  static long number(String text, long least) {
+  static long number(String text, long minimum) {
     long number = Long.parseLong(text);
-    if (number < least || number > Integer.MAX_VALUE) {
+    if (number < minimum || number > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(text + " is out of range");
     }
     return number;

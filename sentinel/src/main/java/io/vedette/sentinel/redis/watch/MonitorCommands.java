@@ -40,40 +40,40 @@ final class MonitorCommands {
     if (quorum < 1) {
       return "ERR Quorum must be 1 or greater.";
     }
-    if (watch.vigils.containsKey(name)) {
+    if (watch.masterMonitors.containsKey(name)) {
       return "ERR Duplicate master name.";
     }
     Endpoint endpoint = ReplicationStatus.endpoint(args.get(3), args.get(4));
     if (endpoint == null && !args.get(3).isEmpty()) {
       return "ERR Invalid port number.";
     }
-    if (endpoint == null || !watch.station.names.isKnown(endpoint)) {
+    if (endpoint == null || !watch.context.names.isKnown(endpoint)) {
       return "ERR Invalid IP address or hostname specified";
     }
-    watch.monitor(name, endpoint, new MasterSettings(quorum, watch.station));
-    watch.station.save();
+    watch.monitor(name, endpoint, new MasterSettings(quorum, watch.context));
+    watch.context.save();
     return OK;
   }
 
-  String remove(MasterMonitor vigil) {
-    watch.station.warn(vigil.master, "-monitor", vigil.master.describe());
-    watch.remove(vigil);
-    watch.station.save();
+  String remove(MasterMonitor masterMonitor) {
+    watch.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
+    watch.remove(masterMonitor);
+    watch.context.save();
     return OK;
   }
 
-  String failover(MasterMonitor vigil) {
-    if (vigil.failover.step() != RedisFailover.Step.NONE) {
+  String failover(MasterMonitor masterMonitor) {
+    if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
       return "INPROG Failover already in progress";
     }
-    if (RedisReplicaSelector.best(vigil.master, watch.station).isEmpty()) {
+    if (RedisReplicaSelector.best(masterMonitor.master, watch.context).isEmpty()) {
       return "NOGOODSLAVE No suitable replica to promote";
     }
-    vigil.failover.force();
+    masterMonitor.failover.force();
     return OK;
   }
 
-  String set(MasterMonitor vigil, List<String> args) {
+  String set(MasterMonitor masterMonitor, List<String> args) {
     int at = FIRST_OPTION;
     while (at < args.size()) {
       String option = StateLine.option(args.get(at));
@@ -81,7 +81,7 @@ final class MonitorCommands {
       if (!MasterSettings.has(option) || next > args.size()) {
         return "ERR Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'";
       }
-      if (SCRIPTS.contains(option) && watch.station.settings.deniesScripts) {
+      if (SCRIPTS.contains(option) && watch.context.settings.deniesScripts) {
         return "ERR Reconfiguration of scripts path is denied for security reasons. Check the"
             + " deny-scripts-reconfig configuration directive in your Sentinel configuration";
       }
@@ -93,7 +93,7 @@ final class MonitorCommands {
             + " script seems non existing or non executable";
       }
       try {
-        vigil.master.settings.set(option, values);
+        masterMonitor.master.settings.set(option, values);
       } catch (IllegalArgumentException e) {
         return "ERR Invalid argument '"
             + values.getFirst()
@@ -101,25 +101,25 @@ final class MonitorCommands {
             + args.get(at)
             + "'";
       }
-      changed(vigil, option, values);
+      changed(masterMonitor, option, values);
       at = next;
     }
     return OK;
   }
 
   private boolean isProgramOrNone(String path) {
-    return path.isEmpty() || watch.station.settings.self.isProgram().test(path);
+    return path.isEmpty() || watch.context.settings.self.isProgram().test(path);
   }
 
   /** Holds even if a later option of the same command is refused. */
-  private void changed(MasterMonitor vigil, String option, List<String> values) {
+  private void changed(MasterMonitor masterMonitor, String option, List<String> values) {
     String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
-    watch.station.warn(vigil.master, "+set", vigil.master.describe() + " " + option + " " + shown);
-    watch.station.save();
+    watch.context.warn(masterMonitor.master, "+set", masterMonitor.master.describe() + " " + option + " " + shown);
+    watch.context.save();
     if (GREETINGS.contains(option)) {
-      vigil.reconnectServers();
-    } else if (option.equals(MasterSettings.QUORUM) && vigil.master.server.isDown()) {
-      vigil.failover.lookAgainFirst();
+      masterMonitor.reconnectServers();
+    } else if (option.equals(MasterSettings.QUORUM) && masterMonitor.master.server.isDown()) {
+      masterMonitor.failover.lookAgainFirst();
     }
   }
 }

@@ -33,10 +33,10 @@ final class RedisElection {
   /** Whose vote or opinion is not asked for. */
   private static final String NOBODY = "*";
 
-  private final SentinelContext station;
+  private final SentinelContext context;
 
-  RedisElection(SentinelContext station) {
-    this.station = station;
+  RedisElection(SentinelContext context) {
+    this.context = context;
   }
 
   /**
@@ -45,9 +45,9 @@ final class RedisElection {
    * @param epoch in which this sentinel stands for election; -1 if it does not
    */
   void ask(MonitoredMaster master, long epoch) {
-    long nowMs = station.nowMs;
+    long nowMs = context.nowMs;
     boolean isEager = nowMs - master.server.downSinceMs() < EAGER_FOR_MS;
-    long patientMs = station.ms(SentinelPeriod.ASK_PERIOD);
+    long patientMs = context.ms(SentinelPeriod.ASK_PERIOD);
     long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
     for (PeerSentinel peer : master.peers.values()) {
       boolean hasSaid = epoch >= 0 ? peer.answeredEpoch == epoch : peer.saysDown;
@@ -62,9 +62,9 @@ final class RedisElection {
       return;
     }
     peer.askedEpoch = epoch;
-    peer.askedMs = station.nowMs;
+    peer.askedMs = context.nowMs;
     RedisInstance server = master.server;
-    station.send(
+    context.send(
         peer.link,
         reply -> {
           if (server == master.server && server.isDown()) {
@@ -75,8 +75,8 @@ final class RedisElection {
         "is-master-down-by-addr",
         master.announced().host(),
         Integer.toString(master.endpoint().port()),
-        Long.toString(epoch >= 0 ? epoch : station.epoch),
-        epoch >= 0 ? station.id : NOBODY);
+        Long.toString(epoch >= 0 ? epoch : context.epoch),
+        epoch >= 0 ? context.id : NOBODY);
   }
 
   private void take(PeerSentinel peer, long epoch, RedisReply reply) {
@@ -85,7 +85,7 @@ final class RedisElection {
     }
     peer.saysDown = reply.number(0) == 1;
     peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
-    peer.saidMs = station.nowMs;
+    peer.saidMs = context.nowMs;
     String leader = reply.items().get(1).text();
     if (leader != null && !leader.equals(NOBODY)) {
       peer.leader = leader;
@@ -100,7 +100,7 @@ final class RedisElection {
             .filter(
                 peer ->
                     peer.saysDown
-                        && station.nowMs - peer.saidMs <= station.validMs(SentinelPeriod.ASK_PERIOD))
+                        && context.nowMs - peer.saidMs <= context.validMs(SentinelPeriod.ASK_PERIOD))
             .count();
     return 1 + (int) others;
   }
@@ -108,8 +108,8 @@ final class RedisElection {
   /** Counts the votes of an epoch in which this sentinel stands. */
   Outcome count(MonitoredMaster master, long epoch) {
     Map<String, Integer> votes = new HashMap<>();
-    boolean isOwn = master.leaderEpoch == epoch && station.id.equals(master.leader);
-    votes.put(station.id, isOwn ? 1 : 0);
+    boolean isOwn = master.leaderEpoch == epoch && context.id.equals(master.leader);
+    votes.put(context.id, isOwn ? 1 : 0);
     int answered = 1;
     int awaited = 0;
     for (PeerSentinel peer : master.peers.values()) {
@@ -118,16 +118,16 @@ final class RedisElection {
       }
       if (peer.answeredEpoch == epoch && peer.leaderEpoch <= epoch) {
         answered++;
-      } else if (!peer.isDown() && peer.link.silentMs(station.nowMs) < ABSENT_MS) {
+      } else if (!peer.isDown() && peer.link.silentMs(context.nowMs) < ABSENT_MS) {
         awaited++;
       }
     }
     int needed = master.votesNeeded();
-    int most = Collections.max(votes.values());
-    if (most >= needed) {
-      return votes.get(station.id) == most ? Outcome.WON : Outcome.LOST;
+    int maximum = Collections.max(votes.values());
+    if (maximum >= needed) {
+      return votes.get(context.id) == maximum ? Outcome.WON : Outcome.LOST;
     }
-    return answered >= needed && most + awaited < needed ? Outcome.SPLIT : Outcome.OPEN;
+    return answered >= needed && maximum + awaited < needed ? Outcome.SPLIT : Outcome.OPEN;
   }
 
   /**
@@ -136,14 +136,14 @@ final class RedisElection {
    * @return whether the vote is new
    */
   boolean vote(MonitoredMaster master, long epoch, String candidate) {
-    station.reach(epoch, master);
-    if (master.leaderEpoch >= epoch || station.epoch > epoch) {
+    context.reach(epoch, master);
+    if (master.leaderEpoch >= epoch || context.epoch > epoch) {
       return false;
     }
     master.leader = candidate;
     master.leaderEpoch = epoch;
-    station.save();
-    station.warn(master, "+vote-for-leader", candidate + " " + epoch);
+    context.save();
+    context.warn(master, "+vote-for-leader", candidate + " " + epoch);
     return true;
   }
 }

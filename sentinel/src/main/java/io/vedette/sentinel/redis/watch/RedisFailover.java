@@ -45,7 +45,7 @@ final class RedisFailover {
   private static final long ASK_MS = 100;
   private static final String NOT_ELECTED = "-failover-abort-not-elected";
 
-  private final SentinelContext station;
+  private final SentinelContext context;
   private final MonitoredMaster master;
   private final RedisElection ballot;
   private final InstanceCommands talk;
@@ -60,8 +60,8 @@ final class RedisFailover {
   private RedisInstance chosen;
   private boolean isObeyed;
 
-  RedisFailover(SentinelContext station, MonitoredMaster master, RedisElection ballot, InstanceCommands talk, ReplicaReconfiguration following) {
-    this.station = station;
+  RedisFailover(SentinelContext context, MonitoredMaster master, RedisElection ballot, InstanceCommands talk, ReplicaReconfiguration following) {
+    this.context = context;
     this.master = master;
     this.ballot = ballot;
     this.talk = talk;
@@ -91,21 +91,21 @@ final class RedisFailover {
   }
 
   /** When all such sentinels with lower ids have had their turn. */
-  private long ownTurnMs(Predicate<PeerSentinel> stands, long leastMs) {
-    long turnMs = leastMs;
+  private long ownTurnMs(Predicate<PeerSentinel> stands, long minMs) {
+    long turnMs = minMs;
     int before = 0;
     for (PeerSentinel peer : master.peers.values()) {
-      if (stands.test(peer) && !peer.isDown() && peer.runId().compareTo(station.id) < 0) {
+      if (stands.test(peer) && !peer.isDown() && peer.runId().compareTo(context.id) < 0) {
         before++;
         turnMs = Math.max(turnMs, TURN_ROUND_TRIPS * peer.link.roundTripMs);
       }
     }
-    return station.nowMs + before * Math.min(turnMs, MAX_TURN_MS);
+    return context.nowMs + before * Math.min(turnMs, MAX_TURN_MS);
   }
 
   /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
   void lookAgainFirst() {
-    notBeforeMs = Math.max(notBeforeMs, station.nowMs + station.ms(SentinelPeriod.PING_PERIOD));
+    notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelPeriod.PING_PERIOD));
   }
 
   /** Another sentinel got this one's vote. */
@@ -118,7 +118,7 @@ final class RedisFailover {
 
   private void standBack() {
     notBeforeMs =
-        station.nowMs + station.ms(SentinelPeriod.ELECTION_TIMEOUT) + station.random.nextLong(MAX_TURN_MS);
+        context.nowMs + context.ms(SentinelPeriod.ELECTION_TIMEOUT) + context.random.nextLong(MAX_TURN_MS);
   }
 
   /** Another sentinel has appointed a master, whose own failure need not wait for anybody. */
@@ -137,28 +137,28 @@ final class RedisFailover {
   }
 
   private void begin() {
-    station.reach(station.epoch + 1, master);
-    epoch = station.epoch;
+    context.reach(context.epoch + 1, master);
+    epoch = context.epoch;
     chosen = null;
     enter(Step.ELECTION);
-    station.warn(master, "+try-failover", master.describe());
-    ballot.vote(master, epoch, station.id);
+    context.warn(master, "+try-failover", master.describe());
+    ballot.vote(master, epoch, context.id);
   }
 
   private void enter(Step next) {
     step = next;
-    stepMs = station.nowMs;
+    stepMs = context.nowMs;
   }
 
   /** Does what can be done now; called whenever something was heard, and by the clock. */
   void advance() {
-    if (station.isUnsaved && (step == Step.ELECTION || step == Step.CHOICE)) {
+    if (context.isUnsaved && (step == Step.ELECTION || step == Step.CHOICE)) {
       abort(NOT_ELECTED);
     }
     if (step == Step.NONE
-        && !station.isUnsaved
+        && !context.isUnsaved
         && master.agreedDownMs >= 0
-        && station.nowMs >= notBeforeMs) {
+        && context.nowMs >= notBeforeMs) {
       isForced = false;
       begin();
     }
@@ -188,7 +188,7 @@ final class RedisFailover {
     RedisElection.Outcome outcome = ballot.count(master, epoch);
     if (outcome == RedisElection.Outcome.WON) {
       lostElections = 0;
-      station.warn(master, "+elected-leader", master.describe());
+      context.warn(master, "+elected-leader", master.describe());
       choose();
     } else if (outcome == RedisElection.Outcome.LOST) {
       // A new election would only interrupt the winner.
@@ -201,54 +201,54 @@ final class RedisFailover {
       notBeforeMs =
           ownTurnMs(
               peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
-    } else if (station.nowMs - stepMs >= station.ms(SentinelPeriod.ELECTION_TIMEOUT)) {
+    } else if (context.nowMs - stepMs >= context.ms(SentinelPeriod.ELECTION_TIMEOUT)) {
       lostElections++;
       abort(NOT_ELECTED);
-      notBeforeMs = station.nowMs + station.random.nextLong(MAX_TURN_MS);
+      notBeforeMs = context.nowMs + context.random.nextLong(MAX_TURN_MS);
     }
   }
 
   /** What replicas told before the master ended is not all that they have. */
   private void choose() {
     enter(Step.CHOICE);
-    station.warn(master, "+failover-state-select-slave", master.describe());
+    context.warn(master, "+failover-state-select-slave", master.describe());
     master.replicas.values().forEach(talk::askInfo);
   }
 
   private void pick() {
-    station.pass(CrashPoint.AFTER_ELECTION);
+    context.pass(CrashPoint.AFTER_ELECTION);
     boolean allHeard =
         master.replicas.values().stream()
             .filter(replica -> replica.link.isOpen() && !replica.isDown())
             .allMatch(replica -> replica.infoHeardSince(stepMs));
-    if (!allHeard && station.nowMs - stepMs < CHOICE_MS) {
+    if (!allHeard && context.nowMs - stepMs < CHOICE_MS) {
       return;
     }
-    Optional<RedisInstance> best = RedisReplicaSelector.best(master, station);
+    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context);
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
-      notBeforeMs = station.nowMs + AGAIN_MS;
+      notBeforeMs = context.nowMs + AGAIN_MS;
       return;
     }
     chosen = best.get();
     isObeyed = false;
-    station.warn(master, "+selected-slave", master.describe(chosen));
-    station.tell("+failover-state-send-slaveof-noone", master.describe(chosen));
+    context.warn(master, "+selected-slave", master.describe(chosen));
+    context.tell("+failover-state-send-slaveof-noone", master.describe(chosen));
     enter(Step.PROMOTION);
-    station.tell("+failover-state-wait-promotion", master.describe(chosen));
+    context.tell("+failover-state-wait-promotion", master.describe(chosen));
     command();
   }
 
   private void command() {
     RedisInstance server = chosen;
-    server.rewiredMs = station.nowMs;
+    server.rewiredMs = context.nowMs;
     talk.follow(
         server,
         null,
         reply -> {
           if (reply.isError() && server == chosen && step == Step.PROMOTION) {
             abort("-failover-abort-slave-timeout");
-            notBeforeMs = station.nowMs + AGAIN_MS;
+            notBeforeMs = context.nowMs + AGAIN_MS;
           } else {
             isObeyed = true;
             talk.askInfo(server);
@@ -259,11 +259,11 @@ final class RedisFailover {
   private void promote() {
     if (chosen.info.isMaster() && chosen.infoHeardSince(stepMs)) {
       promoted();
-    } else if (chosen.isDown() || station.nowMs - stepMs > master.settings.failoverTimeoutMs) {
+    } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");
-    } else if (station.nowMs - chosen.rewiredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
+    } else if (context.nowMs - chosen.rewiredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
       // The connection may have been lost with the command or its reply.
-      chosen.rewiredMs = station.nowMs;
+      chosen.rewiredMs = context.nowMs;
       if (isObeyed) {
         talk.askInfo(chosen);
       } else {
@@ -274,18 +274,18 @@ final class RedisFailover {
 
   private void promoted() {
     RedisInstance promoted = chosen;
-    station.warn(master, "+promoted-slave", master.describe(promoted));
-    station.warn(master, "+failover-state-reconf-slaves", master.describe());
+    context.warn(master, "+promoted-slave", master.describe(promoted));
+    context.warn(master, "+failover-state-reconf-slaves", master.describe());
     enter(Step.REWIRING);
     chosen = null;
     notBeforeMs = 0;
     following.appoint(promoted, epoch, "leader");
     following.begin();
-    station.pass(CrashPoint.AFTER_PROMOTION);
+    context.pass(CrashPoint.AFTER_PROMOTION);
   }
 
   private void abort(String event) {
-    station.warn(master, event, master.describe());
+    context.warn(master, event, master.describe());
     step = Step.NONE;
     chosen = null;
   }

@@ -21,22 +21,22 @@ final class RedisReplicaSelector {
 
   private RedisReplicaSelector() {}
 
-  static Optional<RedisInstance> best(MonitoredMaster master, SentinelContext station) {
+  static Optional<RedisInstance> best(MonitoredMaster master, SentinelContext context) {
     return master.replicas.values().stream()
-        .filter(server -> isGood(server, master, station))
+        .filter(server -> isGood(server, master, context))
         .min(BEST_FIRST);
   }
 
-  private static boolean isGood(RedisInstance server, MonitoredMaster master, SentinelContext station) {
-    long nowMs = station.nowMs;
+  private static boolean isGood(RedisInstance server, MonitoredMaster master, SentinelContext context) {
+    long nowMs = context.nowMs;
     long masterDownMs = master.server.isDown() ? nowMs - master.server.downSinceMs() : 0;
     return server.link.isOpen()
         && !server.isDown()
         && server.info.priority() != 0
         && server.infoMs >= 0
         && server.hasFollowed
-        && nowMs - server.infoMs <= station.validMs(SentinelPeriod.INFO_PERIOD)
-        && nowMs - server.link.wellMs <= station.validMs(SentinelPeriod.PING_PERIOD)
+        && nowMs - server.infoMs <= context.validMs(SentinelPeriod.INFO_PERIOD)
+        && nowMs - server.link.wellMs <= context.validMs(SentinelPeriod.PING_PERIOD)
         && server.info.linkDownMs() <= masterDownMs + DOWN_TIMES * master.settings.downAfterMs;
   }
 }

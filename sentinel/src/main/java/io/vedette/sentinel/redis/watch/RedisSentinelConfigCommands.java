@@ -13,7 +13,7 @@ final class RedisSentinelConfigCommands {
 
   RedisSentinelConfigCommands(RedisSentinelCore watch) {
     this.watch = watch;
-    this.settings = watch.station.settings;
+    this.settings = watch.context.settings;
   }
 
   void answer(List<String> words, ReplyBuffer out) {
@@ -63,12 +63,12 @@ final class RedisSentinelConfigCommands {
     }
     wanted.forEach(settings::set);
     if (wanted.containsKey(LocalSentinelSettings.LOGLEVEL)) {
-      watch.station.order(new RedisSentinelEffect.Log(LocalSentinelSettings.level(wanted.get(LocalSentinelSettings.LOGLEVEL))));
+      watch.context.order(new RedisSentinelEffect.Log(LocalSentinelSettings.level(wanted.get(LocalSentinelSettings.LOGLEVEL))));
     }
     if (wanted.containsKey(LocalSentinelSettings.USER) || wanted.containsKey(LocalSentinelSettings.PASSWORD)) {
-      watch.vigils.values().forEach(MasterMonitor::reconnectPeers);
+      watch.masterMonitors.values().forEach(MasterMonitor::reconnectPeers);
     }
-    watch.station.save();
+    watch.context.save();
     return "OK";
   }
 }

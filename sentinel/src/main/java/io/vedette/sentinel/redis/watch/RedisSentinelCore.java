@@ -22,32 +22,32 @@ public final class RedisSentinelCore {
   /** What a pause between two inputs has more than this is held against nobody else. */
   private static final long AWAY_MS = 200;
 
-  final SentinelContext station;
-  final Map<String, MasterMonitor> vigils = new LinkedHashMap<>();
+  final SentinelContext context;
+  final Map<String, MasterMonitor> masterMonitors = new LinkedHashMap<>();
   private final Map<Long, MasterMonitor> byLink = new HashMap<>();
   private Tilt tilt;
   private boolean hasBegun;
   private final RedisSentinelReplies answers;
 
   public RedisSentinelCore(LocalSentinel self, RandomGenerator random, long nowMs) {
-    station = new SentinelContext(self, random, nowMs);
+    context = new SentinelContext(self, random, nowMs);
     tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
     answers = new RedisSentinelReplies(this);
   }
 
   /** What shall be done since the last call. */
   public List<RedisSentinelEffect> takeOrders() {
-    return station.takeOrders();
+    return context.takeOrders();
   }
 
   /** Goes by the clock; to be called every 20 to 50 ms. */
   public void tick(long nowMs) {
     at(nowMs);
-    station.tick();
+    context.tick();
     if (tilt.endsNow(nowMs)) {
-      station.tell("-tilt", "#tilt mode exited");
+      context.tell("-tilt", "#tilt mode exited");
     }
-    vigils.values().forEach(vigil -> vigil.tick(tilt.isActive()));
+    masterMonitors.values().forEach(masterMonitor -> masterMonitor.tick(tilt.isActive()));
   }
 
   private void at(long nowMs) {
@@ -55,22 +55,22 @@ public final class RedisSentinelCore {
       // The process may have taken long to start.
       hasBegun = true;
       tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
-      station.begunMs = nowMs;
+      context.begunMs = nowMs;
     }
-    if (nowMs - station.nowMs > AWAY_MS) {
-      forgive(nowMs - station.nowMs - AWAY_MS);
+    if (nowMs - context.nowMs > AWAY_MS) {
+      forgive(nowMs - context.nowMs - AWAY_MS);
     }
     boolean wasActive = tilt.isActive();
     tilt.onInput(nowMs, ms(SentinelPeriod.TILT_TRIGGER), ms(SentinelPeriod.TILT_PERIOD));
-    station.nowMs = nowMs;
+    context.nowMs = nowMs;
     if (tilt.isActive() && !wasActive) {
-      station.tell("+tilt", "#tilt mode entered");
+      context.tell("+tilt", "#tilt mode entered");
     }
   }
 
   private void forgive(long awayMs) {
-    vigils.values().stream()
-        .flatMap(vigil -> vigil.instances().stream())
+    masterMonitors.values().stream()
+        .flatMap(masterMonitor -> masterMonitor.instances().stream())
         .forEach(instance -> instance.link.forgive(awayMs));
   }
 
@@ -81,40 +81,40 @@ public final class RedisSentinelCore {
    */
   public void opened(long link, String localHost, long nowMs) {
     at(nowMs);
-    MasterMonitor vigil = byLink.get(link);
-    if (vigil != null) {
-      Instance instance = vigil.find(link);
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      Instance instance = masterMonitor.find(link);
       instance.link.opened(localHost, nowMs);
-      vigil.opened(instance);
+      masterMonitor.opened(instance);
     }
   }
 
   public void closed(long link, long nowMs) {
     at(nowMs);
-    MasterMonitor vigil = byLink.get(link);
-    if (vigil != null) {
-      vigil.find(link).link.closed();
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      masterMonitor.find(link).link.closed();
     }
   }
 
   /** Nobody listens at the other end. */
   public void refused(long link, long nowMs) {
     at(nowMs);
-    MasterMonitor vigil = byLink.get(link);
-    if (vigil != null) {
-      vigil.find(link).link.refused();
-      vigil.react(tilt.isActive());
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      masterMonitor.find(link).link.refused();
+      masterMonitor.react(tilt.isActive());
     }
   }
 
   public void replied(long link, RedisReply reply, long nowMs) {
     at(nowMs);
-    MasterMonitor vigil = byLink.get(link);
-    if (vigil != null) {
-      InstanceLink from = vigil.find(link).link;
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      InstanceLink from = masterMonitor.find(link).link;
       if (!from.awaited.isEmpty()) {
         from.awaited.poll().accept(reply);
-        vigil.react(tilt.isActive());
+        masterMonitor.react(tilt.isActive());
       }
     }
   }
@@ -123,12 +123,12 @@ public final class RedisSentinelCore {
   public void heard(String text, long nowMs) {
     at(nowMs);
     Hello.parse(text)
-        .filter(hello -> !hello.runId().equals(station.id))
+        .filter(hello -> !hello.runId().equals(context.id))
         .ifPresent(
             hello -> {
-              MasterMonitor vigil = vigils.get(hello.name());
-              if (vigil != null) {
-                vigil.heard(hello);
+              MasterMonitor masterMonitor = masterMonitors.get(hello.name());
+              if (masterMonitor != null) {
+                masterMonitor.heard(hello);
               }
             });
   }
@@ -147,7 +147,7 @@ public final class RedisSentinelCore {
   public Optional<String> hostNeededBy(List<String> args) {
     return args.size() > 3 && args.get(1).equalsIgnoreCase("monitor")
         ? Optional.of(args.get(3))
-            .filter(host -> !HostNameCache.isAddress(host) && station.settings.resolvesNames())
+            .filter(host -> !HostNameCache.isAddress(host) && context.settings.resolvesNames())
         : Optional.empty();
   }
 
@@ -158,24 +158,24 @@ public final class RedisSentinelCore {
    */
   public void found(String host, String address, long nowMs) {
     at(nowMs);
-    station.names.found(host, address);
+    context.names.found(host, address);
   }
 
   /** What became of an attempt to write the state. */
   public void saved(boolean isOnDisk) {
-    station.isUnsaved = !isOnDisk;
+    context.isUnsaved = !isOnDisk;
     if (!isOnDisk) {
-      station.saveIn(SAVE_AGAIN_MS);
+      context.saveIn(SAVE_AGAIN_MS);
     }
   }
 
   public long ms(SentinelPeriod period) {
-    return station.ms(period);
+    return context.ms(period);
   }
 
   /** What SENTINEL SIMULATE-FAILURE has asked for, a bit each. */
   public int crashFlags() {
-    return station.crashPoints.stream().mapToInt(point -> 1 << point.ordinal()).sum();
+    return context.crashPoints.stream().mapToInt(point -> 1 << point.ordinal()).sum();
   }
 
   /** The masters' lines in INFO. */
@@ -184,7 +184,7 @@ public final class RedisSentinelCore {
   }
 
   public Collection<String> names() {
-    return vigils.keySet();
+    return masterMonitors.keySet();
   }
 
   public long tiltMs(long nowMs) {
@@ -212,15 +212,15 @@ public final class RedisSentinelCore {
 
   /** Begins to watch a master that is not watched yet. */
   MasterMonitor monitor(String name, Endpoint endpoint, MasterSettings settings) {
-    MasterMonitor vigil = new MasterMonitor(station, new MonitoredMaster(name, settings, station.names), byLink);
-    vigil.master.server = vigil.connect(endpoint, true);
-    vigils.put(name, vigil);
-    station.warn(vigil.master, "+monitor", vigil.master.describe() + " quorum " + settings.quorum);
-    return vigil;
+    MasterMonitor masterMonitor = new MasterMonitor(context, new MonitoredMaster(name, settings, context.names), byLink);
+    masterMonitor.master.server = masterMonitor.connect(endpoint, true);
+    masterMonitors.put(name, masterMonitor);
+    context.warn(masterMonitor.master, "+monitor", masterMonitor.master.describe() + " quorum " + settings.quorum);
+    return masterMonitor;
   }
 
-  void remove(MasterMonitor vigil) {
-    vigil.instances().forEach(vigil::drop);
-    vigils.remove(vigil.master.name);
+  void remove(MasterMonitor masterMonitor) {
+    masterMonitor.instances().forEach(masterMonitor::drop);
+    masterMonitors.remove(masterMonitor.master.name);
   }
 }

@@ -8,10 +8,10 @@ import java.util.Optional;
 
 /** What is there for trying sentinels: SENTINEL DEBUG and SIMULATE-FAILURE. */
 final class RedisSentinelDebugCommands {
-  private final SentinelContext station;
+  private final SentinelContext context;
 
-  RedisSentinelDebugCommands(SentinelContext station) {
-    this.station = station;
+  RedisSentinelDebugCommands(SentinelContext context) {
+    this.context = context;
   }
 
   /** Shows the periods, or changes all that are named, or none. */
@@ -20,7 +20,7 @@ final class RedisSentinelDebugCommands {
       out.map(SentinelPeriod.values().length);
       for (SentinelPeriod period : SentinelPeriod.values()) {
         out.bulk(period.text());
-        out.bulkLong(station.ms(period));
+        out.bulkLong(context.ms(period));
       }
       return;
     }
@@ -39,13 +39,13 @@ final class RedisSentinelDebugCommands {
         return;
       }
     }
-    station.periodsMs.putAll(wanted);
+    context.periodsMs.putAll(wanted);
     out.ok();
   }
 
   /** Each call takes back what earlier ones said. */
   void simulateFailure(List<String> words, ReplyBuffer out) {
-    station.crashPoints.clear();
+    context.crashPoints.clear();
     if (words.stream().anyMatch("help"::equalsIgnoreCase)) {
       out.array(CrashPoint.values().length);
       for (CrashPoint point : CrashPoint.values()) {
@@ -54,7 +54,7 @@ final class RedisSentinelDebugCommands {
     } else if (words.stream().map(CrashPoint::named).anyMatch(Optional::isEmpty)) {
       out.error("ERR Unknown failure simulation specified");
     } else {
-      words.forEach(word -> CrashPoint.named(word).ifPresent(station.crashPoints::add));
+      words.forEach(word -> CrashPoint.named(word).ifPresent(context.crashPoints::add));
       out.ok();
     }
   }

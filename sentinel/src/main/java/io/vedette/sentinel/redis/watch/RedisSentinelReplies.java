@@ -17,7 +17,7 @@ final class RedisSentinelReplies {
   /**
    * Words of the subcommands that the table of commands leaves to the sentinel; at least so many.
    */
-  private static final Map<String, Integer> LEAST_WORDS =
+  private static final Map<String, Integer> MIN_WORDS =
       Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3, "simulate-failure", 3);
 
   private final RedisSentinelCore watch;
@@ -29,12 +29,12 @@ final class RedisSentinelReplies {
     this.watch = watch;
     this.commands = new MonitorCommands(watch);
     this.config = new RedisSentinelConfigCommands(watch);
-    this.debug = new RedisSentinelDebugCommands(watch.station);
+    this.debug = new RedisSentinelDebugCommands(watch.context);
   }
 
   void write(List<String> args, ReplyBuffer out) {
     String subcommand = args.get(1).toLowerCase(Locale.ROOT);
-    if (args.size() < LEAST_WORDS.getOrDefault(subcommand, 2)) {
+    if (args.size() < MIN_WORDS.getOrDefault(subcommand, 2)) {
       out.error("ERR wrong number of arguments for 'sentinel|" + subcommand + "' command");
       return;
     }
@@ -42,16 +42,16 @@ final class RedisSentinelReplies {
     switch (subcommand) {
       case "masters" ->
           states(
-              watch.vigils.values().stream()
-                  .map(vigil -> fields(vigil, vigil.master.server))
+              watch.masterMonitors.values().stream()
+                  .map(masterMonitor -> fields(masterMonitor, masterMonitor.master.server))
                   .toList(),
               out);
       case "get-master-addr-by-name" -> address(args.get(2), out);
-      case "myid" -> bulk(watch.station.id, out);
+      case "myid" -> bulk(watch.context.id, out);
       case "is-master-down-by-addr" -> isDown(args, out);
       case "reset" -> out.integer(reset(args.get(2)));
       case "flushconfig" -> {
-        watch.station.save();
+        watch.context.save();
         out.ok();
       }
       case "config" -> config.answer(rest, out);
@@ -64,27 +64,27 @@ final class RedisSentinelReplies {
   }
 
   private void ofMaster(List<String> args, ReplyBuffer out) {
-    MasterMonitor vigil = watch.vigils.get(args.get(2));
-    if (vigil == null) {
+    MasterMonitor masterMonitor = watch.masterMonitors.get(args.get(2));
+    if (masterMonitor == null) {
       out.error(UNKNOWN_MASTER);
       return;
     }
     switch (args.get(1).toLowerCase(Locale.ROOT)) {
-      case "master" -> state(fields(vigil, vigil.master.server), out);
+      case "master" -> state(fields(masterMonitor, masterMonitor.master.server), out);
       case "replicas", "slaves" ->
           states(
-              vigil.master.replicas.values().stream()
+              masterMonitor.master.replicas.values().stream()
                   .filter(replica -> replica.info.isAnnounced())
-                  .map(replica -> fields(vigil, replica))
+                  .map(replica -> fields(masterMonitor, replica))
                   .toList(),
               out);
       case "sentinels" ->
           states(
-              vigil.master.peers.values().stream().map(peer -> fields(vigil, peer)).toList(), out);
-      case "ckquorum" -> result(vigil.quorumVerdict(), out);
-      case "failover" -> result(commands.failover(vigil), out);
-      case "remove" -> result(commands.remove(vigil), out);
-      case "set" -> result(commands.set(vigil, args), out);
+              masterMonitor.master.peers.values().stream().map(peer -> fields(masterMonitor, peer)).toList(), out);
+      case "ckquorum" -> result(masterMonitor.quorumVerdict(), out);
+      case "failover" -> result(commands.failover(masterMonitor), out);
+      case "remove" -> result(commands.remove(masterMonitor), out);
+      case "set" -> result(commands.set(masterMonitor, args), out);
       default -> throw new IllegalArgumentException("unknown subcommand " + args.get(1));
     }
   }
@@ -97,8 +97,8 @@ final class RedisSentinelReplies {
     }
   }
 
-  private Map<String, String> fields(MasterMonitor vigil, Instance instance) {
-    return new InstanceFields(vigil, watch.station.nowMs).of(instance);
+  private Map<String, String> fields(MasterMonitor masterMonitor, Instance instance) {
+    return new InstanceFields(masterMonitor, watch.context.nowMs).of(instance);
   }
 
   static void bulk(String text, ReplyBuffer out) {
@@ -120,12 +120,12 @@ final class RedisSentinelReplies {
   }
 
   private void address(String name, ReplyBuffer out) {
-    MasterMonitor vigil = watch.vigils.get(name);
-    if (vigil == null) {
+    MasterMonitor masterMonitor = watch.masterMonitors.get(name);
+    if (masterMonitor == null) {
       out.nullArray();
       return;
     }
-    Endpoint endpoint = vigil.master.announced();
+    Endpoint endpoint = masterMonitor.master.announced();
     out.array(2);
     bulk(endpoint.host(), out);
     bulk(Integer.toString(endpoint.port()), out);
@@ -142,30 +142,30 @@ final class RedisSentinelReplies {
       out.error("ERR value is not an integer or out of range");
       return;
     }
-    MasterMonitor vigil =
-        watch.vigils.values().stream()
+    MasterMonitor masterMonitor =
+        watch.masterMonitors.values().stream()
             .filter(each -> each.master.isAt(asked))
             .findFirst()
             .orElse(null);
     String candidate = args.get(5);
-    boolean isVote = vigil != null && !candidate.equals("*") && !watch.station.isUnsaved;
+    boolean isVote = masterMonitor != null && !candidate.equals("*") && !watch.context.isUnsaved;
     if (isVote) {
-      vigil.vote(epoch, candidate);
+      masterMonitor.vote(epoch, candidate);
     }
-    boolean isDown = vigil != null && vigil.findsMasterDown(watch.isTilted());
+    boolean isDown = masterMonitor != null && masterMonitor.findsMasterDown(watch.isTilted());
     if (isDown && !isVote) {
-      vigil.askDoubters();
+      masterMonitor.askDoubters();
     }
     out.array(3);
     out.integer(isDown ? 1 : 0);
-    bulk(isVote && vigil.master.leader != null ? vigil.master.leader : "*", out);
-    out.integer(isVote ? vigil.master.leaderEpoch : 0);
+    bulk(isVote && masterMonitor.master.leader != null ? masterMonitor.master.leader : "*", out);
+    out.integer(isVote ? masterMonitor.master.leaderEpoch : 0);
   }
 
   private int reset(String pattern) {
     List<MasterMonitor> chosen =
-        watch.vigils.values().stream()
-            .filter(vigil -> matches(pattern, vigil.master.name))
+        watch.masterMonitors.values().stream()
+            .filter(masterMonitor -> matches(pattern, masterMonitor.master.name))
             .toList();
     chosen.forEach(MasterMonitor::reset);
     return chosen.size();
@@ -180,9 +180,9 @@ final class RedisSentinelReplies {
     List<MonitoredMaster> asked =
         names.stream()
             .distinct()
-            .map(watch.vigils::get)
-            .filter(vigil -> vigil != null)
-            .map(vigil -> vigil.master)
+            .map(watch.masterMonitors::get)
+            .filter(masterMonitor -> masterMonitor != null)
+            .map(masterMonitor -> masterMonitor.master)
             .toList();
     out.array(2 * asked.size());
     for (MonitoredMaster master : asked) {
@@ -191,7 +191,7 @@ final class RedisSentinelReplies {
       out.array(servers.size());
       for (RedisInstance server : servers) {
         out.array(2);
-        out.integer(server.infoMs < 0 ? 0 : watch.station.nowMs - server.infoMs);
+        out.integer(server.infoMs < 0 ? 0 : watch.context.nowMs - server.infoMs);
         if (server.infoMs < 0) {
           out.nullBulk();
         } else {
@@ -203,8 +203,8 @@ final class RedisSentinelReplies {
 
   List<String> infoLines() {
     List<String> lines = new ArrayList<>();
-    for (MasterMonitor vigil : watch.vigils.values()) {
-      MonitoredMaster master = vigil.master;
+    for (MasterMonitor masterMonitor : watch.masterMonitors.values()) {
+      MonitoredMaster master = masterMonitor.master;
       String status = master.agreedDownMs >= 0 ? "odown" : master.server.isDown() ? "sdown" : "ok";
       lines.add(
           "name="

@@ -13,13 +13,13 @@ final class ReplicaReconfiguration {
 
   private static final long ASK_MS = 200;
 
-  private final SentinelContext station;
+  private final SentinelContext context;
   private final MonitoredMaster master;
   private final InstanceCommands talk;
   private boolean isRewiring;
 
-  ReplicaReconfiguration(SentinelContext station, MonitoredMaster master, InstanceCommands talk) {
-    this.station = station;
+  ReplicaReconfiguration(SentinelContext context, MonitoredMaster master, InstanceCommands talk) {
+    this.context = context;
     this.master = master;
     this.talk = talk;
   }
@@ -37,20 +37,20 @@ final class ReplicaReconfiguration {
     master.replicas.put(former.endpoint, former);
     master.agreedDownMs = -1;
     // What it was until now is held against it only if it stays so.
-    successor.roleSinceMs = station.nowMs;
+    successor.roleSinceMs = context.nowMs;
     master.peers.values().forEach(peer -> peer.saysDown = false);
-    station.save();
+    context.save();
     Endpoint from = master.announced(former);
     Endpoint to = master.announced();
     String fromHost = from.host();
     String fromPort = Integer.toString(from.port());
     String toPort = Integer.toString(to.port());
     String change = String.join(" ", master.name, fromHost, fromPort, to.host(), toPort);
-    station.warn(master, "+switch-master", change);
+    context.warn(master, "+switch-master", change);
     master.servers().forEach(server -> server.astraySinceMs = -1);
-    station.tell("+slave", master.describe(former));
+    context.tell("+slave", master.describe(former));
     if (!master.settings.reconfigScript.isEmpty()) {
-      station.run(
+      context.run(
           master.settings.reconfigScript,
           List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort));
     }
@@ -75,7 +75,7 @@ final class ReplicaReconfiguration {
    * @return whether all that are there follow, or the time is up
    */
   boolean isDone(long beganMs) {
-    boolean isLate = station.nowMs - beganMs > master.settings.failoverTimeoutMs;
+    boolean isLate = context.nowMs - beganMs > master.settings.failoverTimeoutMs;
     long busy = master.replicas.values().stream().filter(ReplicaReconfiguration::isBusy).count();
     boolean areAllDone = true;
     for (RedisInstance replica : master.replicas.values()) {
@@ -93,9 +93,9 @@ final class ReplicaReconfiguration {
     }
     if (areAllDone || isLate) {
       if (isLate) {
-        station.warn(master, "+failover-end-for-timeout", master.describe());
+        context.warn(master, "+failover-end-for-timeout", master.describe());
       }
-      station.warn(master, "+failover-end", master.describe());
+      context.warn(master, "+failover-end", master.describe());
       leave();
       return true;
     }
@@ -110,16 +110,16 @@ final class ReplicaReconfiguration {
     boolean follows = master.leads(replica);
     if (replica.rewiring == RedisInstance.Rewiring.SENT && follows) {
       replica.rewiring = RedisInstance.Rewiring.IN_PROGRESS;
-      station.tell("+slave-reconf-inprog", master.describe(replica));
+      context.tell("+slave-reconf-inprog", master.describe(replica));
     }
     if (replica.rewiring == RedisInstance.Rewiring.IN_PROGRESS && follows && replica.info.linkUp()) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
-      station.tell("+slave-reconf-done", master.describe(replica));
+      context.tell("+slave-reconf-done", master.describe(replica));
     } else if (replica.rewiring == RedisInstance.Rewiring.SENT
-        && station.nowMs - replica.rewiredMs > station.ms(SentinelPeriod.SLAVE_RECONF_TIMEOUT)) {
+        && context.nowMs - replica.rewiredMs > context.ms(SentinelPeriod.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
-      station.tell("-slave-reconf-sent-timeout", master.describe(replica));
-    } else if (station.nowMs - replica.infoAskedMs >= ASK_MS) {
+      context.tell("-slave-reconf-sent-timeout", master.describe(replica));
+    } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
       talk.askInfo(replica);
     }
   }
@@ -130,10 +130,10 @@ final class ReplicaReconfiguration {
   }
 
   private void command(RedisInstance replica, String event) {
-    replica.rewiredMs = station.nowMs;
+    replica.rewiredMs = context.nowMs;
     replica.astraySinceMs = -1;
     talk.follow(replica, master.announced(), reply -> talk.askInfo(replica));
-    station.tell(event, master.describe(replica));
+    context.tell(event, master.describe(replica));
   }
 
   /** Brings back a server that is master beside the master, or follows somebody else. */
@@ -142,18 +142,18 @@ final class ReplicaReconfiguration {
       replica.astraySinceMs = -1;
       return;
     }
-    boolean isTold = replica.rewiredMs > 0 && station.nowMs - replica.rewiredMs < TOLD_MS;
+    boolean isTold = replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
     if (isTold || !replica.infoHeardSince(replica.rewiredMs)) {
       return;
     }
     if (replica.astraySinceMs < 0) {
-      replica.astraySinceMs = station.nowMs;
+      replica.astraySinceMs = context.nowMs;
     }
     boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed;
     if (isMasterSane()
         && (hasComeBack && isAgreed()
-            || station.nowMs - replica.astraySinceMs
-                >= ASTRAY_HELLOS * station.ms(SentinelPeriod.PUBLISH_PERIOD))) {
+            || context.nowMs - replica.astraySinceMs
+                >= ASTRAY_HELLOS * context.ms(SentinelPeriod.PUBLISH_PERIOD))) {
       command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");
     }
   }
@@ -164,7 +164,7 @@ final class ReplicaReconfiguration {
         && server.link.isOpen()
         && server.info.isMaster()
         && server.infoMs >= 0
-        && station.nowMs - server.infoMs <= station.validMs(SentinelPeriod.INFO_PERIOD);
+        && context.nowMs - server.infoMs <= context.validMs(SentinelPeriod.INFO_PERIOD);
   }
 
   /** Whether a majority has just told of this very appointment. */
@@ -172,7 +172,7 @@ final class ReplicaReconfiguration {
     long others =
         master.peers.values().stream()
             .filter(peer -> peer.configEpoch == master.configEpoch)
-            .filter(peer -> station.nowMs - peer.helloMs <= station.validMs(SentinelPeriod.PUBLISH_PERIOD))
+            .filter(peer -> context.nowMs - peer.helloMs <= context.validMs(SentinelPeriod.PUBLISH_PERIOD))
             .count();
     return others + 1 > master.sentinels() / 2;
   }

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /** This sentinel itself, and by which ways it acts: what all that it watches has in common. */
 final class SentinelContext {
-  private static final long LEAST_VALID_MS = 5_000;
+  private static final long MIN_VALID_MS = 5_000;
   private static final int VALID_PERIODS = 2;
 
   final String id;
@@ -51,7 +51,7 @@ final class SentinelContext {
 
   /** For how long something counts that is heard once in such a period. */
   long validMs(SentinelPeriod period) {
-    return Math.max(LEAST_VALID_MS, VALID_PERIODS * ms(period));
+    return Math.max(MIN_VALID_MS, VALID_PERIODS * ms(period));
   }
 
   /**

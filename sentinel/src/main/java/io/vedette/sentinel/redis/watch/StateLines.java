@@ -12,13 +12,13 @@ final class StateLines {
 
   static List<StateLine> of(RedisSentinelCore watch) {
     StateLines state = new StateLines();
-    SentinelContext station = watch.station;
-    state.add("myid", station.id);
-    state.lines.addAll(station.settings.lines());
-    boolean denies = station.settings.deniesScripts;
+    SentinelContext context = watch.context;
+    state.add("myid", context.id);
+    state.lines.addAll(context.settings.lines());
+    boolean denies = context.settings.deniesScripts;
     state.lines.add(new StateLine(List.of("deny-scripts-reconfig", denies ? "yes" : "no"), denies));
-    watch.vigils.values().forEach(vigil -> state.add(vigil.master));
-    state.add("current-epoch", Long.toString(station.epoch));
+    watch.masterMonitors.values().forEach(masterMonitor -> state.add(masterMonitor.master));
+    state.add("current-epoch", Long.toString(context.epoch));
     return state.lines;
   }
 

@@ -73,7 +73,7 @@ final class StateReader {
   }
 
   private void read(String option, List<String> line) {
-    LocalSentinelSettings self = watch.station.settings;
+    LocalSentinelSettings self = watch.context.settings;
     int length =
         LocalSentinelSettings.isOfSentinel(option)
             ? 2
@@ -90,7 +90,7 @@ final class StateReader {
     switch (option) {
       case "myid" -> {}
       case "monitor" -> monitor(line);
-      case "current-epoch" -> watch.station.epoch = Long.parseLong(value);
+      case "current-epoch" -> watch.context.epoch = Long.parseLong(value);
       case "deny-scripts-reconfig" -> self.deniesScripts = LocalSentinelSettings.isYes(value);
       default -> {
         if (self.has(option)) {
@@ -125,7 +125,7 @@ final class StateReader {
     }
     drafts.put(
         name,
-        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, watch.station)));
+        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, watch.context)));
   }
 
   private void ofMaster(String option, Draft draft, List<String> values) {
@@ -141,22 +141,22 @@ final class StateReader {
 
   /** A name need not have an address yet: its host may come up later than this one. */
   private Endpoint address(String host, String port) {
-    if (!watch.station.names.isAllowed(host)) {
+    if (!watch.context.names.isAllowed(host)) {
       throw new IllegalArgumentException("host names require 'sentinel resolve-hostnames yes'");
     }
     return new Endpoint(host, Integer.parseInt(port));
   }
 
   private void begin(String name, Draft draft) {
-    MasterMonitor vigil = watch.monitor(name, draft.endpoint, draft.settings);
-    vigil.master.configEpoch = draft.configEpoch;
-    vigil.master.leaderEpoch = draft.leaderEpoch;
-    watch.station.epoch = Math.max(watch.station.epoch, draft.configEpoch);
-    draft.replicas.forEach(vigil::knowReplica);
+    MasterMonitor masterMonitor = watch.monitor(name, draft.endpoint, draft.settings);
+    masterMonitor.master.configEpoch = draft.configEpoch;
+    masterMonitor.master.leaderEpoch = draft.leaderEpoch;
+    watch.context.epoch = Math.max(watch.context.epoch, draft.configEpoch);
+    draft.replicas.forEach(masterMonitor::knowReplica);
     draft.sentinels.forEach(
         (runId, endpoint) -> {
-          if (!runId.equals(watch.station.id)) {
-            vigil.knowPeer(runId, endpoint);
+          if (!runId.equals(watch.context.id)) {
+            masterMonitor.knowPeer(runId, endpoint);
           }
         });
   }

@@ -14,7 +14,7 @@ class RedisSentinelCoreSimTest {
     RedisSimulation world = new RedisSimulation(seed, 3, watchers, watchers / 2 + 1);
     world.runFor(5_000);
     for (RedisSimulation.Process sentinel : world.sentinels.values()) {
-      MonitoredMaster master = sentinel.watch.vigils.get(RedisSimulation.MASTER).master;
+      MonitoredMaster master = sentinel.watch.masterMonitors.get(RedisSimulation.MASTER).master;
       assertThat(master.peers).as("seed %d%s", seed, world.history()).hasSize(watchers - 1);
       assertThat(master.replicas).as("seed %d", seed).hasSize(2);
     }

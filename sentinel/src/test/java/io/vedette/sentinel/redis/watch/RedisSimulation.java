@@ -147,7 +147,7 @@ final class RedisSimulation {
           case RedisSentinelEffect.Publish(String channel, String message, _) -> {
             events.add(nowMs + " " + channel + " " + message);
             if (channel.equals("+elected-leader")) {
-              elections.merge(watch.station.epoch, 1, Integer::sum);
+              elections.merge(watch.context.epoch, 1, Integer::sum);
             }
           }
           case RedisSentinelEffect.LookUp(String host) -> after(delay(), () -> watch.found(host, "::1", nowMs));
@@ -166,7 +166,7 @@ final class RedisSimulation {
     }
 
     String master() {
-      return watch.vigils.get(MASTER).master.endpoint().toString();
+      return watch.masterMonitors.get(MASTER).master.endpoint().toString();
     }
   }
 
@@ -416,7 +416,7 @@ final class RedisSimulation {
         alive.stream().allMatch(node -> node.leader == null || node.leader.port() == port);
     boolean isKnown =
         sentinels.values().stream()
-            .allMatch(each -> each.watch.vigils.get(MASTER).master.endpoint().port() == port);
+            .allMatch(each -> each.watch.masterMonitors.get(MASTER).master.endpoint().port() == port);
     return isFollowed && isKnown ? port : 0;
   }
 

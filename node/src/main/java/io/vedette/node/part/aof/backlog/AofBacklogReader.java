@@ -63,7 +63,7 @@ public final class AofBacklogReader implements AutoCloseable {
    */
   public static void show(AofLocation place, long offset, AofVisitor visitor) throws IOException {
     BacklogRange range =
-        new BacklogRange(0, place.folder(), place.fileName(), offset, Long.MAX_VALUE);
+        new BacklogRange(0, place.directory(), place.fileName(), offset, Long.MAX_VALUE);
     try (AofBacklogReader files = open(range)) {
       for (Part part : files.parts) {
         AofReader.read(
@@ -78,11 +78,11 @@ public final class AofBacklogReader implements AutoCloseable {
   }
 
   private void openParts() throws IOException {
-    Path manifest = range.folder().resolve(AofManifest.fileName(range.fileName()));
+    Path manifest = range.directory().resolve(AofManifest.fileName(range.fileName()));
     try {
       for (AofFile file : AofManifest.parse(Files.readAllBytes(manifest)).increments()) {
         FileChannel channel =
-            FileChannel.open(range.folder().resolve(file.name()), StandardOpenOption.READ);
+            FileChannel.open(range.directory().resolve(file.name()), StandardOpenOption.READ);
         parts.add(new Part(channel, startOf(channel)));
       }
     } catch (AofException e) {

@@ -20,7 +20,7 @@ class AofBacklogReaderTest {
   private static final String NAME = "appendonly.aof";
   private static final long START = 10_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final ByteArrayOutputStream stream = new ByteArrayOutputStream();
 
   private static byte[] ascii(String text) {
@@ -49,7 +49,7 @@ class AofBacklogReaderTest {
       }
     }
     out.write(line, 0, block.close(line, 0));
-    Files.write(folder.resolve(NAME + "." + number + ".incr.aof"), out.toByteArray());
+    Files.write(directory.resolve(NAME + "." + number + ".incr.aof"), out.toByteArray());
   }
 
   @BeforeEach
@@ -60,12 +60,12 @@ class AofBacklogReaderTest {
       increment(i, 100 * i, i == 2 ? select : "");
       manifest = manifest.withNextIncrement(NAME);
     }
-    Files.write(folder.resolve(AofManifest.fileName(NAME)), manifest.toBytes());
+    Files.write(directory.resolve(AofManifest.fileName(NAME)), manifest.toBytes());
   }
 
   private byte[] read(long from, long to) throws IOException {
     ByteArrayOutputStream read = new ByteArrayOutputStream();
-    try (AofBacklogReader files = AofBacklogReader.open(new BacklogRange(1, folder, NAME, from, to))) {
+    try (AofBacklogReader files = AofBacklogReader.open(new BacklogRange(1, directory, NAME, from, to))) {
       while (read.size() < to - from) {
         read.writeBytes(files.next());
       }
@@ -101,7 +101,7 @@ class AofBacklogReaderTest {
 
   @Test
   void neverGivesDamagedBytes() throws Exception {
-    Path last = folder.resolve(NAME + ".3.incr.aof");
+    Path last = directory.resolve(NAME + ".3.incr.aof");
     byte[] bytes = Files.readAllBytes(last);
     bytes[bytes.length / 2] ^= 4;
     Files.write(last, bytes);
@@ -113,9 +113,9 @@ class AofBacklogReaderTest {
   void readsOnFromFilesThatARewriteDeletes() throws Exception {
     byte[] all = stream.toByteArray();
     try (AofBacklogReader files =
-        AofBacklogReader.open(new BacklogRange(1, folder, NAME, START + 50, START + all.length))) {
+        AofBacklogReader.open(new BacklogRange(1, directory, NAME, START + 50, START + all.length))) {
       for (int i = 1; i <= 3; i++) {
-        Files.delete(folder.resolve(NAME + "." + i + ".incr.aof"));
+        Files.delete(directory.resolve(NAME + "." + i + ".incr.aof"));
       }
       assertThat(files.next()).startsWith(Arrays.copyOfRange(all, 50, 60));
     }

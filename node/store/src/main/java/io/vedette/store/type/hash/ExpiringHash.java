@@ -96,10 +96,10 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   @Override
-  public List<byte[]> removeExpired(long nowMs, int most) {
+  public List<byte[]> removeExpired(long nowMs, int maximum) {
     living = null;
     List<byte[]> removed = new ArrayList<>();
-    while (removed.size() < most) {
+    while (removed.size() < maximum) {
       byte[] field = times.pollUntil(nowMs);
       if (field == null) {
         break;

@@ -9,9 +9,9 @@ final class Cardinality {
   /** The estimate, from how many registers have each value. */
   static long estimate(int[] registersOfValue) {
     double registers = HyperLogLog.REGISTERS;
-    int most = HyperLogLog.MAX_ZEROS;
-    double sum = registers * tau((registers - registersOfValue[most + 1]) / registers);
-    for (int value = most; value >= 1; value--) {
+    int maximum = HyperLogLog.MAX_ZEROS;
+    double sum = registers * tau((registers - registersOfValue[maximum + 1]) / registers);
+    for (int value = maximum; value >= 1; value--) {
       sum += registersOfValue[value];
       sum *= 0.5;
     }

@@ -15,7 +15,7 @@ final class SparseRegisters {
   private static final int MAX_VALUES = 4;
 
   /** Most bytes by which one change makes the runs longer. */
-  private static final int MOST_GROWTH_BYTES = 3;
+  private static final int MAX_GROWTH_BYTES = 3;
 
   /** Runs that may have become equal after a change, counted from the one before it. */
   private static final int MERGED_RUNS = 5;
@@ -132,7 +132,7 @@ final class SparseRegisters {
       return false;
     }
     if (end + growth > bytes.length) {
-      byte[] larger = new byte[end + MOST_GROWTH_BYTES + (end - start) / 2];
+      byte[] larger = new byte[end + MAX_GROWTH_BYTES + (end - start) / 2];
       System.arraycopy(bytes, 0, larger, 0, end);
       bytes = larger;
     }

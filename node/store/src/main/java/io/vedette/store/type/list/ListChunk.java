@@ -13,7 +13,7 @@ final class ListChunk {
   static final int LISTPACK_BYTES = 7;
 
   private static final int OBJECT_BYTES = 32;
-  private static final int LEAST_ROOM = 64;
+  private static final int MIN_ROOM = 64;
 
   /** The list's epoch when the chunk was made; see {@link ListChunks}. */
   final int epoch;
@@ -115,7 +115,7 @@ final class ListChunk {
       return at;
     }
     int needed = Math.addExact(end - start, size);
-    long room = Math.clamp(roomFor - needed, 0, Math.max(needed, LEAST_ROOM));
+    long room = Math.clamp(roomFor - needed, 0, Math.max(needed, MIN_ROOM));
     byte[] made = new byte[Math.toIntExact(needed + room)];
     int from = atFront ? (int) room : 0;
     System.arraycopy(bytes, start, made, from, front);

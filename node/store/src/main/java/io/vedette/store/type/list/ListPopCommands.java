@@ -96,8 +96,8 @@ final class ListPopCommands {
       return;
     }
     ListEnd end = count < 0 ? ListEnd.TAIL : ListEnd.HEAD;
-    long most = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
-    long removed = list.removeMatching(new ListPattern(x, 3), end, most, ListLimit.of(x.limits()));
+    long maximum = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+    long removed = list.removeMatching(new ListPattern(x, 3), end, maximum, ListLimit.of(x.limits()));
     if (removed > 0) {
       x.putBackLess(KEY, list, EventClass.LIST, "lrem");
       x.changed(removed);

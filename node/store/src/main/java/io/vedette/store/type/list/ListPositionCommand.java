@@ -73,15 +73,15 @@ final class ListPositionCommand {
   }
 
   private void replyAll(Execution x, ListValue list) {
-    long most = count == 0 ? Long.MAX_VALUE : count;
-    long[] found = list == null ? new long[0] : find(list, new ListPattern(x, 2), most);
+    long maximum = count == 0 ? Long.MAX_VALUE : count;
+    long[] found = list == null ? new long[0] : find(list, new ListPattern(x, 2), maximum);
     x.reply().array(found.length);
     for (long index : found) {
       x.reply().integer(index);
     }
   }
 
-  private long[] find(ListValue list, ListPattern pattern, long most) {
+  private long[] find(ListValue list, ListPattern pattern, long maximum) {
     long[] found = new long[4];
     int matches = 0;
     long toPass = rank - 1;
@@ -96,7 +96,7 @@ final class ListPositionCommand {
         found[matches++] = end == ListEnd.HEAD ? compared : size - 1 - compared;
       }
       compared++;
-    } while (matches < most && (maxLength == 0 || compared < maxLength) && at.awayFrom(end));
+    } while (matches < maximum && (maxLength == 0 || compared < maxLength) && at.awayFrom(end));
     return Arrays.copyOf(found, matches);
   }
 }

@@ -234,15 +234,15 @@ public final class ListValue extends PackableValue {
   }
 
   /** Takes away the elements that match, at most so many, seen from an end; says how many. */
-  long removeMatching(ListPattern pattern, ListEnd end, long most, ListLimit limit) {
-    long removed = isPacked() ? removePacked(pattern, end, most) : 0;
+  long removeMatching(ListPattern pattern, ListEnd end, long maximum, ListLimit limit) {
+    long removed = isPacked() ? removePacked(pattern, end, maximum) : 0;
     if (isPacked()) {
       return removed;
     }
     int chunk = end == ListEnd.HEAD ? 0 : chunks.size() - 1;
-    while (chunk >= 0 && chunk < chunks.size() && removed < most) {
+    while (chunk >= 0 && chunk < chunks.size() && removed < maximum) {
       int sizeBefore = chunks.size();
-      removed += removeFrom(chunk, pattern, end, most - removed);
+      removed += removeFrom(chunk, pattern, end, maximum - removed);
       boolean gone = chunks.size() < sizeBefore;
       if (end == ListEnd.TAIL) {
         chunks.joinPair(gone ? chunk - 1 : chunk, limit);
@@ -257,12 +257,12 @@ public final class ListValue extends PackableValue {
     return removed;
   }
 
-  private long removeFrom(int index, ListPattern pattern, ListEnd end, long most) {
+  private long removeFrom(int index, ListPattern pattern, ListEnd end, long maximum) {
     long removed = 0;
     ListChunk chunk = chunks.get(index);
     int left = chunk.count;
     int at = end == ListEnd.HEAD ? chunk.start : chunk.end;
-    while (left-- > 0 && removed < most) {
+    while (left-- > 0 && removed < maximum) {
       int from = end == ListEnd.HEAD ? at : PackedElement.before(chunk.bytes, at);
       int to = from + PackedElement.bytesAt(chunk.bytes, from);
       if (pattern.matches(chunk.bytes, from)) {
@@ -279,11 +279,11 @@ public final class ListValue extends PackableValue {
     return removed;
   }
 
-  private long removePacked(ListPattern pattern, ListEnd end, long most) {
+  private long removePacked(ListPattern pattern, ListEnd end, long maximum) {
     long removed = 0;
     int at =
         end == ListEnd.HEAD ? PackedList.first(bytes(), from()) : PackedList.last(bytes(), from());
-    while (at != PackedList.NONE && removed < most) {
+    while (at != PackedList.NONE && removed < maximum) {
       boolean matches = pattern.matches(bytes(), at);
       int before = end == ListEnd.TAIL ? PackedList.previous(bytes(), from(), at) : at;
       if (matches) {

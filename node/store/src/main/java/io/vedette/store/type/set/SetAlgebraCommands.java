@@ -112,9 +112,9 @@ final class SetAlgebraCommands {
       }
       limit = x.integerAtLeast(i + 1, 0, "ERR LIMIT can't be negative");
     }
-    long most = limit == 0 ? Long.MAX_VALUE : limit;
+    long maximum = limit == 0 ? Long.MAX_VALUE : limit;
     long[] count = new long[1];
-    SetAlgebra.inter(sets(x, COUNT + 1, end), (bytes, at, length) -> ++count[0] < most);
+    SetAlgebra.inter(sets(x, COUNT + 1, end), (bytes, at, length) -> ++count[0] < maximum);
     x.reply().integer(count[0]);
   }
 }

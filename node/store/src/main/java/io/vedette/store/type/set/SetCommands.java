@@ -15,8 +15,8 @@ public final class SetCommands {
 
   public static void register(Commands commands) {
     commands
-        .register("sismember", SetCommands::isMember)
-        .register("smismember", SetCommands::areMembers)
+        .register("sismember", SetCommands::sismember)
+        .register("smismember", SetCommands::smismember)
         .register("scard", SetCommands::cardinality)
         .register("smembers", SetCommands::members)
         .register("sscan", SetCommands::scan)
@@ -42,11 +42,11 @@ public final class SetCommands {
     return set != null && set.contains(x.bytes(), x.offset(argument), x.length(argument));
   }
 
-  private static void isMember(Execution x) {
+  private static void sismember(Execution x) {
     x.reply().integer(contains(x, find(x), MEMBER) ? 1 : 0);
   }
 
-  private static void areMembers(Execution x) {
+  private static void smismember(Execution x) {
     SetValue set = find(x);
     x.reply().array(x.argumentCount() - MEMBER);
     for (int i = MEMBER; i < x.argumentCount(); i++) {

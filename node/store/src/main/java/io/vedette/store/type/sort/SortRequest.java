@@ -18,7 +18,7 @@ final class SortRequest {
   private final List<SortPattern> gets = new ArrayList<>();
   private int target;
   private long skipped;
-  private long most = -1;
+  private long maximum = -1;
 
   private SortRequest() {}
 
@@ -58,7 +58,7 @@ final class SortRequest {
       return 1;
     } else if (x.is(at, "LIMIT") && values >= 2) {
       skipped = x.integer(at + 1);
-      most = x.integer(at + 2);
+      maximum = x.integer(at + 2);
       return 3;
     } else if (x.is(at, "STORE") && mayStore && values >= 1) {
       target = at + 1;
@@ -122,6 +122,6 @@ final class SortRequest {
 
   /** Behind the last of so many elements that LIMIT leaves. */
   int until(int size) {
-    return most < 0 ? size : (int) Math.min(size, from(size) + Math.min(most, size));
+    return maximum < 0 ? size : (int) Math.min(size, from(size) + Math.min(maximum, size));
   }
 }

@@ -14,7 +14,7 @@ final class AddOrTrimArguments {
   private static final long USUAL_LIMIT_NODES = 100;
 
   private static final long USUAL_LIMIT = 10_000;
-  private static final long MOST_USUAL_LIMIT = 1_000_000;
+  private static final long MAX_USUAL_LIMIT = 1_000_000;
 
   private static final CommandError TWO_THRESHOLDS =
       syntax("MAXLEN and MINID options at the same time are not compatible");
@@ -188,7 +188,7 @@ final class AddOrTrimArguments {
       limit =
           nodes <= 0
               ? USUAL_LIMIT
-              : Math.min(MOST_USUAL_LIMIT, Math.min(nodes, MOST_USUAL_LIMIT) * USUAL_LIMIT_NODES);
+              : Math.min(MAX_USUAL_LIMIT, Math.min(nodes, MAX_USUAL_LIMIT) * USUAL_LIMIT_NODES);
     }
   }
 

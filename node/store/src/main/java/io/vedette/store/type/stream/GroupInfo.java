@@ -92,7 +92,7 @@ final class GroupInfo {
    * @param count how many pending entries of each group and consumer at most; 0: all
    */
   static void full(ReplyBuffer reply, StreamValue stream, long count) {
-    long most = count == 0 ? Long.MAX_VALUE : count;
+    long maximum = count == 0 ? Long.MAX_VALUE : count;
     reply.array(stream.groups().size());
     for (StreamGroup group : stream.groups().all()) {
       reply.map(7);
@@ -102,9 +102,9 @@ final class GroupInfo {
       reply.bulk("pel-count");
       reply.integer(group.pending.size());
       reply.bulk("pending");
-      reply.array((int) Math.min(most, group.pending.size()));
+      reply.array((int) Math.min(maximum, group.pending.size()));
       PendingCursor at = group.pending.first();
-      for (long left = most; left > 0 && !at.isAtEnd(); left--, at.next()) {
+      for (long left = maximum; left > 0 && !at.isAtEnd(); left--, at.next()) {
         reply.array(4);
         at.id().reply(reply);
         reply.bulk(group.numbered(at.consumer()).name());
@@ -114,13 +114,13 @@ final class GroupInfo {
       reply.bulk("consumers");
       reply.array(group.consumers().size());
       for (StreamConsumer consumer : group.consumers()) {
-        full(reply, group, consumer, most);
+        full(reply, group, consumer, maximum);
       }
     }
   }
 
   private static void full(
-      ReplyBuffer reply, StreamGroup group, StreamConsumer consumer, long most) {
+      ReplyBuffer reply, StreamGroup group, StreamConsumer consumer, long maximum) {
     reply.map(5);
     reply.bulk("name");
     reply.bulk(consumer.name());
@@ -131,9 +131,9 @@ final class GroupInfo {
     reply.bulk("pel-count");
     reply.integer(consumer.pending.size());
     reply.bulk("pending");
-    reply.array((int) Math.min(most, consumer.pending.size()));
+    reply.array((int) Math.min(maximum, consumer.pending.size()));
     PendingCursor at = consumer.pending.first();
-    for (long left = most; left > 0 && !at.isAtEnd(); left--, at.next()) {
+    for (long left = maximum; left > 0 && !at.isAtEnd(); left--, at.next()) {
       StreamId id = at.id();
       PendingCursor delivery = group.pending.from(id);
       reply.array(3);

@@ -12,9 +12,9 @@ import java.util.Arrays;
  */
 final class StreamNodes {
   private static final int OBJECT_BYTES = 48;
-  private static final int LEAST_ROOM = 2;
+  private static final int MIN_ROOM = 2;
 
-  private StreamNode[] nodes = new StreamNode[LEAST_ROOM];
+  private StreamNode[] nodes = new StreamNode[MIN_ROOM];
   private int from;
   private int to;
   private int epoch;
@@ -110,9 +110,9 @@ final class StreamNodes {
       System.arraycopy(nodes, at + 1, nodes, at, to - 1 - at);
       nodes[--to] = null;
     }
-    if (nodes.length > LEAST_ROOM && to - from <= nodes.length / 8) {
+    if (nodes.length > MIN_ROOM && to - from <= nodes.length / 8) {
       int size = to - from;
-      StreamNode[] smaller = new StreamNode[Math.max(LEAST_ROOM, nodes.length / 4)];
+      StreamNode[] smaller = new StreamNode[Math.max(MIN_ROOM, nodes.length / 4)];
       System.arraycopy(nodes, from, smaller, 0, size);
       nodes = smaller;
       from = 0;
@@ -153,7 +153,7 @@ final class StreamNodes {
     copy.nodes = freeze();
     copy.to = copy.nodes.length;
     if (copy.nodes.length == 0) {
-      copy.nodes = new StreamNode[LEAST_ROOM];
+      copy.nodes = new StreamNode[MIN_ROOM];
     }
     copy.epoch = epoch;
     copy.nodeBytes = nodeBytes;

@@ -56,7 +56,7 @@ final class StreamReadCommand {
 
   private static void reply(
       Execution x, ReadOptions options, StreamId[] behind, StreamValue[] ready, int streams) {
-    long most = options.count() == 0 ? Long.MAX_VALUE : options.count();
+    long maximum = options.count() == 0 ? Long.MAX_VALUE : options.count();
     boolean asMap = x.reply().protocol() == 3;
     if (asMap) {
       x.reply().map(streams);
@@ -70,7 +70,7 @@ final class StreamReadCommand {
         }
         int key = options.firstKey() + i;
         x.reply().bulk(x.bytes(), x.offset(key), x.length(key));
-        ready[i].range(behind[i].next(), StreamId.MAX).replyAll(x.reply(), most);
+        ready[i].range(behind[i].next(), StreamId.MAX).replyAll(x.reply(), maximum);
       }
     }
   }

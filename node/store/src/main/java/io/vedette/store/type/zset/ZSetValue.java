@@ -238,14 +238,14 @@ public final class ZSetValue extends PackableValue {
 
   /** How many members come before a string, or up to it; right where all scores are equal. */
   int countBelow(byte[] limit, int offset, int length, boolean orEqual) {
-    int most = orEqual ? 0 : -1;
+    int maximum = orEqual ? 0 : -1;
     if (!isPacked()) {
       return tree.countBelow(
-          (score, element) -> ScoredMember.compareMember(element, limit, offset, length) <= most);
+          (score, element) -> ScoredMember.compareMember(element, limit, offset, length) <= maximum);
     }
     int count = 0;
     ZSetCursor all = all();
-    while (all.next() && compare(all, limit, offset, length) <= most) {
+    while (all.next() && compare(all, limit, offset, length) <= maximum) {
       count++;
     }
     return count;
