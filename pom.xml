@@ -11,7 +11,13 @@
   <name>Vedette</name>
 
   <modules>
+    <module>protocol/runtime</module>
+    <module>protocol/offheap</module>
     <module>protocol</module>
+    <module>protocol/auth</module>
+    <module>protocol/transport</module>
+    <module>protocol/control</module>
+    <module>protocol/http</module>
     <module>node/store</module>
     <module>node/lua</module>
     <module>node</module>
@@ -19,7 +25,9 @@
     <module>deploy/cluster</module>
     <module>deploy/bench</module>
     <module>deploy/drill</module>
+    <module>deploy/cli</module>
     <module>deploy</module>
+    <module>deploy/tests</module>
   </modules>
 
   <properties>

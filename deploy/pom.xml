@@ -9,14 +9,9 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>vedette-deploy</artifactId>
-  <name>Vedette: command line, packages, process tests</name>
+  <name>Vedette: distribution</name>
 
   <dependencies>
-    <dependency>
-      <groupId>io.vedette</groupId>
-      <artifactId>vedette-protocol</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
       <artifactId>vedette-node</artifactId>
@@ -29,20 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
-      <artifactId>vedette-cluster</artifactId>
+      <artifactId>vedette-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.vedette</groupId>
-      <artifactId>vedette-bench</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.vedette</groupId>
-      <artifactId>vedette-drill</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <!-- Of the processes that are started here, and of no other user of the modules. -->
+    <!-- Optional in the libraries, but the launcher always uses them. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
@@ -83,49 +68,12 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.redisson</groupId>
-      <artifactId>redisson</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.integration</groupId>
-      <artifactId>spring-integration-redis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- No jar of an earlier version stays on the class path. -->
+        <!-- Removes jars of an earlier version from the class path. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -147,7 +95,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Everything a process needs, side by side in target/lib: the launcher's class path. -->
+        <!-- Copies the runtime dependencies to target/lib, the launcher's class path. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -165,69 +113,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <!-- Lettuce knows only Netty's old native transports; with NIO it starts on every machine. -->
-          <argLine>${test.jvm.flags} -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <environmentVariables>
-            <!-- Some tests read the system's messages, which are in the machine's language. -->
-            <LC_ALL>C.UTF-8</LC_ALL>
-            <LANGUAGE>en</LANGUAGE>
-            <!-- For all that tests start, but the servers of TestServer.start. -->
-            <VEDETTE_JVM_OPTS>${test.compiler}</VEDETTE_JVM_OPTS>
-          </environmentVariables>
-          <!-- Twice what the tests take on a slow machine: a run that hangs in all its threads ends as well. -->
-          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The gate starts cluster after cluster: recording how processes start pays after a few. -->
-      <id>recorded-starts</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
-            <executions>
-              <execution>
-                <id>record-starts</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/vedette</executable>
-                  <arguments>
-                    <argument>record</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

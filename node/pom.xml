@@ -21,6 +21,26 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
+      <artifactId>vedette-auth</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-transport</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-control</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
       <artifactId>vedette-store</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -19,6 +19,21 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-transport</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-control</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vedette</groupId>
+      <artifactId>vedette-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -1,6 +1,6 @@
 package io.vedette.deploy;
 
-import io.vedette.deploy.command.VedetteCommand;
+import io.vedette.cli.command.VedetteCommand;
 import java.util.Locale;
 
 /** What {@code deploy/vedette} runs for everything but servers and tests. */

@@ -1,9 +1,9 @@
 package io.vedette.node;
 
 import io.vedette.node.engine.socket.ShardPort;
-import io.vedette.node.part.standalone.ServerDirectives;
 import io.vedette.node.process.ServerAddresses;
-import io.vedette.protocol.config.ConfigSet;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigSet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,18 +1,18 @@
 package io.vedette.node;
 
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.engine.loop.EventLoops;
-import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.memory.MemorySubsystem;
-import io.vedette.node.part.shutdown.ShutdownRequest;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.node.process.StandaloneCopy;
-import io.vedette.node.process.NodeHttpRoutes;
 import io.vedette.node.process.GracefulShutdown;
+import io.vedette.node.process.NodeHttpRoutes;
 import io.vedette.node.process.ShardCopyLauncher;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.transport.Transport;
+import io.vedette.node.process.StandaloneCopy;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.shutdown.ShutdownRequest;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.CpuList;
+import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -79,7 +79,12 @@ public final class Vedette implements AutoCloseable {
       copy.complete(
           new StandaloneCopy(
               new ShardCopyLauncher.Host(
-                  loops, config, Optional.empty(), MemorySubsystem.ofGuest(), end, new NodeHttpRoutes()),
+                  loops,
+                  config,
+                  Optional.empty(),
+                  MemorySubsystem.ofGuest(),
+                  end,
+                  new NodeHttpRoutes()),
               QUIET,
               (port, _) -> EphemeralPortBinder.open(config, port),
               () -> serves.complete(null)));

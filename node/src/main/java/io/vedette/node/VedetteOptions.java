@@ -1,16 +1,16 @@
 package io.vedette.node;
 
+import io.vedette.http.WebDirectives;
 import io.vedette.node.copy.CopyDirectives;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.protocol.config.CommandLine;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.service.ServiceDirectives;
-import io.vedette.protocol.transport.tls.TlsDirectives;
-import io.vedette.protocol.web.WebDirectives;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.CommandLine;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.transport.tls.TlsDirectives;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

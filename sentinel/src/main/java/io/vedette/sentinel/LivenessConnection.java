@@ -2,8 +2,8 @@ package io.vedette.sentinel;
 
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.Transport;
 import io.vedette.sentinel.socket.ReconnectingConnection;
+import io.vedette.transport.Transport;
 
 /**
  * A connection to a copy's RESP port that notices the death of its process: the kernel closes it at
@@ -42,7 +42,8 @@ final class LivenessConnection {
     connection.close();
   }
 
-  private record Signs(Endpoint endpoint, Listener listener) implements ReconnectingConnection.Listener {
+  private record Signs(Endpoint endpoint, Listener listener)
+      implements ReconnectingConnection.Listener {
     @Override
     public void opened(String localHost) {
       listener.onOpened(endpoint);

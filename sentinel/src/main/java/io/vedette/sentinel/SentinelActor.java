@@ -7,7 +7,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.vedette.protocol.message.ToSentinel;
+import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -127,7 +127,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
         .eventStream()
         .tell(
             new EventStream.Subscribe<>(
-                JournalDiskEvent.class, context.messageAdapter(JournalDiskEvent.class, Troubled::new)));
+                JournalDiskEvent.class,
+                context.messageAdapter(JournalDiskEvent.class, Troubled::new)));
   }
 
   /**
@@ -186,9 +187,12 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
         tickAtMs = Long.MAX_VALUE;
         perform(core.tick(nowMs));
       }
-      case LivenessConnectionOpened(Endpoint copy) -> perform(core.onLivenessConnectionOpened(copy, nowMs));
-      case LivenessConnectionClosed(Endpoint copy) -> perform(core.onLivenessConnectionClosed(copy, nowMs));
-      case LivenessConnectionRefused(Endpoint copy) -> perform(core.onLivenessConnectionRefused(copy, nowMs));
+      case LivenessConnectionOpened(Endpoint copy) ->
+          perform(core.onLivenessConnectionOpened(copy, nowMs));
+      case LivenessConnectionClosed(Endpoint copy) ->
+          perform(core.onLivenessConnectionClosed(copy, nowMs));
+      case LivenessConnectionRefused(Endpoint copy) ->
+          perform(core.onLivenessConnectionRefused(copy, nowMs));
       case Troubled(JournalDiskEvent(String reason)) -> perform(core.onDiskTrouble(reason, nowMs));
       case Look<?> look -> look.perform(core.views(nowMs));
       case RequestFailover(String shard, Consumer<FailoverResult> answer) -> {

@@ -1,17 +1,17 @@
 package io.vedette.sentinel;
 
-import io.vedette.protocol.message.Accepted;
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.DownVotes;
-import io.vedette.protocol.message.Propose;
-import io.vedette.protocol.message.RequestVote;
-import io.vedette.protocol.message.FenceAck;
-import io.vedette.protocol.message.ToSentinel;
-import io.vedette.protocol.message.TopologyUpdate;
-import io.vedette.protocol.message.Vote;
+import io.vedette.control.message.Accepted;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -19,27 +19,27 @@ import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.sentinel.election.Election;
 import io.vedette.sentinel.election.ElectionState;
 import io.vedette.sentinel.failover.Acceptor;
-import io.vedette.sentinel.failover.Plan;
 import io.vedette.sentinel.failover.Leader;
+import io.vedette.sentinel.failover.Plan;
 import io.vedette.sentinel.failover.Reconciler;
-import io.vedette.sentinel.failover.TopologyPublisher;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
+import io.vedette.sentinel.failover.TopologyPublisher;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
-import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.TickScheduler;
 import io.vedette.sentinel.monitor.Tilt;
+import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.placement.SlotRebalancer;
-import io.vedette.sentinel.placement.MasterRebalancer;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;
@@ -50,8 +50,8 @@ import java.util.random.RandomGenerator;
 /**
  * All decisions of one sentinel. Every input returns the effects it leads to, in order; {@code
  * nowMs} is a monotonic clock of the process. Each input goes through both halves: the {@link
- * HealthMonitor} observes and judges; then, unless this sentinel was itself away for long, the acting
- * half stands for election and, as a leader, works off what needs doing.
+ * HealthMonitor} observes and judges; then, unless this sentinel was itself away for long, the
+ * acting half stands for election and, as a leader, works off what needs doing.
  *
  * <p>Not thread-safe: one actor owns it.
  */

@@ -1,23 +1,23 @@
 package io.vedette.sentinel;
 
-import io.vedette.protocol.control.KnownMember;
-import io.vedette.protocol.control.ProcessDescriptor;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.page.DashboardQueries;
-import io.vedette.protocol.page.DashboardSource;
-import io.vedette.protocol.page.DashboardViewer;
-import io.vedette.protocol.page.Dashboard;
-import io.vedette.protocol.text.Json;
+import io.vedette.control.KnownMember;
+import io.vedette.control.ProcessDescriptor;
+import io.vedette.control.message.Role;
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.http.WebResponse;
+import io.vedette.http.WebRoutes;
+import io.vedette.http.dashboard.Dashboard;
+import io.vedette.http.dashboard.DashboardQueries;
+import io.vedette.http.dashboard.DashboardSource;
+import io.vedette.http.dashboard.DashboardViewer;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.web.WebResponse;
-import io.vedette.protocol.web.WebRoutes;
-import io.vedette.protocol.wire.PeerQueries;
+import io.vedette.runtime.json.Json;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.api.SizeSettings;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.page.ClusterStatsJson;
-import io.vedette.sentinel.page.FailoverHistory;
-import io.vedette.sentinel.page.NodeStatsCache;
+import io.vedette.sentinel.dashboard.ClusterStatsJson;
+import io.vedette.sentinel.dashboard.FailoverHistory;
+import io.vedette.sentinel.dashboard.NodeStatsCache;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.LinkedHashMap;
@@ -36,7 +36,10 @@ final class SentinelDashboard implements DashboardSource {
   private final NodeStatsCache slowCommands;
 
   private SentinelDashboard(
-      SentinelControl control, SentinelConfig config, FailoverHistory trail, PeerQueries questions) {
+      SentinelControl control,
+      SentinelConfig config,
+      FailoverHistory trail,
+      PeerQueries questions) {
     this.control = control;
     this.config = config;
     this.trail = trail;
@@ -45,7 +48,8 @@ final class SentinelDashboard implements DashboardSource {
   }
 
   private static NodeStatsCache asking(String subject, PeerQueries questions) {
-    return new NodeStatsCache(node -> questions.ask(node, subject, ""), SentinelGuardian::monotonicMs);
+    return new NodeStatsCache(
+        node -> questions.ask(node, subject, ""), SentinelGuardian::monotonicMs);
   }
 
   /** Serves the page here, and answers processes that serve it elsewhere. */
@@ -58,7 +62,8 @@ final class SentinelDashboard implements DashboardSource {
     SentinelDashboard page = new SentinelDashboard(control, config, trail, questions);
     Dashboard.join(routes, config.name(), page);
     DashboardQueries.answer(questions, page);
-    ProcessDescriptor.offer(questions, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
+    ProcessDescriptor.offer(
+        questions, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
   }
 
   /** Nodes that have copies are among them, however long they have been gone. */
@@ -78,20 +83,21 @@ final class SentinelDashboard implements DashboardSource {
             copy ->
                 all.putIfAbsent(
                     node + " " + copy.node(),
-                    new ProcessDescriptor(node, copy.node(), copy.control(), copy.endpoint(), false)));
+                    new ProcessDescriptor(
+                        node, copy.node(), copy.control(), copy.endpoint(), false)));
     return List.copyOf(all.values());
   }
 
   @Override
-  public CompletionStage<String> figures(DashboardViewer viewer) {
-    record Seen(Map<String, Object> figures, Map<String, Endpoint> nodes) {}
+  public CompletionStage<String> stats(DashboardViewer viewer) {
+    record Seen(Map<String, Object> stats, Map<String, Endpoint> nodes) {}
     Map<Endpoint, KnownMember> members = control.members();
     return SentinelRoutes.look(
             control, views -> new Seen(ClusterStatsJson.of(views, members), nodes(views)))
         .thenCompose(
             seen ->
                 use.look(seen.nodes())
-                    .thenApply(known -> Json.write(complete(viewer, seen.figures(), known))));
+                    .thenApply(known -> Json.write(complete(viewer, seen.stats(), known))));
   }
 
   /** Control addresses of those that answer. */
@@ -102,7 +108,7 @@ final class SentinelDashboard implements DashboardSource {
   }
 
   private Map<String, Object> complete(
-      DashboardViewer viewer, Map<String, Object> figures, Map<String, Json.Written> known) {
+      DashboardViewer viewer, Map<String, Object> stats, Map<String, Json.Written> known) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("database", config.database());
     json.put("from", config.name());
@@ -111,7 +117,7 @@ final class SentinelDashboard implements DashboardSource {
     json.put("mayHandOver", viewer.mayHandOver());
     json.put("maySeeCommands", viewer.maySeeCommands());
     json.put("nowMs", System.currentTimeMillis());
-    json.putAll(figures);
+    json.putAll(stats);
     json.put("use", known);
     json.put("failovers", trail.latest().stream().map(SentinelDashboard::failover).toList());
     return json;

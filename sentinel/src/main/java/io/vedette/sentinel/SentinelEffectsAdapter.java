@@ -1,18 +1,18 @@
 package io.vedette.sentinel;
 
 import io.netty.channel.EventLoop;
-import io.vedette.protocol.control.MembershipAdapter;
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.MembershipAdapter;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Role;
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.wire.ControlTransport;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
+import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.Locale;
@@ -96,7 +96,8 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   }
 
   private LivenessConnection stretchLivenessConnection(Endpoint copy) {
-    LivenessConnection livenessConnection = new LivenessConnection(loop, transport, copy, greeting, listener);
+    LivenessConnection livenessConnection =
+        new LivenessConnection(loop, transport, copy, greeting, listener);
     livenessConnection.stretch();
     return livenessConnection;
   }

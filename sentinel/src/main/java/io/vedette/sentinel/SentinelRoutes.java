@@ -1,9 +1,9 @@
 package io.vedette.sentinel;
 
-import io.vedette.protocol.metrics.JvmMetrics;
-import io.vedette.protocol.metrics.MetricSet;
-import io.vedette.protocol.web.WebHealth;
-import io.vedette.protocol.web.WebRoutes;
+import io.vedette.http.WebHealth;
+import io.vedette.http.WebRoutes;
+import io.vedette.http.metrics.JvmMetrics;
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;

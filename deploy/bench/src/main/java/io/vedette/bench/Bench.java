@@ -1,14 +1,14 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.contender.BenchDirectory;
-import io.vedette.bench.figure.BenchReport;
-import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.BenchWorkload;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.BenchReport;
+import io.vedette.bench.result.BenchWorkload;
+import io.vedette.bench.result.Round;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterStateFile;

@@ -1,13 +1,13 @@
 package io.vedette.bench;
 
-import io.vedette.bench.figure.Latencies;
+import io.vedette.bench.result.Latencies;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.text.TextTable;
-import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +44,8 @@ public final class ClusterBench {
    * @param quick a fifth of the commands, for a first impression
    * @param rounds how often each workload runs
    */
-  public ClusterBench(ClusterInventory roster, boolean quick, int rounds, Consumer<String> progress) {
+  public ClusterBench(
+      ClusterInventory roster, boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {
       throw new ClusterException("--rounds must be at least 1");
     }
@@ -84,11 +85,11 @@ public final class ClusterBench {
     }
 
     /** The figures by name, for JSON. */
-    public Map<String, Object> figures() {
-      return Map.of("cluster", rows.stream().map(Report::figures).toList());
+    public Map<String, Object> stats() {
+      return Map.of("cluster", rows.stream().map(Report::stats).toList());
     }
 
-    private static Map<String, Object> figures(Row row) {
+    private static Map<String, Object> stats(Row row) {
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("command", row.command);
       json.put("pipeline", row.pipeline);

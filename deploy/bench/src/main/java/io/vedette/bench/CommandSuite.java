@@ -1,9 +1,9 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.figure.ResultTable.Bound;
-import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.server.BenchServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,11 @@ final class CommandSuite {
   private final Consumer<String> progress;
 
   CommandSuite(
-      BenchServer vedette, BenchServer redis, boolean quick, int rounds, Consumer<String> progress) {
+      BenchServer vedette,
+      BenchServer redis,
+      boolean quick,
+      int rounds,
+      Consumer<String> progress) {
     this.vedette = vedette;
     this.redis = redis;
     this.requests = (quick ? 20_000 : 150_000) / TURNS;

@@ -1,8 +1,8 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.figure.Median;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.Median;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.figure.ResultTable.Bound;
-import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.load.LoadPipeline;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.List;
@@ -26,7 +26,11 @@ final class LargeValues {
   private final Consumer<String> progress;
 
   LargeValues(
-      BenchServer vedette, BenchServer redis, boolean quick, int rounds, Consumer<String> progress) {
+      BenchServer vedette,
+      BenchServer redis,
+      boolean quick,
+      int rounds,
+      Consumer<String> progress) {
     this.vedette = vedette;
     this.redis = redis;
     this.size = quick ? 100_000 : 1_000_000;

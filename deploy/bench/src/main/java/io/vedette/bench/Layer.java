@@ -24,14 +24,14 @@ enum Layer {
           new Owner("akka.", ACTOR),
           new Owner("io.vedette.protocol.resp.Reply", REPLY),
           new Owner("io.vedette.protocol.resp.", PARSER),
-          new Owner("io.vedette.protocol.transport.", TRANSPORT),
-          new Owner("io.vedette.protocol.pages.", KEY_SPACE),
+          new Owner("io.vedette.transport.", TRANSPORT),
+          new Owner("io.vedette.offheap.", KEY_SPACE),
           new Owner("io.vedette.node.engine.socket.", TRANSPORT),
           new Owner("io.vedette.store.keyspace.", KEY_SPACE),
           new Owner("io.vedette.store.", COMMAND),
           new Owner("io.vedette.node.log.", LOG),
-          new Owner("io.vedette.node.part.replication.", LOG),
-          new Owner("io.vedette.node.part.aof.", LOG),
+          new Owner("io.vedette.node.subsystem.replication.", LOG),
+          new Owner("io.vedette.node.subsystem.aof.", LOG),
           new Owner("io.vedette.", DISPATCH));
 
   private final String label;

@@ -1,8 +1,8 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.contender.BenchDirectory;
 import io.vedette.bench.load.KeyLoad;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.text.TextTable;

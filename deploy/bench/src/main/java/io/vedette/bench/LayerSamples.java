@@ -1,8 +1,8 @@
 package io.vedette.bench;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

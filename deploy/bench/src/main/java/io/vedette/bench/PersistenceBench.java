@@ -1,16 +1,16 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.contender.BenchDirectory;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.bench.figure.ResultTable.Bound;
-import io.vedette.bench.figure.ResultTable.Row;
-import io.vedette.bench.figure.Latencies;
-import io.vedette.bench.figure.Median;
-import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.BenchWorkload;
 import io.vedette.bench.load.DurableWrites;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.BenchWorkload;
+import io.vedette.bench.result.Latencies;
+import io.vedette.bench.result.Median;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.result.Round;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
 import io.vedette.cluster.client.Await;
@@ -242,7 +242,8 @@ public final class PersistenceBench {
   }
 
   /** On a copy of the folder, since a server that ends may write there. */
-  private double loadSeconds(String directory, Function<String, BenchServer> start) throws IOException {
+  private double loadSeconds(String directory, Function<String, BenchServer> start)
+      throws IOException {
     String copy = directory + "-copy";
     Directories.copy(scratch.resolve(directory), scratch.resolve(copy));
     try (BenchServer server = start.apply(copy)) {

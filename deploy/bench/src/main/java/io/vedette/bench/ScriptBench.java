@@ -1,11 +1,11 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.contender.BenchDirectory;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.bench.figure.ResultTable.Bound;
-import io.vedette.bench.figure.ResultTable.Row;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
@@ -130,7 +130,12 @@ public final class ScriptBench {
 
   /** The server's CPU time for each call. */
   private void calls(
-      String name, BenchServer vedette, BenchServer redis, int pipeline, double maximum, List<String> call)
+      String name,
+      BenchServer vedette,
+      BenchServer redis,
+      int pipeline,
+      double maximum,
+      List<String> call)
       throws IOException {
     progress.accept(name);
     int requests = (quick ? 20_000 : 100_000) * (pipeline > 1 ? 4 : 1);
@@ -149,7 +154,8 @@ public final class ScriptBench {
             Bound.ratioAtMost(maximum)));
   }
 
-  private static double cpuMicros(BenchServer server, int pipeline, int requests, List<String> call) {
+  private static double cpuMicros(
+      BenchServer server, int pipeline, int requests, List<String> call) {
     return RedisBenchmark.run(
             server.at(), server.process(), CONNECTIONS, pipeline, requests, RANGE, call)
         .cpuMicros();
@@ -229,7 +235,8 @@ public final class ScriptBench {
         + "end\nreturn n";
   }
 
-  private void held(BenchServer vedette, BenchServer redis, RespClient toVedette, RespClient toRedis)
+  private void held(
+      BenchServer vedette, BenchServer redis, RespClient toVedette, RespClient toRedis)
       throws IOException {
     String name = String.format(Locale.ROOT, "scripts kept of %,d by EVAL", MANY_SCRIPTS);
     progress.accept(name);

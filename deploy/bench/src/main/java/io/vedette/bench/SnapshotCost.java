@@ -1,8 +1,8 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.figure.Latencies;
 import io.vedette.bench.load.ClientThreads;
+import io.vedette.bench.result.Latencies;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.SplittableRandom;
@@ -46,7 +46,9 @@ record SnapshotCost(double addedShare, double stallMs, double tookMs) {
         checkSaved(admin);
         // A fork's copies belong to two processes; redis-server counts them itself.
         long added =
-            server.name().equals("redis") ? server.info(admin, "rdb_last_cow_size") : growth.maximum();
+            server.name().equals("redis")
+                ? server.info(admin, "rdb_last_cow_size")
+                : growth.maximum();
         return new SnapshotCost((double) added / before, Math.max(0, worstMs - baselineMs), tookMs);
       }
     }

@@ -1,12 +1,12 @@
 package io.vedette.bench;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.contender.BenchDirectory;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.bench.figure.ResultTable.Bound;
-import io.vedette.bench.figure.ResultTable.Row;
-import io.vedette.bench.figure.Round;
 import io.vedette.bench.load.RedisBenchmark;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.bench.result.ResultTable.Bound;
+import io.vedette.bench.result.ResultTable.Row;
+import io.vedette.bench.result.Round;
+import io.vedette.bench.server.BenchDirectory;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;

@@ -38,7 +38,7 @@ class LayerTest {
             io.vedette.node.engine.ShardCore.class.getName(),
             io.vedette.node.log.ReplicationLog.class.getName(),
             io.vedette.store.keyspace.Database.class.getName(),
-            io.vedette.protocol.transport.ReceiveBuffers.class.getName())) {
+            io.vedette.transport.ReceiveBuffers.class.getName())) {
       assertThat(Layer.of(List.of(name), false)).as(name).isNotEqualTo(Layer.OTHER);
     }
   }

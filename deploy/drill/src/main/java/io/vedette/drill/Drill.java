@@ -7,19 +7,19 @@ import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
-import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.load.ClientRoute;
 import io.vedette.drill.load.ConfirmationMode;
-import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.LoadClient;
+import io.vedette.drill.load.PinnedClient;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.ShardKeys;
-import io.vedette.drill.load.PinnedClient;
 import io.vedette.drill.load.Write;
+import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.protocol.topology.SlotSet;
@@ -75,7 +75,10 @@ public final class Drill {
 
   /** The same with faults that others carry out. */
   public Drill(
-      LocalCluster cluster, FaultInjector.Hand hand, DrillOptions options, Consumer<String> progress) {
+      LocalCluster cluster,
+      FaultInjector.Hand hand,
+      DrillOptions options,
+      Consumer<String> progress) {
     this(() -> cluster.require().roster(), hand, options, progress);
   }
 
@@ -86,7 +89,10 @@ public final class Drill {
    * @param hand who can carry out the fault
    */
   public Drill(
-      Supplier<ClusterInventory> cluster, FaultInjector.Hand hand, DrillOptions options, Consumer<String> progress) {
+      Supplier<ClusterInventory> cluster,
+      FaultInjector.Hand hand,
+      DrillOptions options,
+      Consumer<String> progress) {
     this.cluster = cluster;
     this.hand = hand;
     this.options = options;
@@ -179,7 +185,8 @@ public final class Drill {
     ClusterInventory roster = before.roster();
     ClientAccess access = roster.access();
     FaultInjector injector =
-        hand.injector(options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
+        hand.injector(
+            options.fault(), roster, target, options.healAfterMs() - options.faultAfterMs());
     String shardName = target.name();
     Address oldMaster = target.master().address();
     boolean isForProxies = options.fault().movesKeys();
@@ -189,7 +196,8 @@ public final class Drill {
                 .map(shard -> isForProxies ? lastSlots(shard) : shard.slots())
                 .toList());
     WriteLog viaProxy = WriteLog.ofClients("via the proxy", PROXY_CLIENTS);
-    WriteLog viaSentinels = WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
+    WriteLog viaSentinels =
+        WriteLog.ofClients("via sentinels", isForProxies ? 0 : SENTINEL_CLIENTS);
     List<LoadClient> proxyClients =
         clients(viaProxy, ClientRoute.fixed(proxy), access, keys, allShards(before));
     List<LoadClient> sentinelClients =
@@ -199,7 +207,8 @@ public final class Drill {
             access,
             keys,
             List.of(options.shard()));
-    WriteLog atOldMaster = WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
+    WriteLog atOldMaster =
+        WriteLog.ofClients("at the old master", isForProxies ? 0 : STAYING_CLIENTS);
     List<PinnedClient> stayingClients = staying(atOldMaster, oldMaster, access, keys);
     List<Consumer<SentinelEventRecorder.Event>> reconnecting =
         List.of(
@@ -212,7 +221,8 @@ public final class Drill {
     long struckNanos;
     long healNanos;
     OptionalLong rejoinedNanos;
-    try (SentinelEventRecorder watch = SentinelEventRecorder.of(roster.sentinels(), access, reconnecting)) {
+    try (SentinelEventRecorder watch =
+        SentinelEventRecorder.of(roster.sentinels(), access, reconnecting)) {
       List<Thread> threads =
           Stream.of(proxyClients, sentinelClients, stayingClients)
               .flatMap(List::stream)
@@ -306,7 +316,11 @@ public final class Drill {
   }
 
   private List<LoadClient> clients(
-      WriteLog ledger, ClientRoute route, ClientAccess access, ShardKeys keys, List<Integer> shards) {
+      WriteLog ledger,
+      ClientRoute route,
+      ClientAccess access,
+      ShardKeys keys,
+      List<Integer> shards) {
     List<LoadClient> clients = new ArrayList<>();
     for (WriteLog.Page page : ledger.pages()) {
       String name = run + "." + ledger.initial() + clients.size();

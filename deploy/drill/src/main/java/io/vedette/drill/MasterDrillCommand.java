@@ -123,14 +123,17 @@ public final class MasterDrillCommand implements Callable<Integer> {
     output.requireWritable();
     DrillReport report = wanted.isOfPower() ? withoutPower(options) : inUse(options);
     output.write(
-        DrillText.of(report), report.figures(), () -> DrillPage.of(report, ZonedDateTime.now()));
+        DrillText.of(report), report.stats(), () -> DrillPage.of(report, ZonedDateTime.now()));
     return report.green() ? 0 : 1;
   }
 
   /** On the cluster that there is. */
   private DrillReport inUse(DrillOptions options) {
     return new Drill(
-            cluster::roster, FaultInjector.on(cluster.local()), options, MasterDrillCommand::progress)
+            cluster::roster,
+            FaultInjector.on(cluster.local()),
+            options,
+            MasterDrillCommand::progress)
         .run();
   }
 

@@ -1,7 +1,7 @@
 package io.vedette.drill;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.protocol.text.Json;
+import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;

@@ -15,7 +15,7 @@ import io.vedette.lua.runtime.ResourceMeter;
  * Global variables and the scripts that see them. Confined to one thread at a time.
  *
  * <p>A new world has the standard libraries; the host adds its own tables and functions and then
- * calls {@link #fence}.
+ * calls {@link #freeze}.
  */
 public final class LuaEnvironment {
   private final LuaTable globals = new LuaTable();
@@ -66,7 +66,7 @@ public final class LuaEnvironment {
    * changed by scripts, and access to a global variable that does not exist is an error. The host's
    * own methods still change everything.
    */
-  public void fence() {
+  public void freeze() {
     LuaTable metatable = new LuaTable();
     metatable.set(
         "__index",

@@ -59,7 +59,7 @@ class HostTest {
 
   @Test
   void aSealedWorldIsClosedToScriptsOnly() {
-    lua.world.fence();
+    lua.world.freeze();
     lua.world.globals().set("ARGV", LuaTable.ofList(LuaString.of("a")));
     assertThat(lua.text("ARGV[1] = ARGV[1] .. 'b' return ARGV[1]")).isEqualTo("ab");
     assertThatThrownBy(() -> lua.run("x = 1"))

@@ -33,7 +33,7 @@ class RedisAnswersTest {
     TestEnvironment lua = new TestEnvironment();
     lua.world.globals().set("KEYS", new LuaTable());
     lua.world.globals().set("ARGV", new LuaTable());
-    lua.world.fence();
+    lua.world.freeze();
     List<String> lines = read(file);
     assertThat(lines).hasSizeGreaterThan(50);
     assertThat(lines)

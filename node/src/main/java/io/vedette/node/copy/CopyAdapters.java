@@ -1,11 +1,11 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.part.aof.AofDisk;
-import io.vedette.node.part.recovery.LoadingState;
-import io.vedette.node.part.replication.MasterConnector;
-import io.vedette.node.part.replication.ReplicationPort;
-import io.vedette.node.part.snapshot.SnapshotPorts;
-import io.vedette.node.part.transaction.PeerConnector;
+import io.vedette.node.subsystem.aof.AofDisk;
+import io.vedette.node.subsystem.recovery.LoadingState;
+import io.vedette.node.subsystem.replication.MasterConnector;
+import io.vedette.node.subsystem.replication.ReplicationPort;
+import io.vedette.node.subsystem.snapshot.SnapshotPorts;
+import io.vedette.node.subsystem.transaction.PeerConnector;
 import java.util.Optional;
 
 /**

@@ -1,55 +1,55 @@
 package io.vedette.node.copy;
 
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.ClientPause;
-import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.CommandPipeline;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.InternalCommands;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.ScriptScheduler;
-import io.vedette.node.engine.CommandPipeline;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardCore;
 import io.vedette.node.engine.ShardMessageHandler;
 import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.blocking.BlockedClients;
-import io.vedette.node.figures.ProcessInfo;
-import io.vedette.node.part.access.AccessSubsystem;
-import io.vedette.node.part.aof.AofSubsystem;
-import io.vedette.node.part.aof.AppendOnlyFile;
-import io.vedette.node.part.client.ClientSubsystem;
-import io.vedette.node.part.cluster.ClusterSubsystem;
-import io.vedette.node.part.confirm.ConfirmSubsystem;
-import io.vedette.node.part.control.ControlSubsystem;
-import io.vedette.node.part.control.CopyMembership;
-import io.vedette.node.part.debug.DebugSubsystem;
-import io.vedette.node.part.drill.DrillSubsystem;
-import io.vedette.node.part.keyspace.KeyspaceSubsystem;
-import io.vedette.node.part.loss.LostWritesSubsystem;
-import io.vedette.node.part.memory.MemoryLimit;
-import io.vedette.node.part.memory.MemorySubsystem;
-import io.vedette.node.part.memory.MemoryShare;
-import io.vedette.node.part.observe.CommandRecorder;
-import io.vedette.node.part.observe.DiagnosticsSubsystem;
-import io.vedette.node.part.pubsub.PubSub;
-import io.vedette.node.part.pubsub.PubSubSubsystem;
-import io.vedette.node.part.recovery.LoadingState;
-import io.vedette.node.part.recovery.RecoverySubsystem;
-import io.vedette.node.part.replication.Replication;
-import io.vedette.node.part.replication.ReplicationSubsystem;
-import io.vedette.node.part.script.ScriptSubsystem;
-import io.vedette.node.part.server.ServerSubsystem;
-import io.vedette.node.part.shutdown.ShutdownSubsystem;
-import io.vedette.node.part.slots.CommandPath;
-import io.vedette.node.part.slots.SlotsSubsystem;
-import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.RdbSaver;
-import io.vedette.node.part.snapshot.SnapshotSubsystem;
-import io.vedette.node.part.standalone.StandaloneSubsystem;
-import io.vedette.node.part.tracking.TrackingSubsystem;
-import io.vedette.node.part.transaction.KeyIsolation;
-import io.vedette.node.part.transaction.PeerConnector;
-import io.vedette.node.part.transaction.TransactionSubsystem;
-import io.vedette.protocol.login.AccessGuard;
-import io.vedette.protocol.message.CopyRole;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.subsystem.acl.AccessSubsystem;
+import io.vedette.node.subsystem.aof.AofSubsystem;
+import io.vedette.node.subsystem.aof.AppendOnlyFile;
+import io.vedette.node.subsystem.client.ClientSubsystem;
+import io.vedette.node.subsystem.cluster.ClusterSubsystem;
+import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.debug.DebugSubsystem;
+import io.vedette.node.subsystem.diagnostics.CommandRecorder;
+import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
+import io.vedette.node.subsystem.drill.DrillSubsystem;
+import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
+import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
+import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MemoryShare;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.pubsub.PubSub;
+import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
+import io.vedette.node.subsystem.recovery.LoadingState;
+import io.vedette.node.subsystem.recovery.RecoverySubsystem;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationSubsystem;
+import io.vedette.node.subsystem.script.ScriptSubsystem;
+import io.vedette.node.subsystem.server.ServerSubsystem;
+import io.vedette.node.subsystem.shutdown.ShutdownSubsystem;
+import io.vedette.node.subsystem.slots.CommandPath;
+import io.vedette.node.subsystem.slots.SlotsSubsystem;
+import io.vedette.node.subsystem.snapshot.FileSnapshots;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.node.subsystem.snapshot.SnapshotSubsystem;
+import io.vedette.node.subsystem.standalone.StandaloneSubsystem;
+import io.vedette.node.subsystem.tracking.TrackingSubsystem;
+import io.vedette.node.subsystem.transaction.KeyIsolation;
+import io.vedette.node.subsystem.transaction.PeerConnector;
+import io.vedette.node.subsystem.transaction.TransactionSubsystem;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +96,8 @@ public final class CopyAssembly {
     add(new KeyspaceSubsystem(copy));
     AccessSubsystem access =
         add(new AccessSubsystem(copy, environment.port(), environment.accounts(), this::slotGuard));
-    ClientPause pause = add(new ClientSubsystem(copy, environment.port(), this::blockedClients)).pause();
+    ClientPause pause =
+        add(new ClientSubsystem(copy, environment.port(), this::blockedClients)).pause();
     CommandRecorder observation = add(new DiagnosticsSubsystem(copy)).observation();
     ConfirmSubsystem confirm = add(new ConfirmSubsystem(copy));
 
@@ -109,21 +110,28 @@ public final class CopyAssembly {
     SnapshotSubsystem snapshotSubsystem =
         add(
             new SnapshotSubsystem(
-                copy, place, replication, replicationSubsystem.snapshots(), adapters.snapshotFiles()));
+                copy,
+                place,
+                replication,
+                replicationSubsystem.snapshots(),
+                adapters.snapshotFiles()));
     snapshots = snapshotSubsystem.snapshots();
     RdbSaver saves = snapshotSubsystem.saves();
-    AofSubsystem aof = add(new AofSubsystem(copy, place, replication, snapshots, adapters.aofFiles()));
+    AofSubsystem aof =
+        add(new AofSubsystem(copy, place, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
     add(new LostWritesSubsystem(copy, place, replication, aof));
     recovery = add(new RecoverySubsystem(copy, place, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
-    DebugSubsystem debug = add(new DebugSubsystem(copy, place, replication, loading, saves, appendOnly));
+    DebugSubsystem debug =
+        add(new DebugSubsystem(copy, place, replication, loading, saves, appendOnly));
 
     // Memory, messages and shutdown.
     ProcessInfo process = environment.process();
     MemoryShare share = environment.memory();
     MemoryLimit memory =
-        add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused)).limit();
+        add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused))
+            .limit();
     PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
     add(new TrackingSubsystem(copy, place));
     ShutdownSubsystem shutdown =

@@ -1,13 +1,13 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.part.access.AccessDirectives;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.transport.tls.TlsDirectives;
-import io.vedette.protocol.web.WebDirectives;
+import io.vedette.http.WebDirectives;
+import io.vedette.node.subsystem.acl.AccessDirectives;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.tls.TlsDirectives;
 import java.util.ArrayList;
 import java.util.List;
 

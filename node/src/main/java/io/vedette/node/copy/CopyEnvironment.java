@@ -1,15 +1,15 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.engine.CopyHost;
+import io.vedette.auth.acl.UserReplication;
 import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.socket.PortSettings;
-import io.vedette.node.figures.ProcessInfo;
-import io.vedette.node.part.control.CopyMembership;
-import io.vedette.node.part.memory.MemoryShare;
-import io.vedette.node.part.replication.MasterLink;
-import io.vedette.node.part.shutdown.ProcessCommands;
-import io.vedette.protocol.access.UserReplication;
-import io.vedette.protocol.config.ConfigFile;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.memory.MemoryShare;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.shutdown.ProcessCommands;
+import io.vedette.runtime.config.ConfigFile;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.engine.Subsystem;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;

@@ -1,12 +1,12 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.part.slots.SlotsSubsystem;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.node.subsystem.slots.SlotsSubsystem;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +38,8 @@ public final class DatabaseSettings {
 
   /** Loaded when somebody asks. */
   private static final class Known {
-    static final Directives DIRECTIVES = CopyDirectives.with(List.of(SlotsSubsystem.CLUSTER_CLIENTS));
+    static final Directives DIRECTIVES =
+        CopyDirectives.with(List.of(SlotsSubsystem.CLUSTER_CLIENTS));
   }
 
   private final ConfigSet config;

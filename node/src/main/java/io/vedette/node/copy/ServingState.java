@@ -1,21 +1,21 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SlotGuard;
-import io.vedette.node.part.aof.AppendOnlyFile;
-import io.vedette.node.part.confirm.ConfirmSubsystem;
-import io.vedette.node.part.control.CopyRoleController;
-import io.vedette.node.part.debug.Reload;
-import io.vedette.node.part.memory.MemoryLimit;
-import io.vedette.node.part.recovery.LoadingState;
-import io.vedette.node.part.replication.Replication;
-import io.vedette.node.part.shutdown.CopyShutdown;
-import io.vedette.node.part.snapshot.FileSnapshots;
-import io.vedette.node.part.snapshot.RdbSaver;
-import io.vedette.protocol.message.CopyRole;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.aof.AppendOnlyFile;
+import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.debug.Reload;
+import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.recovery.LoadingState;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.shutdown.CopyShutdown;
+import io.vedette.node.subsystem.snapshot.FileSnapshots;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 

@@ -1,6 +1,6 @@
 package io.vedette.node.copy;
 
-import io.vedette.protocol.config.Directive;
+import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -2,14 +2,14 @@ package io.vedette.node.engine;
 
 import io.vedette.node.engine.blocking.BlockedClient;
 import io.vedette.node.engine.blocking.BlockedClients;
-import io.vedette.node.figures.CopyStats;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.store.command.Execution;
 import io.vedette.store.command.ClientUnblocker;
+import io.vedette.store.command.Execution;
 import io.vedette.store.command.KeyWait;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.ServerContext;

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyVisitor;
 
 /** Appends one write to the stream that comes in pieces, with long values in it. */

@@ -1,9 +1,9 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.CopyStats;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.auth.login.ClientAddress;
 import io.vedette.node.log.ReaderLimit;
-import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.ClientAddress;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;

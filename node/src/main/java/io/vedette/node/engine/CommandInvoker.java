@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.CopyStats;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorReply;

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.login.AccessGuard;
+import io.vedette.auth.login.AccessGuard;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.access.DenialLog;
-import io.vedette.protocol.access.Denial;
+import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.login.AccessGuard;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.AccessGuard;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;

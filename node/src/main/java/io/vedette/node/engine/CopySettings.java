@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

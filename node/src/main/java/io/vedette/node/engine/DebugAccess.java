@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.login.ClientAddress;
+import io.vedette.auth.login.ClientAddress;
+import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.Session;
 
 /**

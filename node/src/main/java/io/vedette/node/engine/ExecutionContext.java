@@ -10,7 +10,10 @@ import io.vedette.store.keyspace.Keyspace;
 /** What one client's commands use while they are executed. */
 record ExecutionContext(ReplyBuffer reply, Execution execution) {
   static ExecutionContext of(
-      Keyspace keyspace, ServerContext server, KeyspaceEvents events, TransactionRunner transactions) {
+      Keyspace keyspace,
+      ServerContext server,
+      KeyspaceEvents events,
+      TransactionRunner transactions) {
     ReplyBuffer reply = ReplyBuffer.limited().sharing();
     Execution execution = new Execution(keyspace, server, reply, transactions);
     execution.events(events);

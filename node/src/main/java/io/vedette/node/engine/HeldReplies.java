@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Replies that wait until what they tell of is safe: on this copy's disk with {@code appendfsync
- * always}, and wherever a {@link WriteConfirmation} wants it. However many wait for the same, one fsync
- * or one answer of a replica lets all go that it covers; none waits for what only others need.
- * Confined to the shard's thread.
+ * always}, and wherever a {@link WriteConfirmation} wants it. However many wait for the same, one
+ * fsync or one answer of a replica lets all go that it covers; none waits for what only others
+ * need. Confined to the shard's thread.
  */
 public final class HeldReplies {
   private final HeldReplyQueue[] queues =
@@ -94,7 +94,11 @@ public final class HeldReplies {
 
   /** Keeps what was written until everything up to the offset is safe. */
   void hold(
-      ClientInputQueue client, ReplyBuffer reply, long offset, boolean untilDurable, ConfirmPolicy policy) {
+      ClientInputQueue client,
+      ReplyBuffer reply,
+      long offset,
+      boolean untilDurable,
+      ConfirmPolicy policy) {
     byte[] all = reply.hasLongParts() ? reply.toByteArray() : reply.bytes();
     hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
   }

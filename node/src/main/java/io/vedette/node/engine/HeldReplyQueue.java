@@ -26,7 +26,12 @@ final class HeldReplyQueue {
     private long sinceMs;
     private long offset;
 
-    Held(ClientInputQueue client, OrderedSocket.Part reply, long offset, boolean untilDurable, long sinceMs) {
+    Held(
+        ClientInputQueue client,
+        OrderedSocket.Part reply,
+        long offset,
+        boolean untilDurable,
+        long sinceMs) {
       this.client = client;
       this.reply = reply;
       this.offset = offset;

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
  * @param suspects hears of connections that a browser may have been made to open
  */
 public record LocalServer(
-    Clients clients, Consumer<ClientInputQueue> resume, PushMessages pushes, Consumer<Session> suspects)
+    Clients clients,
+    Consumer<ClientInputQueue> resume,
+    PushMessages pushes,
+    Consumer<Session> suspects)
     implements ServerContext {
   @Override
   public void block(Session session) {

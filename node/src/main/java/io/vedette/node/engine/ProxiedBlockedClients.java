@@ -26,7 +26,8 @@ public final class ProxiedBlockedClients {
   private final Map<Session, PushSocket> sockets = new IdentityHashMap<>();
   private final ReplyBuffer frame = new ReplyBuffer();
 
-  ProxiedBlockedClients(BlockedClients blocked, PushMessages pushes, Clients clients, HeldReplies held) {
+  ProxiedBlockedClients(
+      BlockedClients blocked, PushMessages pushes, Clients clients, HeldReplies held) {
     this.blocked = blocked;
     this.pushes = pushes;
     this.clients = clients;

@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.access.Account;
-import io.vedette.protocol.access.Users;
+import io.vedette.auth.acl.Account;
+import io.vedette.auth.acl.Users;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;

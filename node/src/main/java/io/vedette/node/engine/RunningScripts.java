@@ -3,7 +3,9 @@ package io.vedette.node.engine;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 
-/** What {@link ScriptScheduler} must know of scripts, and can do about them. Shard's thread only. */
+/**
+ * What {@link ScriptScheduler} must know of scripts, and can do about them. Shard's thread only.
+ */
 public interface RunningScripts {
   /** Has something done now and then while a script runs long: it may pause the script. */
   void onInterval(Runnable action);

@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.lease.SuspendAwareClock;
-import io.vedette.protocol.transport.FaultPoints;
+import io.vedette.control.lease.SuspendAwareClock;
+import io.vedette.transport.FaultPoints;
 
 /** The clocks that a shard reads, so that tests and simulations can set them. */
 public interface ShardClock {

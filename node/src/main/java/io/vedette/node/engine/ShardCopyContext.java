@@ -1,8 +1,8 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.CopyStats;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandTable;
-import io.vedette.protocol.login.Authenticator;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.event.KeyspaceEvents;

@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.CopyStats;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -178,7 +178,10 @@ public final class ShardCore {
         session.postponed(true);
         break;
       }
-      if (spec != null && spec.changesClient() && held.isConfirming() && !execContext.reply().isEmpty()) {
+      if (spec != null
+          && spec.changesClient()
+          && held.isConfirming()
+          && !execContext.reply().isEmpty()) {
         // What it was told so far may have to wait for others than what comes behind this.
         flush(client);
         continue;

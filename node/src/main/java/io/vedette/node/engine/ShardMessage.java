@@ -34,7 +34,8 @@ public sealed interface ShardMessage {
    *
    * @param <P> its type
    */
-  record ToSubsystem<P extends Subsystem>(Class<P> subsystem, Consumer<P> what) implements ShardMessage {}
+  record ToSubsystem<P extends Subsystem>(Class<P> subsystem, Consumer<P> what)
+      implements ShardMessage {}
 
   /**
    * The process ends: the copy gives up its lease for good, then runs what follows, which is to

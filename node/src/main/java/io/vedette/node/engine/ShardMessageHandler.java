@@ -41,7 +41,10 @@ public final class ShardMessageHandler {
     this.subsystems = copy.subsystems();
     subsystems.forEach(subsystem -> recipients.put(subsystem.getClass(), subsystem));
     this.behindEach =
-        subsystems.stream().map(Subsystem::behindEach).filter(Objects::nonNull).toArray(Runnable[]::new);
+        subsystems.stream()
+            .map(Subsystem::behindEach)
+            .filter(Objects::nonNull)
+            .toArray(Runnable[]::new);
     start.begin();
     endTurn();
   }

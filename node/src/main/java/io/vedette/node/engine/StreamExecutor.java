@@ -1,9 +1,9 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.CopyStats;
-import io.vedette.protocol.command.UnsupportedCommands;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
@@ -46,7 +46,8 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
 
   private final KeyPrefetcher ahead = new KeyPrefetcher();
 
-  public StreamExecutor(Keyspace keyspace, Commands commands, ServerContext server, ShardClock clock) {
+  public StreamExecutor(
+      Keyspace keyspace, Commands commands, ServerContext server, ShardClock clock) {
     this.keyspace = keyspace;
     this.commands = commands;
     this.clock = clock;

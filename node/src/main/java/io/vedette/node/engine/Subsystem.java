@@ -1,14 +1,14 @@
 package io.vedette.node.engine;
 
-import io.vedette.node.figures.StatsSink;
-import io.vedette.node.figures.InfoSection;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 
 /**
- * A subsystem of one shard copy. Its constructor receives the shared {@link ShardCopyContext} and the other
- * subsystems that it needs, registers its commands and follows its directives. The methods here are
- * its lifecycle hooks. Confined to the shard's thread.
+ * A subsystem of one shard copy. Its constructor receives the shared {@link ShardCopyContext} and
+ * the other subsystems that it needs, registers its commands and follows its directives. The
+ * methods here are its lifecycle hooks. Confined to the shard's thread.
  *
  * <p>To add a subsystem, create a package below {@code part} and construct it in {@code
  * CopyAssembly}, which also sets the order of the hooks. If it has directives or metrics, list its

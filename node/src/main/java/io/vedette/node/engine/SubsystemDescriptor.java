@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.protocol.config.Directive;
+import io.vedette.runtime.config.Directive;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.node.log;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

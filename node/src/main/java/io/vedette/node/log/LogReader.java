@@ -1,6 +1,6 @@
 package io.vedette.node.log;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 
 /**
  * A place in a {@link ReplicationLog} from which bytes are read in order. The log keeps what its

@@ -1,6 +1,6 @@
 package io.vedette.node.log;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

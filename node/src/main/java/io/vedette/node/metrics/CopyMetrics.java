@@ -1,11 +1,11 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.CommandStats;
-import io.vedette.node.figures.KeyCount;
-import io.vedette.node.figures.ReplicaPosition;
-import io.vedette.protocol.RedisVersion;
-import io.vedette.protocol.metrics.JvmMetrics;
-import io.vedette.protocol.metrics.MetricSet;
+import io.vedette.http.metrics.JvmMetrics;
+import io.vedette.http.metrics.MetricSet;
+import io.vedette.node.stats.CommandStats;
+import io.vedette.node.stats.KeyCount;
+import io.vedette.node.stats.ReplicaPosition;
+import io.vedette.runtime.RedisVersion;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.CommandStats;
-import io.vedette.node.figures.StatsSink;
-import io.vedette.node.figures.KeyCount;
-import io.vedette.node.figures.LatencyHistograms;
-import io.vedette.node.figures.RecentStats;
-import io.vedette.node.figures.ReplicaPosition;
-import io.vedette.node.figures.SlowCommand;
+import io.vedette.node.stats.CommandStats;
+import io.vedette.node.stats.KeyCount;
+import io.vedette.node.stats.LatencyHistograms;
+import io.vedette.node.stats.RecentStats;
+import io.vedette.node.stats.ReplicaPosition;
+import io.vedette.node.stats.SlowCommand;
+import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,8 +1,8 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.LatencyHistograms;
+import io.vedette.http.metrics.MetricSet;
+import io.vedette.node.stats.LatencyHistograms;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.metrics.MetricSet;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

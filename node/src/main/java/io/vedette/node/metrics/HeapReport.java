@@ -32,10 +32,10 @@ final class HeapReport {
     return out.toString();
   }
 
-  private static void line(StringBuilder out, String name, long... figures) {
+  private static void line(StringBuilder out, String name, long... stats) {
     out.append("  ").append(name).append(':');
     String separator = " ";
-    for (long figure : figures) {
+    for (long figure : stats) {
       out.append(separator).append(figure);
       separator = ", ";
     }

@@ -1,9 +1,9 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.ProcessInfo;
 import io.vedette.node.machine.OsName;
-import io.vedette.protocol.process.CpuTimes;
-import io.vedette.protocol.service.Supervision;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.runtime.process.CpuTimes;
+import io.vedette.runtime.service.Supervision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,8 +125,8 @@ public final class JvmProcessInfo implements ProcessInfo {
    *
    * @return 0 if it is not there
    */
-  static long bytes(String figures, String name) {
-    return figures
+  static long bytes(String stats, String name) {
+    return stats
         .lines()
         .filter(line -> line.startsWith(name + ":"))
         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)

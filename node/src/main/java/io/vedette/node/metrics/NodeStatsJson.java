@@ -1,9 +1,9 @@
 package io.vedette.node.metrics;
 
-import io.vedette.node.figures.RecentStats;
-import io.vedette.node.figures.SlowCommand;
-import io.vedette.protocol.config.ConfigTokenizer;
-import io.vedette.protocol.text.Json;
+import io.vedette.node.stats.RecentStats;
+import io.vedette.node.stats.SlowCommand;
+import io.vedette.runtime.config.ConfigTokenizer;
+import io.vedette.runtime.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.node.engine.socket.ShardPort;
-import io.vedette.protocol.transport.BindAddress;
+import io.vedette.transport.BindAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -3,10 +3,10 @@ package io.vedette.node.process;
 import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.socket.ShardPort;
-import io.vedette.node.part.shutdown.CopyShutdown;
-import io.vedette.node.part.shutdown.ShutdownSubsystem;
-import io.vedette.node.part.shutdown.ShutdownRequest;
-import io.vedette.protocol.process.ProcessSignals;
+import io.vedette.node.subsystem.shutdown.CopyShutdown;
+import io.vedette.node.subsystem.shutdown.ShutdownRequest;
+import io.vedette.node.subsystem.shutdown.ShutdownSubsystem;
+import io.vedette.runtime.process.ProcessSignals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +171,8 @@ public final class GracefulShutdown {
     inProgress = false;
     attempt++;
     for (Copy copy : copies) {
-      copy.shard.tell(new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::stay));
+      copy.shard.tell(
+          new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::stay));
     }
     requesters.forEach(Runnable::run);
     requesters.clear();

@@ -1,7 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.node.metrics.JvmProcessInfo;
-import io.vedette.node.part.memory.HeapCapacity;
+import io.vedette.node.subsystem.memory.HeapCapacity;
 
 /** What a node's copies can hold together, whatever {@code maxmemory} says. */
 final class NodeCapacity {

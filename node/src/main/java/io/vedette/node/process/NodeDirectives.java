@@ -1,14 +1,14 @@
 package io.vedette.node.process;
 
-import io.vedette.node.part.drill.DrillSubsystem;
-import io.vedette.node.part.slots.SlotsSubsystem;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.proxy.ProxyDirectives;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.transport.trunk.MuxPorts;
-import io.vedette.protocol.wire.PeerAuthentication;
-import io.vedette.protocol.wire.ControlDirectives;
+import io.vedette.node.subsystem.drill.DrillSubsystem;
+import io.vedette.node.subsystem.slots.SlotsSubsystem;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.transport.mux.MuxPorts;
 import java.util.List;
 
 /** What only a node's configuration file says: who it is and where the sentinels are. */

@@ -1,25 +1,25 @@
 package io.vedette.node.process;
 
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.http.WebDirectives;
+import io.vedette.http.WebHealth;
+import io.vedette.http.WebPort;
+import io.vedette.http.WebRoutes;
+import io.vedette.http.WebUsers;
+import io.vedette.http.dashboard.Dashboard;
+import io.vedette.http.dashboard.DashboardQueries;
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.copy.CopySubsystems;
-import io.vedette.node.figures.StatsSink;
-import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.metrics.CopyMetrics;
+import io.vedette.node.metrics.CopyStatsSnapshot;
 import io.vedette.node.metrics.NodeStatsJson;
-import io.vedette.node.part.access.AccessDirectives;
-import io.vedette.node.part.control.NodeIdentity;
 import io.vedette.node.proxy.ProxyPort;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.metrics.MetricSet;
-import io.vedette.protocol.page.DashboardQueries;
-import io.vedette.protocol.page.Dashboard;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.acl.AccessDirectives;
+import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.web.WebDirectives;
-import io.vedette.protocol.web.WebHealth;
-import io.vedette.protocol.web.WebPort;
-import io.vedette.protocol.web.WebRoutes;
-import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.PeerQueries;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,12 +79,13 @@ public final class NodeHttpRoutes {
         .get(
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
-            WebHealth.ready(end::isInProgress, () -> web.figures().thenApply(NodeHttpRoutes::troubles)))
+            WebHealth.ready(
+                end::isInProgress, () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
             _ ->
-                web.figures()
+                web.stats()
                     .thenApply(copies -> CopyMetrics.of(copies, CopySubsystems.metrics()))
                     .thenCompose(
                         metrics ->
@@ -108,9 +109,9 @@ public final class NodeHttpRoutes {
 
   /** Takes part in the page that shows the whole database. */
   void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries questions) {
-    questions.answer(DashboardQueries.NODE_USE, _ -> figures().thenApply(NodeStatsJson::of));
+    questions.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
     questions.answer(
-        DashboardQueries.NODE_SLOW_COMMANDS, _ -> figures().thenApply(NodeStatsJson::slowCommands));
+        DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));
     Dashboard.join(routes, node.name(), DashboardQueries.to(sentinels, questions));
   }
 
@@ -151,16 +152,16 @@ public final class NodeHttpRoutes {
   }
 
   /** What each copy tells at present. */
-  CompletableFuture<List<CopyStatsSnapshot>> figures() {
+  CompletableFuture<List<CopyStatsSnapshot>> stats() {
     List<CompletableFuture<CopyStatsSnapshot>> asked = new ArrayList<>();
     copies.forEach(
         (shard, copy) ->
             asked.add(
                 CompletableFuture.supplyAsync(
                     () -> {
-                      CopyStatsSnapshot figures = new CopyStatsSnapshot(shard);
-                      copy.teller().accept(figures);
-                      return figures;
+                      CopyStatsSnapshot stats = new CopyStatsSnapshot(shard);
+                      copy.teller().accept(stats);
+                      return stats;
                     },
                     copy.thread())));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))

@@ -8,43 +8,43 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ControlPlane;
+import io.vedette.control.DataDirectoryLock;
+import io.vedette.control.LoopDispatchers;
+import io.vedette.control.MembershipAdapter;
+import io.vedette.control.SentinelDiscovery;
+import io.vedette.control.SharedConfiguration;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.WireMessage;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.JoinQuery;
+import io.vedette.control.wire.LwwStore;
+import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
-import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.control.CopyMembership;
-import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.control.HeartbeatResponders;
-import io.vedette.node.part.drill.DrillSubsystem;
-import io.vedette.node.part.shutdown.ShutdownDirectives;
-import io.vedette.node.part.shutdown.ShutdownRequest;
 import io.vedette.node.proxy.ProxyActor;
-import io.vedette.protocol.config.CommandLine;
-import io.vedette.protocol.config.ConfigFile;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.control.BootstrapAdapter;
-import io.vedette.protocol.control.ControlPlane;
-import io.vedette.protocol.control.LoopDispatchers;
-import io.vedette.protocol.control.MembershipAdapter;
-import io.vedette.protocol.control.DataDirectoryLock;
-import io.vedette.protocol.control.SentinelDiscovery;
-import io.vedette.protocol.control.SharedConfiguration;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.WireMessage;
-import io.vedette.protocol.process.Systemd;
-import io.vedette.protocol.process.Watchdog;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.HeartbeatResponders;
+import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.drill.DrillSubsystem;
+import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
+import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.wire.PeerAuthentication;
-import io.vedette.protocol.wire.ControlTransport;
-import io.vedette.protocol.wire.JoinQuery;
-import io.vedette.protocol.wire.LwwStore;
+import io.vedette.runtime.config.CommandLine;
+import io.vedette.runtime.config.ConfigFile;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.Systemd;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.CpuList;
+import io.vedette.transport.Transport;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -96,7 +96,8 @@ public final class NodeProcess {
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
     List<Endpoint> sentinels =
-        new SentinelDiscovery(new JoinQuery(identity.control(), admission), Optional.of(directory.path()))
+        new SentinelDiscovery(
+                new JoinQuery(identity.control(), admission), Optional.of(directory.path()))
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, admission);
     ControlTransport wire =
@@ -227,7 +228,8 @@ public final class NodeProcess {
         NodeDirectives.required(config, NodeDirectives.PORT_BASE));
   }
 
-  private static NodeActor.Stay stay(NodeIdentity identity, GracefulShutdown end, ControlTransport wire) {
+  private static NodeActor.Stay stay(
+      NodeIdentity identity, GracefulShutdown end, ControlTransport wire) {
     return new NodeActor.Stay() {
       @Override
       public boolean isOver() {
@@ -269,7 +271,8 @@ public final class NodeProcess {
         context -> {
           context.getSystem().getWhenTerminated().thenRun(wire::close);
           HeartbeatResponders outbox =
-              new HeartbeatResponders((sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
+              new HeartbeatResponders(
+                  (sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
                 int loop = loopOf(host, index);

@@ -1,18 +1,18 @@
 package io.vedette.node.process;
 
-import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.control.NodeIdentity;
-import io.vedette.node.part.keyspace.ValueDirectives;
-import io.vedette.node.part.replication.ReplicationDirectives;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.proxy.ProxyConfig;
 import io.vedette.node.proxy.ProxyDirectives;
 import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.node.proxy.ProxyPort;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.login.LoginDirectives;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.keyspace.ValueDirectives;
+import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.wire.PeerAuthentication;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.CpuList;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

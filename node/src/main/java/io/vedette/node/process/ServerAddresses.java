@@ -2,12 +2,12 @@ package io.vedette.node.process;
 
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.node.engine.socket.UnixSocket;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.tls.TlsDirectives;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

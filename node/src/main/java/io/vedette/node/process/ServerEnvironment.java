@@ -1,12 +1,12 @@
 package io.vedette.node.process;
 
 import io.vedette.node.machine.OomScore;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.logging.ServerLog;
-import io.vedette.protocol.service.Service;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.service.Service;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,40 +1,40 @@
 package io.vedette.node.process;
 
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.auth.login.Authenticator;
 import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.copy.CopyAssembly;
 import io.vedette.node.copy.CopyEnvironment;
-import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardMessageHandler;
 import io.vedette.node.engine.ShardPorts;
 import io.vedette.node.engine.ShardRunner;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.engine.socket.ShardPort;
-import io.vedette.node.figures.ProcessInfo;
 import io.vedette.node.metrics.JvmProcessInfo;
-import io.vedette.node.part.access.AccessDirectives;
-import io.vedette.node.part.client.ClientDirectives;
-import io.vedette.node.part.control.CopyMembership;
-import io.vedette.node.part.keyspace.CopyKeyspace;
-import io.vedette.node.part.memory.MemorySubsystem;
-import io.vedette.node.part.memory.MemoryShare;
-import io.vedette.node.part.replication.MasterLink;
-import io.vedette.node.part.server.InfoCommand;
-import io.vedette.node.part.shutdown.ProcessCommands;
-import io.vedette.node.part.shutdown.ShutdownRequest;
-import io.vedette.node.part.snapshot.TemporaryFiles;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.protocol.access.UserReplication;
-import io.vedette.protocol.access.Users;
-import io.vedette.protocol.config.ConfigFile;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.AuthRateLimiter;
-import io.vedette.protocol.service.ServiceDirectives;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.subsystem.acl.AccessDirectives;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.keyspace.CopyKeyspace;
+import io.vedette.node.subsystem.memory.MemoryShare;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.server.InfoCommand;
+import io.vedette.node.subsystem.shutdown.ProcessCommands;
+import io.vedette.node.subsystem.shutdown.ShutdownRequest;
+import io.vedette.node.subsystem.snapshot.TemporaryFiles;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigFile;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.service.ServiceDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,18 +88,21 @@ public final class ShardCopyLauncher {
   private final PortSettings connections = new PortSettings();
   private final Users users;
 
-  private ShardCopyLauncher(Host host, int loop, int port, Optional<CopyMembership> membership, Runnable serves)
+  private ShardCopyLauncher(
+      Host host, int loop, int port, Optional<CopyMembership> membership, Runnable serves)
       throws IOException {
     this.host = host;
     this.loop = loop;
-    this.place = new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
+    this.place =
+        new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
     this.membership = membership;
     this.serves = serves;
     this.users = AccessDirectives.users(host.config());
   }
 
   /** The folder of the copy's files, without what a crash left in it. */
-  private static Path directory(ConfigSet config, Optional<CopyMembership> membership) throws IOException {
+  private static Path directory(ConfigSet config, Optional<CopyMembership> membership)
+      throws IOException {
     Path directory =
         membership.isEmpty()
             ? config.get(ServerDirectives.DIR)
@@ -176,7 +179,7 @@ public final class ShardCopyLauncher {
         .joined(
             membership.map(CopyMembership::shard).orElse(""),
             settings.thread(),
-            figures -> InfoCommand.tellAll(copy, figures));
+            stats -> InfoCommand.tellAll(copy, stats));
     return assembly.start();
   }
 
@@ -211,7 +214,8 @@ public final class ShardCopyLauncher {
   }
 
   /** Tells of failures on the copy's thread. */
-  private record Shutdowns(GracefulShutdown end, ShardPorts ports) implements ProcessCommands.Shutdowns {
+  private record Shutdowns(GracefulShutdown end, ShardPorts ports)
+      implements ProcessCommands.Shutdowns {
     @Override
     public void request(ShutdownRequest request, Runnable failed) {
       end.request(request, () -> ports.shard().execute(failed));

@@ -4,12 +4,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ControlPlane;
+import io.vedette.control.LoopDispatchers;
 import io.vedette.node.engine.ShardActor;
 import io.vedette.node.engine.ShardRunner;
-import io.vedette.node.part.standalone.ServerDirectives;
-import io.vedette.protocol.control.BootstrapAdapter;
-import io.vedette.protocol.control.ControlPlane;
-import io.vedette.protocol.control.LoopDispatchers;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +52,8 @@ public final class StandaloneCopy {
    * @param serves told when the copy has loaded what its files hold; on its thread
    * @throws Exception if the port, or a file, is refused; the message is for the operator
    */
-  public StandaloneCopy(ShardCopyLauncher.Host host, String akka, ShardCopyLauncher.Opening opening, Runnable serves)
+  public StandaloneCopy(
+      ShardCopyLauncher.Host host, String akka, ShardCopyLauncher.Opening opening, Runnable serves)
       throws Exception {
     this.host = host;
     this.akka = akka;

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.figures.RateMeter;
+import io.vedette.node.stats.RateMeter;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The commands of all clients of a proxy, and how fast they come. Safe for any thread. */

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.await.MultiShardWaits;
-import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.blocking.MultiShardWaits;
 import io.vedette.node.proxy.client.CommandDispatch;
+import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
@@ -10,11 +10,11 @@ import io.vedette.node.proxy.client.ProxyMonitors;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.lane.UpstreamWaits;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.UpstreamConnection;
 import io.vedette.node.proxy.transaction.TransactionForwarder;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamWaits;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy;
 
 import io.netty.channel.unix.Socket;
-import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.SocketHandoffChannel.Arrival;
-import io.vedette.protocol.transport.SocketHandoffChannel.Listener;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.SocketHandoffChannel.Arrival;
+import io.vedette.transport.SocketHandoffChannel.Listener;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

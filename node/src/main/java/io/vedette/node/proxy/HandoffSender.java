@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.protocol.transport.SocketHandoffChannel;
+import io.vedette.transport.SocketHandoffChannel;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

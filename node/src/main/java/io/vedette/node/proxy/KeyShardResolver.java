@@ -1,13 +1,13 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.await.MultiShardWaits;
+import io.vedette.node.proxy.blocking.MultiShardWaits;
 import io.vedette.node.proxy.client.CrossShardCommands;
-import io.vedette.node.proxy.client.ShardResolver;
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ShardResolver;
 import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy;
 
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.CpuList;
+import io.vedette.transport.CpuList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;

@@ -1,16 +1,16 @@
 package io.vedette.node.proxy;
 
 import io.vedette.node.copy.DatabaseSettings;
-import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.gather.ConfigOverlay;
 import io.vedette.node.proxy.gather.NodeBroadcast;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.protocol.config.InvalidValueException;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.runtime.config.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,8 @@ final class ProxyConfigCommands {
   private final Scatter scatter;
   private final ClusterSizeCommands size;
 
-  ProxyConfigCommands(ProxyCore core, ProxySettings own, CommandCounter commands, ClusterSizeCommands size) {
+  ProxyConfigCommands(
+      ProxyCore core, ProxySettings own, CommandCounter commands, ClusterSizeCommands size) {
     this.size = size;
     this.core = core;
     this.own = own;

@@ -1,21 +1,21 @@
 package io.vedette.node.proxy;
 
-import io.vedette.protocol.config.CommandLine;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.control.SentinelDiscovery;
-import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.process.Watchdog;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.SentinelDiscovery;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.JoinQuery;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.http.WebDirectives;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.transport.tls.TlsDirectives;
-import io.vedette.protocol.web.WebDirectives;
-import io.vedette.protocol.wire.PeerAuthentication;
-import io.vedette.protocol.wire.ControlDirectives;
-import io.vedette.protocol.wire.JoinQuery;
+import io.vedette.runtime.config.CommandLine;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.CpuList;
+import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +132,8 @@ public final class ProxyDirectives {
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
     List<Endpoint> sentinels =
-        new SentinelDiscovery(new JoinQuery(control, admission), directory).sentinels(values, SENTINELS);
+        new SentinelDiscovery(new JoinQuery(control, admission), directory)
+            .sentinels(values, SENTINELS);
     try {
       return new ProxyConfig(
           values.get(NAME),

@@ -7,20 +7,20 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.control.BootstrapAdapter;
-import io.vedette.protocol.control.ControlPlane;
-import io.vedette.protocol.control.MembershipAdapter;
-import io.vedette.protocol.control.SharedConfiguration;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.process.Systemd;
-import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.PeerAuthentication;
-import io.vedette.protocol.wire.ControlTransport;
-import io.vedette.protocol.wire.LwwStore;
+import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ControlPlane;
+import io.vedette.control.MembershipAdapter;
+import io.vedette.control.SharedConfiguration;
+import io.vedette.control.message.Role;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.LwwStore;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.http.WebUsers;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.Systemd;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ public final class ProxyGuardian {
             "close-proxy-port",
             () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
     // Last, since the running process hears of no new masters from then on.
-    Optional<ProxyTakeover> former = takesOver ? ProxyTakeover.begin(config, admission) : Optional.empty();
+    Optional<ProxyTakeover> former =
+        takesOver ? ProxyTakeover.begin(config, admission) : Optional.empty();
     if (former.isPresent()) {
       wire.listen(config.bind());
       former.get().complete(port, web);
@@ -111,7 +112,8 @@ public final class ProxyGuardian {
     return system;
   }
 
-  private static void listen(ProxyConfig config, ProxyPort port, ProxyHttpRoutes web, ControlTransport wire)
+  private static void listen(
+      ProxyConfig config, ProxyPort port, ProxyHttpRoutes web, ControlTransport wire)
       throws IOException {
     port.listen();
     web.listen(false);
@@ -164,7 +166,8 @@ public final class ProxyGuardian {
     return wire;
   }
 
-  private static Behavior<Void> guardian(ProxyConfig config, ProxyPort port, ControlTransport wire) {
+  private static Behavior<Void> guardian(
+      ProxyConfig config, ProxyPort port, ControlTransport wire) {
     return Behaviors.setup(
         context -> {
           context.getSystem().getWhenTerminated().thenRun(wire::close);

@@ -1,16 +1,16 @@
 package io.vedette.node.proxy;
 
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.metrics.JvmMetrics;
-import io.vedette.protocol.metrics.MetricSet;
-import io.vedette.protocol.page.DashboardQueries;
-import io.vedette.protocol.page.Dashboard;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.web.WebHealth;
-import io.vedette.protocol.web.WebPort;
-import io.vedette.protocol.web.WebRoutes;
-import io.vedette.protocol.web.WebUsers;
-import io.vedette.protocol.wire.PeerQueries;
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.http.WebHealth;
+import io.vedette.http.WebPort;
+import io.vedette.http.WebRoutes;
+import io.vedette.http.WebUsers;
+import io.vedette.http.dashboard.Dashboard;
+import io.vedette.http.dashboard.DashboardQueries;
+import io.vedette.http.metrics.JvmMetrics;
+import io.vedette.http.metrics.MetricSet;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package io.vedette.node.proxy;
 
+import io.vedette.auth.acl.DenialLog;
 import io.vedette.node.machine.OsName;
 import io.vedette.node.proxy.client.LocalCall;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.protocol.RedisVersion;
-import io.vedette.protocol.access.DenialLog;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.runtime.RedisVersion;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

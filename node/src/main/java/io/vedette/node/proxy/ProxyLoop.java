@@ -3,26 +3,26 @@ package io.vedette.node.proxy;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.SentinelClient;
+import io.vedette.control.wire.SettingsReplication;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.UpstreamHeartbeat;
-import io.vedette.node.proxy.lane.FailoverBufferLimit;
-import io.vedette.node.proxy.lane.UpstreamHandshake;
-import io.vedette.node.proxy.lane.UpstreamSocket;
-import io.vedette.node.proxy.lane.SocketOwner;
+import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamHandshake;
+import io.vedette.node.proxy.upstream.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
 import io.vedette.protocol.command.CommandTable;
-import io.vedette.protocol.process.PeriodicTask;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.trunk.Dialer;
-import io.vedette.protocol.transport.trunk.MuxPorts;
-import io.vedette.protocol.wire.SentinelClient;
-import io.vedette.protocol.wire.ControlTransport;
-import io.vedette.protocol.wire.SettingsReplication;
+import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.Transport;
+import io.vedette.transport.mux.Dialer;
+import io.vedette.transport.mux.MuxPorts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -96,7 +96,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   private static FailoverBufferLimit parking(ProxyConfig config) {
-    return new FailoverBufferLimit(config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
+    return new FailoverBufferLimit(
+        config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
   }
 
   ProxyCore core() {
@@ -385,7 +386,8 @@ final class ProxyLoop implements ProxyCore.Shell {
   public UpstreamSocket connect(SocketOwner upstream) {
     // With fewer shards no node has reason to say yes.
     boolean mayShare =
-        upstream.sharesSockets() && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;
+        upstream.sharesSockets()
+            && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;
     UpstreamChannelHandler connection = new UpstreamChannelHandler(this, upstream);
     connection.dial(dialer, mayShare ? handshake.muxLogin() : Optional.empty());
     return connection;

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy;
 
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.metrics.FamilyLatencies;
-import io.vedette.protocol.metrics.MetricSet;
 import io.vedette.protocol.topology.Topology;
 
 /** A proxy's figures for Prometheus. */
@@ -15,7 +15,11 @@ final class ProxyMetrics {
    * @param times of all event loops
    */
   static void tell(
-      MetricSet out, ProxyProcessInfo facts, Topology topology, long parkedBytes, FamilyLatencies times) {
+      MetricSet out,
+      ProxyProcessInfo facts,
+      Topology topology,
+      long parkedBytes,
+      FamilyLatencies times) {
     out.gauge(
         "vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
     out.gauge(

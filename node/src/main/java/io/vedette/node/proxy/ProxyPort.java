@@ -10,21 +10,21 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.metrics.FamilyLatencies;
-import io.vedette.node.proxy.client.SessionSnapshot;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.UpstreamHandshake;
-import io.vedette.protocol.metrics.MetricSet;
+import io.vedette.node.proxy.client.SessionSnapshot;
+import io.vedette.node.proxy.upstream.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.transport.BindAddress;
-import io.vedette.protocol.transport.ReceiveBuffers;
-import io.vedette.protocol.transport.SharedPort;
-import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.wire.ControlTransport;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.ReceiveBuffers;
+import io.vedette.transport.SharedPort;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.Transport;
+import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -110,7 +110,8 @@ public final class ProxyPort implements AutoCloseable {
             new LongAdder(),
             new CommandCounter(),
             this::port);
-    UpstreamHandshake handshake = new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
+    UpstreamHandshake handshake =
+        new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
       loops.put(loop, new ProxyLoop(transport, loop, config, facts, handshake));

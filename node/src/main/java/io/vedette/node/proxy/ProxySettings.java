@@ -1,11 +1,11 @@
 package io.vedette.node.proxy;
 
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.node.proxy.client.ClientRegistry;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.glob.Glob;
-import io.vedette.protocol.login.LoginDirectives;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.runtime.glob.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class ProxySettings {
     sentinel = way;
   }
 
-  /** Asks any sentinel, see {@link io.vedette.protocol.wire.SentinelClient#ask}. */
+  /** Asks any sentinel, see {@link io.vedette.control.wire.SentinelClient#ask}. */
   CompletableFuture<String> askSentinel(String subject, String text) {
     return sentinel.apply(subject, text);
   }

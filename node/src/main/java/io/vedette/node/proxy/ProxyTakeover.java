@@ -1,11 +1,11 @@
 package io.vedette.node.proxy;
 
-import io.vedette.protocol.process.Systemd;
-import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.SocketHandoffChannel.Listener;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.wire.PeerAuthentication;
-import io.vedette.protocol.wire.TakeoverClient;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.TakeoverClient;
+import io.vedette.runtime.process.Systemd;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.SocketHandoffChannel.Listener;
+import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -41,7 +41,8 @@ final class ProxyTakeover {
    * @return empty if none runs
    * @throws IOException if it does not agree; the message is for the operator
    */
-  static Optional<ProxyTakeover> begin(ProxyConfig config, PeerAuthentication admission) throws IOException {
+  static Optional<ProxyTakeover> begin(ProxyConfig config, PeerAuthentication admission)
+      throws IOException {
     Optional<Listener> acceptor = SocketHandoffChannel.open(Transport.best());
     String path = acceptor.map(open -> open.path().toString()).orElse("");
     Optional<ProcessHandle> former = Optional.empty();

@@ -1,17 +1,17 @@
 package io.vedette.node.proxy;
 
+import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.auth.login.AclReplies;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.auth.login.Login;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.protocol.access.Denial;
-import io.vedette.protocol.access.UserReplication;
-import io.vedette.protocol.access.User;
-import io.vedette.protocol.access.Users;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.AccessGuard;
-import io.vedette.protocol.login.AclReplies;
-import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.Login;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.nio.charset.StandardCharsets;

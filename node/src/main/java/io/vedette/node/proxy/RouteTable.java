@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;

@@ -2,7 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;

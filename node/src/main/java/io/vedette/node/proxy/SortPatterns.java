@@ -50,7 +50,8 @@ final class SortPatterns {
   }
 
   /** Whether a pattern names no keys, or such of the sorted key's shard. */
-  private static boolean isHere(SlotRouting routing, CommandBatch batch, int command, int argument) {
+  private static boolean isHere(
+      SlotRouting routing, CommandBatch batch, int command, int argument) {
     byte[] bytes = batch.bytes();
     int from = batch.offset(command, argument);
     int star = indexOf(bytes, from, from + batch.length(command, argument), '*');

@@ -6,8 +6,8 @@ import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.ProxyTransaction;
 import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.gather.Scatter;
-import io.vedette.node.proxy.lane.BufferedRequest;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.BufferedRequest;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
@@ -140,7 +140,8 @@ final class TransactionRouter {
         !spec.keySpecs().isEmpty()
             && (!spec.has(CommandFlag.NO_MANDATORY_KEYS)
                 || spec.keysIn(batch, command, 0).length > 0);
-    int shard = hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
+    int shard =
+        hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
     boolean isJudgedThere =
         spec.runsScript() || route == Route.SORT && SortPatterns.areIn(batch, command);
     CommandBatch judged = isJudgedThere ? ProxyUsers.judged(session.info(), batch, command) : null;

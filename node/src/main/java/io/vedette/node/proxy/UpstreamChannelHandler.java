@@ -4,19 +4,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vedette.node.proxy.lane.UpstreamHandshake;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.UpstreamSocket;
-import io.vedette.node.proxy.lane.ShardTarget;
-import io.vedette.node.proxy.lane.SocketOwner;
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamHandshake;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
-import io.vedette.protocol.transport.PagesBuf;
-import io.vedette.protocol.transport.ReceiveBuffers;
-import io.vedette.protocol.transport.trunk.OutboundHandler;
-import io.vedette.protocol.transport.trunk.Dialer;
+import io.vedette.transport.PagesBuf;
+import io.vedette.transport.ReceiveBuffers;
+import io.vedette.transport.mux.Dialer;
+import io.vedette.transport.mux.OutboundHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * The socket under a lane of any kind: shakes hands, then cuts what it reads into replies for the
  * lane.
  */
-final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter implements UpstreamSocket, OutboundHandler {
+final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
+    implements UpstreamSocket, OutboundHandler {
   private static final Logger LOG = LoggerFactory.getLogger(UpstreamChannelHandler.class);
   private static final int INITIAL_BYTES = 16 * 1024;
   private static final int KEEP_BYTES = 1024 * 1024;

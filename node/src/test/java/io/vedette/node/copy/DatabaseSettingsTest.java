@@ -2,7 +2,7 @@ package io.vedette.node.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.config.ConfigSet;
+import io.vedette.runtime.config.ConfigSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.vedette.node.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.figures.CopyStats;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.auth.login.Authenticator;
 import io.vedette.node.log.ReaderLimit;
-import io.vedette.protocol.access.Users;
+import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandTable;
-import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.AuthRateLimiter;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import java.util.ArrayList;

@@ -20,7 +20,8 @@ class SlotStreamFilterTest {
   private static final int SLOT = Slots.slotOf("in".getBytes(ISO_8859_1));
 
   private final Commands commands = new Commands(CommandTable.standard());
-  private final SlotStreamFilter stream = new SlotStreamFilter(SlotSet.of(List.of(new SlotRange(SLOT, SLOT))));
+  private final SlotStreamFilter stream =
+      new SlotStreamFilter(SlotSet.of(List.of(new SlotRange(SLOT, SLOT))));
 
   @ParameterizedTest
   @CsvSource({

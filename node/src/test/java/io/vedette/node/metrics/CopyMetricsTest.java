@@ -2,10 +2,10 @@ package io.vedette.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.figures.CommandStats;
-import io.vedette.node.figures.KeyCount;
-import io.vedette.node.figures.LatencyHistograms;
-import io.vedette.node.figures.ReplicaPosition;
+import io.vedette.node.stats.CommandStats;
+import io.vedette.node.stats.KeyCount;
+import io.vedette.node.stats.LatencyHistograms;
+import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import java.nio.charset.StandardCharsets;

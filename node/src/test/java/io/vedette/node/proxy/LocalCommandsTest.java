@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.client.InFlightWindow;
-import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import org.junit.jupiter.api.Test;
 
 class LocalCommandsTest {

@@ -3,13 +3,13 @@ package io.vedette.node.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.copy.CopyDirectives;
-import io.vedette.protocol.config.Directive;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,15 +3,15 @@ package io.vedette.node.proxy;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
-import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.FailoverBufferLimit;
-import io.vedette.node.proxy.lane.UpstreamSocket;
-import io.vedette.node.proxy.lane.ShardTarget;
-import io.vedette.node.proxy.lane.SocketOwner;
-import io.vedette.node.proxy.lane.SubscriptionConnection;
+import io.vedette.node.proxy.client.SiblingLoop;
+import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.SubscriptionConnection;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
@@ -23,7 +23,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
-import io.vedette.protocol.transport.CpuList;
+import io.vedette.transport.CpuList;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,7 +216,10 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** The newest connection for messages to the shard of that index. */
   public FakeLink messages(int shard) {
     return links.stream()
-        .filter(link -> link.upstream instanceof SubscriptionConnection && link.upstream.shard().index() == shard)
+        .filter(
+            link ->
+                link.upstream instanceof SubscriptionConnection
+                    && link.upstream.shard().index() == shard)
         .reduce((first, second) -> second)
         .orElseThrow();
   }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.proxy.client.InFlightWindow;
-import io.vedette.protocol.metrics.MetricSet;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
-import io.vedette.protocol.transport.SocketHandoffChannel;
-import io.vedette.protocol.transport.Transport;
+import io.vedette.transport.SocketHandoffChannel;
+import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
-import io.vedette.protocol.transport.CpuList;
+import io.vedette.transport.CpuList;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

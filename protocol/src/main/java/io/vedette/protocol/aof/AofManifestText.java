@@ -1,7 +1,7 @@
 package io.vedette.protocol.aof;
 
-import io.vedette.protocol.config.ConfigTokenizer;
 import io.vedette.protocol.rdb.Crc64;
+import io.vedette.runtime.config.ConfigTokenizer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,9 @@ final class AofManifestText {
 
   private void addFile(String line, int number) throws AofException {
     List<String> words =
-        ConfigTokenizer.split(line).filter(list -> !list.isEmpty()).orElseThrow(() -> invalid(number));
+        ConfigTokenizer.split(line)
+            .filter(list -> !list.isEmpty())
+            .orElseThrow(() -> invalid(number));
     if (words.size() < 6 || words.size() % 2 != 0) {
       throw invalid(number);
     }

@@ -18,7 +18,8 @@ public final class AofReader {
    * @param progress gets the file position that was reached, after every piece
    * @throws AofException what the scanner's visitor threw
    */
-  public static AofScanResult read(AofSource source, AofScanner scanner, long from, LongConsumer progress)
+  public static AofScanResult read(
+      AofSource source, AofScanner scanner, long from, LongConsumer progress)
       throws IOException, AofException {
     boolean ours = from == 0 && isOurs(source);
     AofTail tail = ours ? AofTail.of(source) : new AofTail(source.sizeBytes(), AofTail.Kind.NONE);
@@ -43,7 +44,8 @@ public final class AofReader {
     return !word.hasRemaining() && AnnotationLine.begins(word.array(), 0, "#VH:");
   }
 
-  private static AofScanResult judge(AofSource source, AofScanResult end, AofTail tail) throws IOException {
+  private static AofScanResult judge(AofSource source, AofScanResult end, AofTail tail)
+      throws IOException {
     return switch (end) {
       case AofScanResult.Complete whole when tail.kind() == AofTail.Kind.ZEROS ->
           new AofScanResult.Torn(

@@ -1,7 +1,7 @@
 package io.vedette.protocol.confirm;
 
-import io.vedette.protocol.config.DirectiveType;
-import io.vedette.protocol.config.InvalidValueException;
+import io.vedette.runtime.config.DirectiveType;
+import io.vedette.runtime.config.InvalidValueException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.vedette.protocol.resp;
 
 /**
- * Which arguments may come as {@link io.vedette.protocol.pages.PagedBytes}: the values of commands
- * that keep them as they are, and never keys.
+ * Which arguments may come as {@link io.vedette.offheap.PagedBytes}: the values of commands that
+ * keep them as they are, and never keys.
  */
 final class LargeArguments {
   private static final int LONGEST_NAME = 6;

@@ -155,8 +155,8 @@ public final class ProxyCommands {
   public static final String RELEASE = "RELEASE";
 
   /**
-   * Error prefix of a command whose keys are locked. The {@linkplain UndeclaredKeysError keys} follow,
-   * unless the command needs the whole shard.
+   * Error prefix of a command whose keys are locked. The {@linkplain UndeclaredKeysError keys}
+   * follow, unless the command needs the whole shard.
    */
   public static final String LOCKED = "VEDETTELOCKED";
 
@@ -167,9 +167,9 @@ public final class ProxyCommands {
   public static final String AGAIN = "TRYAGAIN";
 
   /**
-   * Error prefix of a script, or a transaction with scripts, that needs {@linkplain UndeclaredKeysError keys
-   * of other shards}. Nothing of it was executed, nor will later commands of the connection be
-   * until the next accepted handshake.
+   * Error prefix of a script, or a transaction with scripts, that needs {@linkplain
+   * UndeclaredKeysError keys of other shards}. Nothing of it was executed, nor will later commands
+   * of the connection be until the next accepted handshake.
    */
   public static final String ELSEWHERE = "ELSEWHERE";
 

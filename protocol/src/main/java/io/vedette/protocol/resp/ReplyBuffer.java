@@ -1,6 +1,6 @@
 package io.vedette.protocol.resp;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

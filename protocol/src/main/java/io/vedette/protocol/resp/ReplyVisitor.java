@@ -1,6 +1,6 @@
 package io.vedette.protocol.resp;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 
 /** Is shown what a {@link ReplyBuffer} holds, in order. */
 public interface ReplyVisitor {

@@ -1,6 +1,6 @@
 package io.vedette.protocol.resp;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 
 /**
  * Cuts the bytes of a {@link CommandBatch} into commands: RESP arrays of bulk strings and inline

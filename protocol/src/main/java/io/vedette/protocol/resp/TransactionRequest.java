@@ -23,7 +23,8 @@ public record TransactionRequest(
     boolean mayRedirect) {
 
   public byte[] encode() {
-    RespArrayBuilder words = new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
+    RespArrayBuilder words =
+        new RespArrayBuilder().add(commands).add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
     return words.add(mayRedirect).toBytes();
   }

@@ -18,7 +18,8 @@ import java.util.Set;
  * @param handovers how often slots have changed hands: since the first time a copy refuses keys
  *     that are not its own, whoever asks
  */
-public record Topology(TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
+public record Topology(
+    TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {
   private static final Topology NONE = new Topology(TopologyVersion.NONE, List.of());
 
   public Topology {

@@ -135,7 +135,8 @@ class AofReaderTest {
 
   @Test
   void aFlippedBitBeforeAReserveIsDamage() throws IOException {
-    TestIncrAof increment = TestIncrAof.checksummed(5).command("SET", "a", "v".repeat(3000)).close();
+    TestIncrAof increment =
+        TestIncrAof.checksummed(5).command("SET", "a", "v".repeat(3000)).close();
     byte[] file = increment.file();
     for (int bit = increment.blockEnds.firstKey() * 8; bit < file.length * 8; bit += 11) {
       byte[] flipped = reserved(file, file.length, 4000);

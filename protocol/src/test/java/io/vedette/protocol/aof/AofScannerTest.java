@@ -23,7 +23,8 @@ class AofScannerTest {
     assertThat(scan.firstOffset).isEqualTo(1000);
     assertThat(scan.annotations).hasSize(2).last().isEqualTo(new AofAnnotation.Timestamp(12));
     assertThat(scan.end)
-        .isEqualTo(new AofScanResult.Complete(increment.file().length, 1000 + increment.stream().length));
+        .isEqualTo(
+            new AofScanResult.Complete(increment.file().length, 1000 + increment.stream().length));
   }
 
   @Test
@@ -82,7 +83,8 @@ class AofScannerTest {
     byte[] repaired = Arrays.copyOf(whole.file(), multi + torn.closingLine().length);
     System.arraycopy(torn.closingLine(), 0, repaired, multi, torn.closingLine().length);
     Scan again = Scan.of(repaired);
-    assertThat(again.end).isEqualTo(new AofScanResult.Complete(repaired.length, torn.streamOffset()));
+    assertThat(again.end)
+        .isEqualTo(new AofScanResult.Complete(repaired.length, torn.streamOffset()));
     assertThat(again.handedOut())
         .isEqualTo(scan.handedOut())
         .asString()
@@ -129,7 +131,8 @@ class AofScannerTest {
     }
     assertThat(Scan.of(increment.file(), increment.file().length, 1 << 16).end)
         .isInstanceOfSatisfying(
-            AofScanResult.Damaged.class, end -> assertThat(end.reason()).contains("another server"));
+            AofScanResult.Damaged.class,
+            end -> assertThat(end.reason()).contains("another server"));
   }
 
   @Test

@@ -19,7 +19,8 @@ class RedisWrittenTest {
             .command("set", "b", "");
     byte[] file = increment.file();
     Scan whole = Scan.of(file);
-    assertThat(whole.end).isEqualTo(new AofScanResult.Complete(file.length, increment.stream().length));
+    assertThat(whole.end)
+        .isEqualTo(new AofScanResult.Complete(file.length, increment.stream().length));
     assertThat(whole.handedOut()).isEqualTo(increment.stream());
     int last = increment.commandStarts.getLast();
     for (int size = last + 1; size < file.length; size++) {

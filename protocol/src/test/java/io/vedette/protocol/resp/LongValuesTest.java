@@ -2,7 +2,7 @@ package io.vedette.protocol.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

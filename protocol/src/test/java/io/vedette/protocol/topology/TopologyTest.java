@@ -80,7 +80,8 @@ class TopologyTest {
   @Test
   void whatIsOnItsWayIsHiddenWhereItIsNotOwned() {
     SlotMove move =
-        new SlotMove(new TopologyVersion(1, 1), SlotSet.even(0, 9), "a", "b", SlotMove.Phase.COPYING);
+        new SlotMove(
+            new TopologyVersion(1, 1), SlotSet.even(0, 9), "a", "b", SlotMove.Phase.COPYING);
     assertThat(move.isHiddenAt("b")).isTrue();
     assertThat(move.isHiddenAt("a")).isFalse();
     assertThat(move.in(SlotMove.Phase.CLEANING).isHiddenAt("a")).isTrue();

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.RedisVersion;
-import io.vedette.protocol.process.CpuTimes;
+import io.vedette.runtime.RedisVersion;
+import io.vedette.runtime.process.CpuTimes;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -21,7 +21,7 @@ public interface RedisSentinelBackend {
   void names(Consumer<List<String>> answer);
 
   /** Tells what INFO has to say of it. */
-  void figures(Consumer<Figures> answer);
+  void stats(Consumer<Figures> answer);
 
   /** Another sentinel says hello here. */
   void heard(String hello);

@@ -72,11 +72,11 @@ final class RedisSentinelCommands {
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     int protocol = session.protocol();
     session.defer();
-    watch.figures(
-        figures -> {
+    watch.stats(
+        stats -> {
           ReplyBuffer reply = new ReplyBuffer();
           reply.protocol(protocol);
-          reply.verbatim(new InfoReport(facts, figures.section()).render(sections));
+          reply.verbatim(new InfoReport(facts, stats.section()).render(sections));
           session.wire.answer(reply.toByteArray());
         });
   }

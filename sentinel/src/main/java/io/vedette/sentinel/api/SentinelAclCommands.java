@@ -1,8 +1,8 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.access.User;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.login.AclReplies;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.AclReplies;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.login.ClientReplies;
-import io.vedette.protocol.login.ClientState;
+import io.vedette.auth.login.ClientReplies;
+import io.vedette.auth.login.ClientState;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.access.Denial;
+import io.vedette.auth.acl.Denial;
+import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.Request;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.ReplyBuffer;

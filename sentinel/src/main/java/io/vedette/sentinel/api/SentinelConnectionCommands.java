@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.login.Login;
+import io.vedette.auth.login.Login;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
 

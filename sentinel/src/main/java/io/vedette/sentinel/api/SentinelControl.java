@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.control.KnownMember;
+import io.vedette.control.KnownMember;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.access.User;
-import io.vedette.protocol.login.ClientStats;
-import io.vedette.protocol.login.ClientState;
-import io.vedette.protocol.login.Request;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.login.ClientState;
+import io.vedette.auth.login.ClientStats;
+import io.vedette.auth.login.Request;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -72,7 +72,7 @@ final class SentinelSession extends ClientState {
   }
 
   @Override
-  protected ClientStats figures() {
+  protected ClientStats stats() {
     return new ClientStats(
         -1, 0, channels.size(), patterns.size(), 0, -1, 0, 0, 0, 0, 0, lastCommand, -1);
   }

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.control.KnownMember;
+import io.vedette.control.KnownMember;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;

@@ -1,12 +1,12 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.access.DenialLog;
-import io.vedette.protocol.access.UserReplication;
-import io.vedette.protocol.access.User;
-import io.vedette.protocol.access.Users;
-import io.vedette.protocol.login.AccessGuard;
-import io.vedette.protocol.login.Authenticator;
-import io.vedette.protocol.login.AuthRateLimiter;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.auth.login.Authenticator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;

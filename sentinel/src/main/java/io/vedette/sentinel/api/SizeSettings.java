@@ -6,9 +6,9 @@ import static io.vedette.protocol.topology.DatabaseSize.NODES;
 import static io.vedette.protocol.topology.DatabaseSize.REPLICAS;
 import static io.vedette.protocol.topology.DatabaseSize.SHARDS;
 
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.Role;
+import io.vedette.control.wire.PeerQueries;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.wire.PeerQueries;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.LinkedHashMap;
 import java.util.Map;

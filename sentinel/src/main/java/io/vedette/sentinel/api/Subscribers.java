@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.glob.Glob;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.glob.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.control.KnownMember;
-import io.vedette.protocol.message.CopyWeight;
+import io.vedette.control.KnownMember;
+import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;

@@ -1,9 +1,9 @@
 package io.vedette.sentinel.consensus;
 
-import io.vedette.protocol.message.MalformedMessageException;
-import io.vedette.protocol.message.TopologyCodec;
-import io.vedette.protocol.message.WireReader;
-import io.vedette.protocol.message.WireWriter;
+import io.vedette.control.message.MalformedMessageException;
+import io.vedette.control.message.TopologyCodec;
+import io.vedette.control.message.WireReader;
+import io.vedette.control.message.WireWriter;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyAccepted;
 import io.vedette.sentinel.consensus.LedgerEvent.TopologyCommitted;
 import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;

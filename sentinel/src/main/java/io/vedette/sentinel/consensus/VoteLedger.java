@@ -78,7 +78,8 @@ public final class VoteLedger {
   }
 
   /** Why {@link #vote} may not grant; the same candidate may ask twice in an epoch. */
-  public Optional<VoteRejection> refusal(long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
+  public Optional<VoteRejection> refusal(
+      long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     if (state.accepted().version().isNewerThan(candidateAccepted)) {
       return Optional.of(VoteRejection.OLD_TOPOLOGY);
     }
@@ -98,7 +99,8 @@ public final class VoteLedger {
    * @return what to persist before the vote leaves; empty when that is under way or done
    * @throws IllegalStateException if {@link #refusal} has a reason against it
    */
-  public Optional<LedgerEvent> vote(long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
+  public Optional<LedgerEvent> vote(
+      long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     refuse(refusal(epoch, candidate, candidateAccepted), "vote for " + candidate, epoch);
     observe(epoch);
     return hasVoted(epoch, candidate)

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.effect;
 
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent;

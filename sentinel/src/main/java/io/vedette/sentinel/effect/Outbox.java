@@ -1,9 +1,9 @@
 package io.vedette.sentinel.effect;
 
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.ToMember;
-import io.vedette.protocol.message.ToSentinel;
-import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.ToMember;
+import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import java.util.ArrayList;

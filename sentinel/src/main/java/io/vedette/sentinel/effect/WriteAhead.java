@@ -1,10 +1,10 @@
 package io.vedette.sentinel.effect;
 
-import io.vedette.protocol.message.Accepted;
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.Propose;
-import io.vedette.protocol.message.RequestVote;
-import io.vedette.protocol.message.Vote;
+import io.vedette.control.message.Accepted;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.Vote;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.election;
 
-import io.vedette.protocol.message.RequestVote;
+import io.vedette.control.message.RequestVote;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,22 +1,22 @@
 package io.vedette.sentinel.election;
 
-import io.vedette.protocol.message.RequestVote;
-import io.vedette.protocol.message.Vote;
+import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.RejectionLog;
 import io.vedette.sentinel.election.ElectionState.Candidate;
 import io.vedette.sentinel.election.ElectionState.Following;
 import io.vedette.sentinel.election.ElectionState.Leading;
 import io.vedette.sentinel.election.ElectionState.Waiting;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.MemberNames;
-import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.HashSet;
 import java.util.List;
@@ -284,7 +284,8 @@ public final class Election {
    *
    * @param unfit why this sentinel may promise nothing at present
    */
-  public void onRequestVote(RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
+  public void onRequestVote(
+      RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Optional<VoteRejection> refusal = unfit.or(() -> refusal(request, nowMs));
     if (state instanceof Candidate candidate && candidate.epoch() == request.epoch()) {
       candidate.candidacy().onRival(request.from(), nowMs);

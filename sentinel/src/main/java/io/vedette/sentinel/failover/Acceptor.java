@@ -1,16 +1,16 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.Accepted;
-import io.vedette.protocol.message.Propose;
+import io.vedette.control.message.Accepted;
+import io.vedette.control.message.Propose;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.RejectionLog;
-import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.LeaseGrants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,8 @@ public final class Acceptor {
    * @param unfit why this sentinel may promise nothing at present
    * @return whether the proposal is accepted
    */
-  public boolean onPropose(Propose proposal, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
+  public boolean onPropose(
+      Propose proposal, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Topology topology = proposal.topology();
     ledger.observe(topology.version().epoch());
     Optional<VoteRejection> refusal = unfit.or(() -> refusal(proposal));

@@ -1,17 +1,17 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.Fence;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.CopyObservation;
-import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.Optional;
 

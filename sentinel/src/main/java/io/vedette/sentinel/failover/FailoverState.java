@@ -1,6 +1,6 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.FenceAck;
 import java.util.Map;
 
 /** Where the change of one shard's master stands; see {@link FailoverStateMachine}. */

@@ -1,20 +1,20 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.Fence;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Aborted;
-import io.vedette.sentinel.failover.FailoverState.Promoted;
 import io.vedette.sentinel.failover.FailoverState.Fencing;
+import io.vedette.sentinel.failover.FailoverState.Promoted;
 import io.vedette.sentinel.failover.FailoverState.Selected;
 import io.vedette.sentinel.monitor.CopyObservation;
-import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.MemberNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -213,7 +213,8 @@ public final class FailoverStateMachine {
     boolean patient = downSince >= 0 && nowMs - downSince >= config.failoverTimeoutMs();
     boolean late = sealing.firstAnswerMs() >= 0 && nowMs - sealing.firstAnswerMs() >= LATECOMERS_MS;
     boolean ready =
-        switch (FenceQuorum.judge(answers, shard.copies().size(), expected, dead, asleep, patient)) {
+        switch (FenceQuorum.judge(
+            answers, shard.copies().size(), expected, dead, asleep, patient)) {
           case READY -> true;
           case ENOUGH -> late;
           case TOO_FEW -> false;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.ReplicationProgress;
 import java.util.Collection;
 
 /**
@@ -36,7 +36,12 @@ final class FenceQuorum {
    * @param patient the wait for the remaining copies has been long; they may be lost for good
    */
   static Answer judge(
-      Collection<FenceAck> answers, int copies, int expected, int dead, int asleep, boolean patient) {
+      Collection<FenceAck> answers,
+      int copies,
+      int expected,
+      int dead,
+      int asleep,
+      boolean patient) {
     int half = (copies + 1) / 2;
     int intact = (int) answers.stream().filter(s -> s.progress().intact()).count();
     int remembering = (int) answers.stream().filter(s -> remembers(s.progress())).count();

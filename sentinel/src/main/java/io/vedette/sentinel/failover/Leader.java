@@ -1,9 +1,9 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.Accepted;
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.Accepted;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.FenceAck;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -13,8 +13,8 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.failover.FailoverState.Selected;
-import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.placement.CopyPlacement;
 import io.vedette.sentinel.placement.InitialPlacement;
 import java.util.ArrayList;
@@ -286,7 +286,8 @@ public final class Leader {
             .map(Member::announce)
             .limit(config.nodes())
             .toList();
-    return InitialPlacement.place(new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
+    return InitialPlacement.place(
+        new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas());
   }
 
   private Optional<Topology> propose(

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.Propose;
+import io.vedette.control.message.Propose;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;

@@ -6,9 +6,9 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.placement.CopyPlacement;
 import io.vedette.sentinel.placement.InitialPlacement;
 import io.vedette.sentinel.placement.Resharding;
@@ -224,7 +224,8 @@ public final class Reconciler {
 
   private Map<String, List<CopyLocation>> placed(Topology committed, long nowMs) {
     Map<String, List<CopyLocation>> placed = new HashMap<>();
-    if (step.isPresent() && step.get() instanceof CopyPlacement.Add(String shard, CopyLocation copy)) {
+    if (step.isPresent()
+        && step.get() instanceof CopyPlacement.Add(String shard, CopyLocation copy)) {
       placed.put(shard, new ArrayList<>(List.of(copy)));
     }
     for (int k = 0; k < committed.shards().size(); k++) {

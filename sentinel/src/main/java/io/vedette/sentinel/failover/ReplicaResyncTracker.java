@@ -1,13 +1,13 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.CopyObservation;
-import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.MemberNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.ReplicationProgress;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.CatchUp;
-import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.Fence;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
@@ -89,7 +89,8 @@ final class SlotHandover {
   private void ask(long nowMs, Outbox out) {
     askedMs = nowMs;
     if (state == State.SEALING) {
-      out.toNode(from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true));
+      out.toNode(
+          from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true));
     } else if (state == State.CATCHING_UP) {
       out.toNode(
           to.masterCopy().control(),

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.failover;
 
-import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -9,9 +9,9 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
+import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.Members.Member;
-import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.journal;
 
-import io.vedette.protocol.file.DurableFile;
+import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;

@@ -43,7 +43,8 @@ public final class JournalFile implements Closeable {
    *
    * @throws DamagedFileException if the file is not what was written
    */
-  public static JournalFile open(DurableDirectory directory, String persistenceId) throws IOException {
+  public static JournalFile open(DurableDirectory directory, String persistenceId)
+      throws IOException {
     JournalFile journal = new JournalFile(directory, directory.file(persistenceId, ".journal"));
     if (!Files.exists(journal.path)) {
       directory.replace(journal.path, RecordFormat.fileHeader());

@@ -39,10 +39,12 @@ final class JournalSnapshotFile {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putInt(VERSION).putLong(sequenceNr).putLong(timestampMs);
     header.putInt(payload.length).putInt(crc(header.array(), payload)).flip();
-    directory.replace(path(directory, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
+    directory.replace(
+        path(directory, id, sequenceNr, timestampMs), header, ByteBuffer.wrap(payload));
   }
 
-  private static Path path(DurableDirectory directory, String id, long sequenceNr, long timestampMs) {
+  private static Path path(
+      DurableDirectory directory, String id, long sequenceNr, long timestampMs) {
     return directory.file(id, SUFFIX + sequenceNr + "-" + timestampMs);
   }
 

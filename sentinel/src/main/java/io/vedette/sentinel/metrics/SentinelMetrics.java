@@ -1,6 +1,6 @@
 package io.vedette.sentinel.metrics;
 
-import io.vedette.protocol.metrics.MetricSet;
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.Announce;
+import io.vedette.control.message.Announce;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.monitor.Members.Member;

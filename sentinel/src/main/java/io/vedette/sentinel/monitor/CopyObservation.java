@@ -1,7 +1,7 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;

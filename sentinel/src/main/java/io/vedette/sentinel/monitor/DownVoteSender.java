@@ -1,7 +1,7 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.DownVote;
-import io.vedette.protocol.message.DownVotes;
+import io.vedette.control.message.DownVote;
+import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;

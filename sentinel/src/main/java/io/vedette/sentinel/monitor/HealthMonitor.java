@@ -1,12 +1,12 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.DownVotes;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Until when this sentinel has promised masters not to help replacing them; the other end of {@link
- * io.vedette.protocol.lease.Lease}. A promise counts from the receipt of the report whose clock was
+ * io.vedette.control.lease.Lease}. A promise counts from the receipt of the report whose clock was
  * echoed, so that it outlives the copy's lease.
  *
  * <p>Promises are not written down. A restarted sentinel therefore behaves for one lease as if it

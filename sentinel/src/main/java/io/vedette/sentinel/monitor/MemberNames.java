@@ -1,6 +1,6 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.DownVotes;
+import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.monitor;
 
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.Role;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeMap;

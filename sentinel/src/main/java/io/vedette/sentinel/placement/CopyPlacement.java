@@ -1,14 +1,14 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyObservation;
-import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.Members.Member;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

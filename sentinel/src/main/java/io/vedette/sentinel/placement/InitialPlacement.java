@@ -1,6 +1,6 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.Announce;
+import io.vedette.control.message.Announce;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -20,7 +20,8 @@ public final class InitialPlacement {
   /**
    * @param nodes in the order of their names, more than {@code replicas}
    */
-  public static Topology place(TopologyVersion version, List<Announce> nodes, int shards, int replicas) {
+  public static Topology place(
+      TopologyVersion version, List<Announce> nodes, int shards, int replicas) {
     List<Shard> placed = new ArrayList<>(shards);
     for (int k = 0; k < shards; k++) {
       List<CopyLocation> copies = new ArrayList<>(replicas + 1);

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
@@ -37,7 +37,8 @@ public final class MasterRebalancer {
 
   private long movedMs;
 
-  public MasterRebalancer(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+  public MasterRebalancer(
+      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -52,7 +53,9 @@ public final class MasterRebalancer {
    * @param isBusy whether a leader has anything to do
    */
   public Optional<Move> consider(boolean isBusy, long nowMs) {
-    if (config.spreadAfterMs() == 0 || !stable.isFirst() || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
+    if (config.spreadAfterMs() == 0
+        || !stable.isFirst()
+        || nowMs - lookedMs < StabilityCheck.LOOK_MS) {
       return Optional.empty();
     }
     lookedMs = nowMs;

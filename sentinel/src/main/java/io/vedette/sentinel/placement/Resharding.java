@@ -1,8 +1,8 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -11,8 +11,8 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.monitor.CopyObservation;
-import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.CopyWeight;
+import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.CopyObservation;
@@ -64,8 +64,7 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
 
   /** Whether slots should move though nobody asked for it. */
   boolean isTooLarge() {
-    return isKnown
-        && (data.isTooMuch(MIN_BYTES) || commands.isTooMuch(MIN_COMMANDS_PER_SECOND));
+    return isKnown && (data.isTooMuch(MIN_BYTES) || commands.isTooMuch(MIN_COMMANDS_PER_SECOND));
   }
 
   /** For people. */

@@ -22,7 +22,8 @@ public final class SlotRebalancer {
   private long lookedMs;
   private long dueMs;
 
-  public SlotRebalancer(SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
+  public SlotRebalancer(
+      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, long nowMs) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
@@ -46,7 +47,8 @@ public final class SlotRebalancer {
     }
     lookedMs = nowMs;
     boolean isWell = stable.look(topology, nowMs) && !isBusy && topology.moves().isEmpty();
-    boolean lasts = isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
+    boolean lasts =
+        isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
     known = topology;
     boolean isDue = lasts && nowMs >= dueMs;
     if (!lasts || isDue) {

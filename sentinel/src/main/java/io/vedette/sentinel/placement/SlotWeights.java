@@ -1,7 +1,7 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.SlotBand;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotBand;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.placement;
 
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.HealthReport;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.redis;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.sentinel.redis.watch.SentinelPeriod;
+import io.vedette.sentinel.redis.core.SentinelPeriod;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +142,8 @@ final class NotificationScripts {
   private void ended(Job job, long nowMs) {
     int status = job.process.exitValue();
     if (status == AGAIN && job.attempts < MAX_ATTEMPTS && queued.size() < MAX_QUEUED) {
-      job.atMs = nowMs + (periodsMs.applyAsLong(SentinelPeriod.SCRIPT_RETRY_DELAY) << job.attempts - 1);
+      job.atMs =
+          nowMs + (periodsMs.applyAsLong(SentinelPeriod.SCRIPT_RETRY_DELAY) << job.attempts - 1);
       queued.add(job);
     } else if (status != 0) {
       LOG.warn("Script {} exited with status {}", job.command, status);

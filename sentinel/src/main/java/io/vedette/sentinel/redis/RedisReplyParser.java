@@ -2,7 +2,7 @@ package io.vedette.sentinel.redis;
 
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
-import io.vedette.sentinel.redis.watch.RedisReply;
+import io.vedette.sentinel.redis.core.RedisReply;
 import io.vedette.sentinel.socket.ReconnectingConnection;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -2,12 +2,12 @@ package io.vedette.sentinel.redis;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.protocol.logging.LogLevel;
-import io.vedette.protocol.logging.ServerLog;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.service.ServiceDirectives;
-import io.vedette.sentinel.redis.watch.RedisSentinelEffect;
-import io.vedette.sentinel.redis.watch.RedisSentinelCore;
+import io.vedette.runtime.logging.LogLevel;
+import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.sentinel.redis.core.RedisSentinelCore;
+import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,7 +39,11 @@ final class RedisSentinelActor {
   private final Map<Long, ServerLinkAdapter> links = new HashMap<>();
   private boolean isSaved = true;
 
-  RedisSentinelActor(RedisSentinelCore watch, NotificationScripts programs, StateFile file, RedisSentinelAdapter outside) {
+  RedisSentinelActor(
+      RedisSentinelCore watch,
+      NotificationScripts programs,
+      StateFile file,
+      RedisSentinelAdapter outside) {
     this.watch = watch;
     this.programs = programs;
     this.file = file;

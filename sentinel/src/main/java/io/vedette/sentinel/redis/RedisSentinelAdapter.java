@@ -4,11 +4,11 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
-import io.vedette.protocol.transport.Transport;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.RedisSentinelBackend;
 import io.vedette.sentinel.api.SentinelPort;
-import io.vedette.sentinel.redis.watch.RedisSentinelEffect;
+import io.vedette.sentinel.redis.core.RedisSentinelEffect;
+import io.vedette.transport.Transport;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,8 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
   final SentinelPort port;
   private final EventLoop loop;
   private final String clientName;
-  private final CompletableFuture<ActorSystem<RedisSentinelActor.Input>> system = new CompletableFuture<>();
+  private final CompletableFuture<ActorSystem<RedisSentinelActor.Input>> system =
+      new CompletableFuture<>();
   private final AtomicReference<List<String>> unsavedUsers = new AtomicReference<>();
 
   RedisSentinelAdapter(EventLoop loop, ApiIdentity identity) {
@@ -31,7 +32,12 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
     clientName = "sentinel-" + identity.id().substring(0, 8);
     port =
         new SentinelPort(
-            loop, Transport.NIO, identity, this, RedisSentinelActor::nowMs, System::currentTimeMillis);
+            loop,
+            Transport.NIO,
+            identity,
+            this,
+            RedisSentinelActor::nowMs,
+            System::currentTimeMillis);
   }
 
   /** The watch runs there. */
@@ -78,7 +84,8 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
 
   @Override
   public void ask(List<String> args, int protocol, Consumer<byte[]> answer) {
-    RedisSentinelActor.Task reply = (actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs));
+    RedisSentinelActor.Task reply =
+        (actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs));
     tell(
         (actor, nowMs) ->
             actor
@@ -101,7 +108,7 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
   }
 
   @Override
-  public void figures(Consumer<Figures> answer) {
+  public void stats(Consumer<Figures> answer) {
     tell(
         (actor, nowMs) ->
             answer.accept(

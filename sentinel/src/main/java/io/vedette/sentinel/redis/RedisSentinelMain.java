@@ -3,29 +3,29 @@ package io.vedette.sentinel.redis;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.netty.channel.EventLoop;
-import io.vedette.protocol.access.AccessRuleException;
-import io.vedette.protocol.config.CommandLine;
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigLine;
-import io.vedette.protocol.config.ConfigReader;
-import io.vedette.protocol.control.BootstrapAdapter;
-import io.vedette.protocol.control.ControlPlane;
-import io.vedette.protocol.logging.ServerLog;
-import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.process.Systemd;
-import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.service.Service;
-import io.vedette.protocol.service.ServiceDirectives;
-import io.vedette.protocol.service.Supervision;
+import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.BootstrapAdapter;
+import io.vedette.control.ControlPlane;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.tls.Tls;
-import io.vedette.protocol.transport.tls.TlsDirectives;
+import io.vedette.runtime.config.CommandLine;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigLine;
+import io.vedette.runtime.config.ConfigReader;
+import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.process.Systemd;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.Service;
+import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.runtime.service.Supervision;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelPort;
-import io.vedette.sentinel.redis.watch.FailoverWarmup;
-import io.vedette.sentinel.redis.watch.LocalSentinel;
-import io.vedette.sentinel.redis.watch.RedisSentinelCore;
+import io.vedette.sentinel.redis.core.FailoverWarmup;
+import io.vedette.sentinel.redis.core.LocalSentinel;
+import io.vedette.sentinel.redis.core.RedisSentinelCore;
+import io.vedette.transport.Transport;
+import io.vedette.transport.tls.Tls;
+import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,7 +156,8 @@ public final class RedisSentinelMain {
             settings.get(LoginDirectives.REQUIREPASS),
             settings.get(ServiceDirectives.LOGLEVEL),
             path -> NotificationScripts.canRun(settings.dir().toFile(), path));
-    RedisSentinelCore watch = new RedisSentinelCore(self, RandomGenerator.getDefault(), RedisSentinelActor.nowMs());
+    RedisSentinelCore watch =
+        new RedisSentinelCore(self, RandomGenerator.getDefault(), RedisSentinelActor.nowMs());
     List<ConfigException> refused = new ArrayList<>();
     watch.load(
         settings.state.stream().map(ConfigLine::arguments).toList(),

@@ -1,14 +1,14 @@
 package io.vedette.sentinel.redis;
 
-import io.vedette.protocol.config.ConfigException;
-import io.vedette.protocol.config.ConfigLine;
-import io.vedette.protocol.config.ConfigSet;
-import io.vedette.protocol.config.Directive;
-import io.vedette.protocol.config.Directives;
-import io.vedette.protocol.login.LoginDirectives;
-import io.vedette.protocol.process.Watchdog;
-import io.vedette.protocol.service.ServiceDirectives;
-import io.vedette.protocol.transport.tls.TlsDirectives;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigLine;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.process.Watchdog;
+import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.transport.tls.TlsDirectives;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.vedette.sentinel.redis;
 
 import io.netty.channel.EventLoop;
 import io.vedette.protocol.resp.CommandText;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.sentinel.redis.watch.RedisSentinelEffect;
-import io.vedette.sentinel.redis.watch.RedisReply;
-import io.vedette.sentinel.redis.watch.RedisSentinelCore;
+import io.vedette.sentinel.redis.core.RedisReply;
+import io.vedette.sentinel.redis.core.RedisSentinelCore;
+import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import io.vedette.sentinel.socket.ReconnectingConnection;
+import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,10 @@ final class ServerLinkAdapter {
   }
 
   private static ReconnectingConnection connection(
-      EventLoop loop, RedisSentinelEffect.Connect order, List<String[]> greeting, Listener listener) {
+      EventLoop loop,
+      RedisSentinelEffect.Connect order,
+      List<String[]> greeting,
+      Listener listener) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     greeting.forEach(command -> bytes.writeBytes(CommandText.of(command)));
     return new ReconnectingConnection(

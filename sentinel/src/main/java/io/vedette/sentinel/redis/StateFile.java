@@ -3,9 +3,9 @@ package io.vedette.sentinel.redis;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.vedette.protocol.config.ConfigTokenizer;
+import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.sentinel.journal.DurableDirectory;
-import io.vedette.sentinel.redis.watch.StateLine;
+import io.vedette.sentinel.redis.core.StateLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

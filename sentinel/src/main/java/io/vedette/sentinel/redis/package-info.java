@@ -1,5 +1,5 @@
 /**
  * The process that watches plain Redis masters: its configuration file, its connections, the
- * programs that it runs. What it decides is {@link io.vedette.sentinel.redis.watch}'s.
+ * programs that it runs. What it decides is {@link io.vedette.sentinel.redis.core}'s.
  */
 package io.vedette.sentinel.redis;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.HealthReport;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.HealthReport;
 import java.util.Optional;
 
 /**

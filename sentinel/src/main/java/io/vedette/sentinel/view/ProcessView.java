@@ -1,6 +1,6 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 
 /**

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.message.CopyWeight;
+import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;

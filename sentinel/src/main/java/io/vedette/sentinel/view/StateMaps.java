@@ -1,9 +1,9 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.DownVotes;
-import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -146,7 +146,8 @@ final class StateMaps {
     map.put("slave-priority", Integer.toString(report.map(HealthReport::priority).orElse(100)));
     map.put(
         "slave-repl-offset",
-        Long.toString(report.map(HealthReport::progress).map(ReplicationProgress::appliedOffset).orElse(0L)));
+        Long.toString(
+            report.map(HealthReport::progress).map(ReplicationProgress::appliedOffset).orElse(0L)));
     map.put("replica-announced", "1");
     return map;
   }

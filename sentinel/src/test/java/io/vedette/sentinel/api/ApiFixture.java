@@ -2,7 +2,7 @@ package io.vedette.sentinel.api;
 
 import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.transport.Transport;
+import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.List;

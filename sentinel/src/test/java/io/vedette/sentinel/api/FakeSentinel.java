@@ -1,7 +1,7 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.protocol.control.KnownMember;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.KnownMember;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;

@@ -2,8 +2,8 @@ package io.vedette.sentinel.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.access.AccessRuleException;
-import io.vedette.protocol.access.User;
+import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.acl.User;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.vedette.sentinel.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.protocol.message.MalformedMessageException;
+import io.vedette.control.message.MalformedMessageException;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -44,7 +44,8 @@ class VoteLedgerTest {
   void noVoteForACandidateThatMissedATopology() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 2));
-    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_TOPOLOGY);
+    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 1)))
+        .contains(VoteRejection.OLD_TOPOLOGY);
     assertThat(ledger.refusal(4, A, new TopologyVersion(3, 2))).isEmpty();
   }
 

@@ -2,10 +2,10 @@ package io.vedette.sentinel.effect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Vote;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
@@ -53,7 +53,8 @@ class WriteAheadTest {
 
   @Test
   void whatComesDuringAWriteIsMergedIntoTheNext() {
-    TopologyAccepted accepted = new TopologyAccepted(new Topology(new TopologyVersion(2, 1), List.of()));
+    TopologyAccepted accepted =
+        new TopologyAccepted(new Topology(new TopologyVersion(2, 1), List.of()));
     writeAhead.pass(List.of(persist(cast(1)), vote(1)), 0);
     assertThat(writeAhead.pass(List.of(persist(cast(2)), vote(2)), 1)).isEmpty();
     assertThat(writeAhead.pass(List.of(persist(accepted)), 2)).isEmpty();

@@ -2,9 +2,9 @@ package io.vedette.sentinel.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.Accepted;
-import io.vedette.protocol.message.Propose;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.Accepted;
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -13,12 +13,12 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
-import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.consensus.VoteLedger;
+import io.vedette.sentinel.consensus.VoteRejection;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.monitor.LeaseGrants;
 import io.vedette.sentinel.monitor.HealthMonitor;
+import io.vedette.sentinel.monitor.LeaseGrants;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

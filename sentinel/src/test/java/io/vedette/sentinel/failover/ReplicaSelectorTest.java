@@ -2,9 +2,9 @@ package io.vedette.sentinel.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.FenceAck;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaSelectorTest {
-  private static FenceAck sealed(String node, boolean intact, long epoch, long offset, int priority) {
-    ReplicationProgress progress = new ReplicationProgress("0".repeat(40), epoch, offset, 0, intact);
+  private static FenceAck sealed(
+      String node, boolean intact, long epoch, long offset, int priority) {
+    ReplicationProgress progress =
+        new ReplicationProgress("0".repeat(40), epoch, offset, 0, intact);
     Endpoint from = new Endpoint("h", 1);
     return new FenceAck(from, "shard-0", node, 1, 9, 9, CopyRole.REPLICA, progress, priority);
   }

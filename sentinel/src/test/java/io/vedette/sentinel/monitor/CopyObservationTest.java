@@ -2,9 +2,9 @@ package io.vedette.sentinel.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.ReplicationProgress;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicationProgress;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;

@@ -2,8 +2,8 @@ package io.vedette.sentinel.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.SlotBands;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotBands;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;

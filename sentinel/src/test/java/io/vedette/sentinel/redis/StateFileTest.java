@@ -2,7 +2,7 @@ package io.vedette.sentinel.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.sentinel.redis.watch.StateLine;
+import io.vedette.sentinel.redis.core.StateLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.sim;
 
-import io.vedette.protocol.message.CopyRole;
+import io.vedette.control.message.CopyRole;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;

@@ -27,7 +27,9 @@ class GrowthSimTest {
   }
 
   private static void keepsAll(Cluster cluster, long seed) {
-    assertThat(cluster.awaitHealthy(WAIT_TIMEOUT_MS)).as("seed %d, %s", seed, cluster).isNotNegative();
+    assertThat(cluster.awaitHealthy(WAIT_TIMEOUT_MS))
+        .as("seed %d, %s", seed, cluster)
+        .isNotNegative();
     keepsAcknowledged(cluster, seed);
   }
 

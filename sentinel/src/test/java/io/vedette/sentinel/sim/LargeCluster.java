@@ -1,22 +1,22 @@
 package io.vedette.sentinel.sim;
 
-import io.vedette.protocol.lease.Lease;
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.CatchUp;
-import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.SlotMoveProgress;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.Published;
-import io.vedette.protocol.message.Role;
-import io.vedette.protocol.message.Fence;
-import io.vedette.protocol.message.FenceAck;
-import io.vedette.protocol.message.ToMember;
-import io.vedette.protocol.message.ToSentinel;
-import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.control.lease.Lease;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Published;
+import io.vedette.control.message.ReplicationProgress;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.control.message.ToMember;
+import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -51,7 +51,8 @@ final class LargeCluster {
   private static final int DOWN_AFTER_MS = 1_000;
   private static final int COPY_SLOTS_MS = 500;
   private static final int RACKS = 10;
-  private static final ReplicationProgress ALL = new ReplicationProgress("0".repeat(40), 0, 1, 0, true);
+  private static final ReplicationProgress ALL =
+      new ReplicationProgress("0".repeat(40), 0, 1, 0, true);
 
   final World world;
   final List<Sentinel> sentinels = new ArrayList<>();

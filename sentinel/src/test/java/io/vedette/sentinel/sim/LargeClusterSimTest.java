@@ -2,8 +2,8 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.MessageCodec;
-import io.vedette.protocol.message.TopologyUpdate;
+import io.vedette.control.message.MessageCodec;
+import io.vedette.control.message.TopologyUpdate;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +18,8 @@ class LargeClusterSimTest {
 
   private final LargeCluster cluster = new LargeCluster(1, NODES, SHARDS, 1);
 
-  private static void print(String format, Object... figures) {
-    System.out.printf(Locale.ROOT, format + "%n", figures);
+  private static void print(String format, Object... stats) {
+    System.out.printf(Locale.ROOT, format + "%n", stats);
   }
 
   /** What sentinels do in some time, in milliseconds of processor time a second. */

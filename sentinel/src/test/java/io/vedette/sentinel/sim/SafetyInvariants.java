@@ -2,12 +2,12 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.ControlMessage;
-import io.vedette.protocol.message.DownVotes;
-import io.vedette.protocol.message.Propose;
-import io.vedette.protocol.message.RequestVote;
-import io.vedette.protocol.message.TopologyUpdate;
-import io.vedette.protocol.message.Vote;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.DownVotes;
+import io.vedette.control.message.Propose;
+import io.vedette.control.message.RequestVote;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.Vote;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;

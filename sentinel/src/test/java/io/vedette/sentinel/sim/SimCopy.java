@@ -1,16 +1,16 @@
 package io.vedette.sentinel.sim;
 
-import io.vedette.protocol.lease.Lease;
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.CopyWeight;
-import io.vedette.protocol.message.HealthCheck;
-import io.vedette.protocol.message.HealthReport;
-import io.vedette.protocol.message.ReplicationProgress;
-import io.vedette.protocol.message.ReplicaReport;
-import io.vedette.protocol.message.Fence;
-import io.vedette.protocol.message.FenceAck;
-import io.vedette.protocol.message.SlotBand;
-import io.vedette.protocol.message.SlotBands;
+import io.vedette.control.lease.Lease;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.FenceAck;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.ReplicaReport;
+import io.vedette.control.message.ReplicationProgress;
+import io.vedette.control.message.SlotBand;
+import io.vedette.control.message.SlotBands;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;

@@ -2,8 +2,8 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.ToMember;
-import io.vedette.protocol.message.ToSentinel;
+import io.vedette.control.message.ToMember;
+import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -59,7 +59,9 @@ final class SimSentinel extends Process {
     every(
         TickScheduler.BUSY_MS,
         () -> {
-          livenessConnections.stream().filter(endpoint -> !isReachable(endpoint)).forEach(deaf::add);
+          livenessConnections.stream()
+              .filter(endpoint -> !isReachable(endpoint))
+              .forEach(deaf::add);
           if (clockMs() >= core.tickDueMs()) {
             perform(core.tick(clockMs()));
           }

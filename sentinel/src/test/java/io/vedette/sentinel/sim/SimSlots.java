@@ -1,9 +1,9 @@
 package io.vedette.sentinel.sim;
 
-import io.vedette.protocol.message.CatchUp;
-import io.vedette.protocol.message.CaughtUp;
-import io.vedette.protocol.message.CopyRole;
-import io.vedette.protocol.message.SlotMoveProgress;
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;

@@ -2,8 +2,8 @@ package io.vedette.sentinel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.protocol.message.Announce;
-import io.vedette.protocol.message.Role;
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.view.SentinelViews;

@@ -2,9 +2,9 @@ package io.vedette.bench.command;
 
 import io.vedette.bench.Bench;
 import io.vedette.bench.ClusterBench;
-import io.vedette.bench.figure.BenchReport;
+import io.vedette.bench.result.BenchReport;
 import io.vedette.cluster.option.ClusterSelection;
-import io.vedette.protocol.text.Json;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,11 +46,11 @@ public final class BenchCommand implements Callable<Integer> {
     if (cluster.isNamed()) {
       ClusterBench.Report report =
           new ClusterBench(cluster.roster(), quick, rounds, BenchCommand::tell).run();
-      System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
+      System.out.print(json ? Json.write(report.stats()) + "\n" : report.text());
       return 0;
     }
     BenchReport report = new Bench(quick, rounds, BenchCommand::tell).run();
-    System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
+    System.out.print(json ? Json.write(report.stats()) + "\n" : report.text());
     return 0;
   }
 

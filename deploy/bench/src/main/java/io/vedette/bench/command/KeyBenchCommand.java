@@ -1,9 +1,9 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.KeyBench;
-import io.vedette.bench.figure.ResultTable;
 import io.vedette.bench.load.KeyLoad;
-import io.vedette.protocol.text.Json;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.runtime.json.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,7 +49,7 @@ final class KeyBenchCommand implements Callable<Integer> {
                 rounds,
                 line -> System.err.println("  " + line))
             .run();
-    System.out.print(json ? Json.write(table.figures()) + "\n" : table.text());
+    System.out.print(json ? Json.write(table.stats()) + "\n" : table.text());
     return 0;
   }
 }

@@ -1,7 +1,7 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.LayerBench;
-import io.vedette.protocol.text.Json;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

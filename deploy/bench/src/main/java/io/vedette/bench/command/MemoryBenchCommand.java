@@ -1,8 +1,8 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.MemoryBench;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.protocol.text.Json;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,7 +41,7 @@ final class MemoryBenchCommand implements Callable<Integer> {
     MemoryBench bench =
         new MemoryBench(seconds, limitMib, rounds, line -> System.err.println("  " + line));
     ResultTable table = bench.run();
-    System.out.print(json ? Json.write(table.figures()) + "\n" : table.text() + bench.plot());
+    System.out.print(json ? Json.write(table.stats()) + "\n" : table.text() + bench.plot());
     return 0;
   }
 }

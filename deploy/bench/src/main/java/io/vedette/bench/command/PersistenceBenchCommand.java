@@ -1,8 +1,8 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.PersistenceBench;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.protocol.text.Json;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,7 +39,7 @@ final class PersistenceBenchCommand implements Callable<Integer> {
     int size = keys > 0 ? keys : quick ? QUICK_KEYS : KEYS;
     ResultTable report =
         new PersistenceBench(quick, size, rounds, line -> System.err.println("  " + line)).run();
-    System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
+    System.out.print(json ? Json.write(report.stats()) + "\n" : report.text());
     return 0;
   }
 }

@@ -1,8 +1,8 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.ScriptBench;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.protocol.text.Json;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +31,7 @@ final class ScriptBenchCommand implements Callable<Integer> {
   public Integer call() {
     ResultTable report =
         new ScriptBench(quick, rounds, line -> System.err.println("  " + line)).run();
-    System.out.print(json ? Json.write(report.figures()) + "\n" : report.text());
+    System.out.print(json ? Json.write(report.stats()) + "\n" : report.text());
     return 0;
   }
 }

@@ -1,8 +1,8 @@
 package io.vedette.bench.command;
 
 import io.vedette.bench.ValueBench;
-import io.vedette.bench.figure.ResultTable;
-import io.vedette.protocol.text.Json;
+import io.vedette.bench.result.ResultTable;
+import io.vedette.runtime.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ final class ValueBenchCommand implements Callable<Integer> {
   public Integer call() {
     ResultTable table =
         new ValueBench(quick, rounds, line -> System.err.println("  " + line)).run();
-    System.out.print(json ? Json.write(table.figures()) + "\n" : table.text());
+    System.out.print(json ? Json.write(table.stats()) + "\n" : table.text());
     return 0;
   }
 }

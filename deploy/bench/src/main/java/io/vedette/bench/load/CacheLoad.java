@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.BenchServer;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.contender.BenchServer;
-import io.vedette.bench.figure.Latencies;
+import io.vedette.bench.result.Latencies;
+import io.vedette.bench.server.BenchServer;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;

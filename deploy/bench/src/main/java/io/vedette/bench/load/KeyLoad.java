@@ -1,6 +1,6 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.figure.Latencies;
+import io.vedette.bench.result.Latencies;
 import io.vedette.cluster.client.Address;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package io.vedette.bench.load;
 
-import io.vedette.bench.figure.Round;
-import io.vedette.bench.figure.BenchWorkload;
+import io.vedette.bench.result.BenchWorkload;
+import io.vedette.bench.result.Round;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
-import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.ProcessId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vedette.cluster.certificate;
 
-import io.vedette.protocol.certificate.Der;
+import io.vedette.control.certificate.Der;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -96,7 +96,8 @@ final class CertificateAuthority {
             false,
             Der.sequence(Der.name("1.3.6.1.5.5.7.3.1"), Der.name("1.3.6.1.5.5.7.3.2"))));
     if (!addresses.isEmpty()) {
-      byte[][] names = addresses.stream().map(CertificateAuthority::alternative).toArray(byte[][]::new);
+      byte[][] names =
+          addresses.stream().map(CertificateAuthority::alternative).toArray(byte[][]::new);
       extensions.add(extension("2.5.29.17", false, Der.sequence(names)));
     }
     return signed(subject, newKeys(), extensions);

@@ -2,8 +2,8 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.web.WebDirectives;
+import io.vedette.http.WebDirectives;
+import io.vedette.transport.CpuList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

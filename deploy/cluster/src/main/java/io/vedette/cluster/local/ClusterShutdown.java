@@ -1,9 +1,9 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterProcesses.Found;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
@@ -99,7 +99,8 @@ final class ClusterShutdown {
     }
   }
 
-  private void requireSaving(Found node, long logBytesBefore, ProgressDetector movement, long nowMs) {
+  private void requireSaving(
+      Found node, long logBytesBefore, ProgressDetector movement, long nowMs) {
     node.id().usedNanos().ifPresent(cpuNs -> movement.used(node.id().pid(), cpuNs, nowMs));
     String said = Launcher.endOf(log(node), logBytesBefore);
     movement.said(said.lines().toList(), nowMs);

@@ -1,8 +1,8 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.local.ClusterOptions.Setting;
-import io.vedette.protocol.config.InvalidValueException;
-import io.vedette.protocol.transport.CpuList;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.transport.CpuList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

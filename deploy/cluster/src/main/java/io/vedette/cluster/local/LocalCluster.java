@@ -2,8 +2,8 @@ package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
@@ -308,7 +308,8 @@ public final class LocalCluster {
    */
   public int down(Consumer<String> progress) {
     return end(
-        ClusterShutdown.saving(dir, progress), () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
+        ClusterShutdown.saving(dir, progress),
+        () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
   }
 
   /** Returns when no {@link #down} is under way; one that was interrupted is completed. */

@@ -3,7 +3,7 @@ package io.vedette.cluster.local;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
-import io.vedette.protocol.config.ConfigTokenizer;
+import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -126,7 +126,8 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
   }
 
   /** The directives of each process, by its name. */
-  private static Map<String, Map<String, String>> configurations(Path directory) throws IOException {
+  private static Map<String, Map<String, String>> configurations(Path directory)
+      throws IOException {
     Map<String, Map<String, String>> found = new TreeMap<>();
     if (!Files.isDirectory(directory)) {
       return found;

@@ -1,8 +1,8 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;

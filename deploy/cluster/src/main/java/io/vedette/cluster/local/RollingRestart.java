@@ -1,9 +1,9 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.ClusterProcesses.Found;

@@ -1,7 +1,7 @@
 package io.vedette.cluster.option;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.protocol.transport.tls.ClientIdentity;
+import io.vedette.transport.tls.ClientIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

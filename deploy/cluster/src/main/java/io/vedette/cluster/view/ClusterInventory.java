@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param shards how many it is to have
  * @param replicas of each shard, beside its master
  */
-public record ClusterInventory(int shards, int replicas, List<Entry> processes, ClientAccess access) {
+public record ClusterInventory(
+    int shards, int replicas, List<Entry> processes, ClientAccess access) {
 
   /** What is known of a process without asking it. */
   public enum Condition {
@@ -68,7 +69,8 @@ public record ClusterInventory(int shards, int replicas, List<Entry> processes, 
    *
    * @param sentinels some of them, any one of which is enough
    * @throws io.vedette.cluster.ClusterException if none of these tells; the message says why
-   * @throws io.vedette.cluster.NoSentinelReachableException if none of them is there, perhaps not yet
+   * @throws io.vedette.cluster.NoSentinelReachableException if none of them is there, perhaps not
+   *     yet
    */
   public static ClusterInventory of(List<Address> sentinels, ClientAccess access) {
     return SentinelReport.roster(sentinels, access);

@@ -1,7 +1,7 @@
 package io.vedette.cluster.view;
 
-import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
@@ -118,7 +118,8 @@ public record ClusterView(
         MemberView.key(process.role().command(), process.name()), MemberView.NONE);
   }
 
-  private static List<String> gaps(ClusterInventory roster, List<Entry> sentinels, List<SentinelReport> words) {
+  private static List<String> gaps(
+      ClusterInventory roster, List<Entry> sentinels, List<SentinelReport> words) {
     List<String> running =
         roster.processes().stream()
             .filter(one -> one.condition() == Condition.RUNNING)
@@ -127,7 +128,8 @@ public record ClusterView(
     List<String> gaps = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       if (words.get(i).isReachable()) {
-        gaps.addAll(ConnectivityCheck.gaps(sentinels.get(i).name(), words.get(i).processes(), running));
+        gaps.addAll(
+            ConnectivityCheck.gaps(sentinels.get(i).name(), words.get(i).processes(), running));
       }
     }
     return gaps;

@@ -1,7 +1,7 @@
 package io.vedette.cluster.view;
 
-import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;

@@ -1,8 +1,8 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;

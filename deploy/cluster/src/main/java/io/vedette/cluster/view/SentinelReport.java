@@ -2,8 +2,8 @@ package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.NoSentinelReachableException;
-import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.ConnectionFailure;
@@ -91,7 +91,8 @@ record SentinelReport(
     }
     List<Entry> ordered = new ArrayList<>(processes.values());
     ordered.sort(Comparator.comparing(Entry::role).thenComparing(Entry::name));
-    return new ClusterInventory(newest.number("shards"), newest.number("replicas"), ordered, access);
+    return new ClusterInventory(
+        newest.number("shards"), newest.number("replicas"), ordered, access);
   }
 
   private static ClusterException refused(List<SentinelReport> words) {

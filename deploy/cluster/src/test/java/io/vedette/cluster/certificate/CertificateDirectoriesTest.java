@@ -24,7 +24,8 @@ class CertificateDirectoriesTest {
   }
 
   private void make(int days, String... hosts) throws Exception {
-    new CertificateDirectories(directory, Path.of("/etc/vedette"), Duration.ofDays(days)).make(List.of(hosts));
+    new CertificateDirectories(directory, Path.of("/etc/vedette"), Duration.ofDays(days))
+        .make(List.of(hosts));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.cluster.certificate.CertificateDirectories;
 import io.vedette.cluster.client.ClientAccess.Login;
-import io.vedette.protocol.transport.tls.ClientIdentity;
+import io.vedette.transport.tls.ClientIdentity;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

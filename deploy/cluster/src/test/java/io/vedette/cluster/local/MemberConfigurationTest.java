@@ -38,7 +38,8 @@ class MemberConfigurationTest {
 
   @Test
   void aClosedProcessShowsItsCertificate() throws Exception {
-    new CertificateDirectories(directory, directory.resolve("db"), Duration.ofDays(1)).make(List.of("db"));
+    new CertificateDirectories(directory, directory.resolve("db"), Duration.ofDays(1))
+        .make(List.of("db"));
     String include = "include " + directory.resolve("db/closed.conf");
     assertThat(reading("port 0", include).access().encryption()).isPresent();
     assertThat(reading(include).access().encryption()).isEmpty();

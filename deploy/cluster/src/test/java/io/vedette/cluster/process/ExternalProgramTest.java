@@ -23,7 +23,9 @@ class ExternalProgramTest {
   void neitherSilenceNorEndlessOutputOutlastTheBound() {
     for (String endless : new String[] {"sleep 60", "yes"}) {
       assertThatThrownBy(
-              () -> ExternalProgram.run(List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
+              () ->
+                  ExternalProgram.run(
+                      List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
           .isInstanceOf(ClusterException.class)
           .hasMessageContaining("timed out");
     }

@@ -4,10 +4,10 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
-import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterInventory;
-import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
+import io.vedette.cluster.view.ShardView;
 import java.util.Optional;
 
 /** Carries a drill's fault out on one shard's master, and takes it back. */
@@ -32,7 +32,8 @@ public interface FaultInjector {
      *
      * @param lengthMs how long it lasts, where that has to be said before
      */
-    FaultInjector injector(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
+    FaultInjector injector(
+        MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs);
   }
 
   /**

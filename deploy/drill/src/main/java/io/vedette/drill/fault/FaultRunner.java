@@ -78,7 +78,8 @@ public final class FaultRunner {
     }
   }
 
-  private Event inject(Injection injection, int holdMs, ClusterView view, List<FaultInjector> attempted) {
+  private Event inject(
+      Injection injection, int holdMs, ClusterView view, List<FaultInjector> attempted) {
     ChaosFault kind = injection.kind();
     long startMs = elapsedMs.getAsLong();
     String target = "";

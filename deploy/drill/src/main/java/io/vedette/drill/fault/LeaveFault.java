@@ -4,8 +4,8 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
-import io.vedette.cluster.view.NodeLeave;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.NodeLeave;
 import java.util.Optional;
 
 /**

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Kills or stops several local processes at once, and restarts or resumes them. */
-record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills) implements FaultInjector {
+record ProcessFault(LocalCluster cluster, List<Running> processes, boolean kills)
+    implements FaultInjector {
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(30);
 
   @Override

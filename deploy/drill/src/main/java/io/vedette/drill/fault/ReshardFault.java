@@ -1,7 +1,7 @@
 package io.vedette.drill.fault;
 
-import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 
 /** Has the database get one shard more, and takes that back. */

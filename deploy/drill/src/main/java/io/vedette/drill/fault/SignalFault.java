@@ -7,7 +7,8 @@ import io.vedette.cluster.local.LocalCluster;
 import java.time.Duration;
 
 /** Kills or stops the process that hosts the master. */
-record SignalFault(MasterFault fault, LocalCluster cluster, Running process) implements FaultInjector {
+record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
+    implements FaultInjector {
   private static final Duration IN_FORCE = Duration.ofSeconds(2);
 
   @Override

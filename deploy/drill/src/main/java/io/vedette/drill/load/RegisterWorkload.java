@@ -29,7 +29,7 @@ public final class RegisterWorkload {
       return contradictions.isEmpty();
     }
 
-    public Map<String, Object> figures() {
+    public Map<String, Object> stats() {
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("keys", keys);
       json.put("operations", operations);

@@ -1,8 +1,8 @@
 package io.vedette.drill.power;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
@@ -44,7 +44,8 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
    *
    * @param directory for it alone; logs stay there
    */
-  public static PowerLossCluster start(Path directory, Launcher launcher, Consumer<String> progress) {
+  public static PowerLossCluster start(
+      Path directory, Launcher launcher, Consumer<String> progress) {
     PowerLossCluster powered =
         new PowerLossCluster(new LocalCluster(directory.resolve("cluster"), launcher), progress);
     try {
@@ -89,7 +90,8 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
 
   /** Cuts the power of the master's host, or of everything. */
   @Override
-  public FaultInjector injector(MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
+  public FaultInjector injector(
+      MasterFault fault, ClusterInventory roster, ShardView target, long lengthMs) {
     ClusterStateFile state = cluster.require();
     if (fault == MasterFault.TOTAL_POWER_LOSS) {
       return new PowerLoss("all hosts", cluster, state.processes(), disks, progress);

@@ -5,8 +5,8 @@ import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.RegisterWorkload;
+import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.report.WritePlot.Moment;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;

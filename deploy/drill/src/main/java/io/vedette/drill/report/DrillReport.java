@@ -1,8 +1,8 @@
 package io.vedette.drill.report;
 
+import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.WriteLog.Gap;
-import io.vedette.drill.load.RegisterWorkload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +103,8 @@ public record DrillReport(
                 ledger.route()));
       }
     }
-    if (options.fault().sparesClients() && viaProxy.errors().anyMatch(WriteLog.ClientError::ofRead)) {
+    if (options.fault().sparesClients()
+        && viaProxy.errors().anyMatch(WriteLog.ClientError::ofRead)) {
       failures.add("reads through the proxy failed");
     }
     if (options.fault().sparesClients() && viaProxy.maxErrorsOfOneClient() > 1) {
@@ -127,7 +128,7 @@ public record DrillReport(
   }
 
   /** The report's figures by name, for JSON. */
-  public Map<String, Object> figures() {
+  public Map<String, Object> stats() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("drill", options.fault().command());
     json.put("shard", options.shard());
@@ -145,7 +146,7 @@ public record DrillReport(
     json.put("proxy", statsOf(viaProxy));
     json.put("sentinel", statsOf(viaSentinels));
     json.put("stayed", statsOf(atOldMaster));
-    json.put("linearizability", registers.figures());
+    json.put("linearizability", registers.stats());
     return json;
   }
 

@@ -4,7 +4,7 @@ import static io.vedette.drill.report.Markup.element;
 import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
-import io.vedette.protocol.page.Dashboard;
+import io.vedette.http.dashboard.Dashboard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

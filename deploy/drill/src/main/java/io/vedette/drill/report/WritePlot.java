@@ -3,8 +3,8 @@ package io.vedette.drill.report;
 import static io.vedette.drill.report.Markup.fill;
 import static io.vedette.drill.report.Markup.text;
 
-import io.vedette.drill.load.WriteLog;
 import io.vedette.drill.load.Write;
+import io.vedette.drill.load.WriteLog;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -165,7 +165,8 @@ final class WritePlot {
       }
       out.append("\"/>");
     }
-    return out.append(fill("</svg><small>%.0f/s</small></div>", maximum * 1e9 / spanNanos)).toString();
+    return out.append(fill("</svg><small>%.0f/s</small></div>", maximum * 1e9 / spanNanos))
+        .toString();
   }
 
   /** The labels of a time axis. */

@@ -1,7 +1,7 @@
 package io.vedette.drill.workload;
 
-import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.PollInterval;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
@@ -67,7 +67,8 @@ public final class ChaosLoad {
     List<String> lists = keys.keys("jobs", 2);
     // With one job for each list, lists are often empty and BLMOVE blocks.
     List<String> jobs = new ArrayList<>();
-    try (ChaosConnection session = new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session =
+        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
       for (String account : accounts) {
         session.require("HSET", account, ReceiptClient.BALANCE, Integer.toString(INITIAL_BALANCE));
       }
@@ -99,7 +100,8 @@ public final class ChaosLoad {
   }
 
   private void run(ChaosClient client, long intervalNanos) {
-    try (ChaosConnection session = new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session =
+        new ChaosConnection(endpoint, LOAD_TIMEOUT_MS, statistics::addError)) {
       while (!isStopped) {
         long nextNanos = System.nanoTime() + intervalNanos;
         Optional<Outcome> outcome = client.step(session);
@@ -182,7 +184,8 @@ public final class ChaosLoad {
   }
 
   private boolean retry(String action, Predicate<ChaosConnection> attempt) {
-    try (ChaosConnection session = new ChaosConnection(endpoint, FINAL_TIMEOUT_MS, statistics::addError)) {
+    try (ChaosConnection session =
+        new ChaosConnection(endpoint, FINAL_TIMEOUT_MS, statistics::addError)) {
       boolean isDone = Await.until(FINAL_RETRIES, () -> attempt.test(session));
       if (!isDone) {
         findings.add(

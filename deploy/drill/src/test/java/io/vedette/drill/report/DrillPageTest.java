@@ -3,10 +3,10 @@ package io.vedette.drill.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.drill.fault.MasterFault;
-import io.vedette.drill.load.WriteLog;
-import io.vedette.drill.load.WriteLog.ClientError;
 import io.vedette.drill.load.RegisterWorkload;
 import io.vedette.drill.load.Write;
+import io.vedette.drill.load.WriteLog;
+import io.vedette.drill.load.WriteLog.ClientError;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;

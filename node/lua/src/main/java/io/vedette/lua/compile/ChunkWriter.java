@@ -31,7 +31,8 @@ final class ChunkWriter {
   private final Constants constants = new Constants();
   private final Site[][] sites;
 
-  ChunkWriter(List<FunctionBody> functions, String chunkName, LuaTable globals, ResourceMeter meter) {
+  ChunkWriter(
+      List<FunctionBody> functions, String chunkName, LuaTable globals, ResourceMeter meter) {
     this.functions = functions;
     this.sites = new Site[functions.size()][];
     constants.add(METER, Jvm.METER, meter);

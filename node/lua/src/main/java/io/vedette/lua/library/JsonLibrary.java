@@ -98,7 +98,8 @@ final class JsonLibrary {
     }
   }
 
-  private static void setInteger(Object[] args, int index, int minimum, int maximum, IntConsumer set) {
+  private static void setInteger(
+      Object[] args, int index, int minimum, int maximum, IntConsumer set) {
     if (!Arguments.isNoneOrNil(args, index)) {
       int value = Arguments.integer(args, index);
       if (value < minimum || value > maximum) {

@@ -8,7 +8,8 @@ import java.lang.invoke.MethodType;
 /**
  * A computation that can be left in the middle and gone on with: the JDK's continuation, on which
  * its virtual threads run too. They need {@code --add-exports
- * java.base/jdk.internal.vm=ALL-UNNAMED}; without that it is a {@link ThreadFiber}, which is slower.
+ * java.base/jdk.internal.vm=ALL-UNNAMED}; without that it is a {@link ThreadFiber}, which is
+ * slower.
  *
  * <p>It is bound by handles, since the compiler takes no such option beside {@code --release}.
  */

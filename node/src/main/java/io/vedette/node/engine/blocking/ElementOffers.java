@@ -21,8 +21,9 @@ import java.util.Set;
  * so a write wakes no more clients than it brought elements, however many wait. Who does not wait
  * may take it all the same.
  *
- * <p>A proxy that is silent for {@link #WAIT_TIMEOUT_MS} has its offers pass to others, and gets no new
- * ones before it is heard. Pure; confined to the shard's thread; times are monotonic milliseconds.
+ * <p>A proxy that is silent for {@link #WAIT_TIMEOUT_MS} has its offers pass to others, and gets no
+ * new ones before it is heard. Pure; confined to the shard's thread; times are monotonic
+ * milliseconds.
  */
 public final class ElementOffers {
   /** How long a proxy may take to use an offer. */

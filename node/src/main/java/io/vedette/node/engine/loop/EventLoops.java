@@ -2,10 +2,10 @@ package io.vedette.node.engine.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
-import io.vedette.protocol.transport.CpuList;
-import io.vedette.protocol.transport.Transport;
-import io.vedette.protocol.transport.trunk.Dialer;
-import io.vedette.protocol.transport.trunk.MuxPorts;
+import io.vedette.transport.CpuList;
+import io.vedette.transport.Transport;
+import io.vedette.transport.mux.Dialer;
+import io.vedette.transport.mux.MuxPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package io.vedette.node.engine.socket;
 
 import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.transport.trunk.MuxPorts;
+import io.vedette.transport.mux.MuxPorts;
 
 /** What the connections of one port share. Confined to the thread of their event loop. */
 final class PortContext {

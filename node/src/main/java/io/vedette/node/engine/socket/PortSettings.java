@@ -1,6 +1,6 @@
 package io.vedette.node.engine.socket;
 
-import io.vedette.node.figures.NetworkStats;
+import io.vedette.node.stats.NetworkStats;
 import io.vedette.protocol.resp.RespLimits;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 
 /** The connection of a client. */
 public interface ClientOutput {

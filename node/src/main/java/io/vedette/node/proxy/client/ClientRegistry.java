@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.access.DenialLog;
-import io.vedette.protocol.login.AuthRateLimiter;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.login.AuthRateLimiter;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;

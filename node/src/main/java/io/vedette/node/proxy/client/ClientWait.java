@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.WaitLocation;
+import io.vedette.node.proxy.upstream.WaitLocation;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Topology;
 import java.nio.charset.StandardCharsets;

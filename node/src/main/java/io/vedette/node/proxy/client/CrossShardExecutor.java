@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 
 /** Has commands executed atomically whose keys belong to several shards. */
 public interface CrossShardExecutor {

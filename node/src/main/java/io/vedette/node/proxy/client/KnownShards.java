@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.UpstreamContext;
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.ShardTarget;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.ShardTarget;
+import io.vedette.node.proxy.upstream.UpstreamContext;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.protocol.login.MaintenanceNotices;
-import io.vedette.protocol.login.MaintenanceNotices.Cause;
+import io.vedette.auth.login.MaintenanceNotices;
+import io.vedette.auth.login.MaintenanceNotices.Cause;
+import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.SubscriptionConnection;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.SubscriptionConnection;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
@@ -37,7 +37,8 @@ public final class LoopSubscribers {
   /** Subscribes a client; its next commands wait until all shards have confirmed. */
   public void subscribe(ProxySession session, ChannelKind kind, List<ChannelName> names) {
     PendingCommand place = session.begin(PendingCommand.Kind.READ, 0);
-    PendingSubscription who = new PendingSubscription(this, session, place, kind, names, core.nowMs());
+    PendingSubscription who =
+        new PendingSubscription(this, session, place, kind, names, core.nowMs());
     for (ChannelName name : names) {
       for (SubscriptionConnection upstream : upstreams(kind, name)) {
         upstream.want(kind, name, who);

@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.part.tracking.CacheInvalidation;
-import io.vedette.node.proxy.lane.ReplyCollector;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.ReplyBytes;
-import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.subsystem.tracking.CacheInvalidation;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -145,7 +145,8 @@ public final class LoopTrackers {
   /** A lane has a connection whose shard knows nothing of the clients yet. */
   void connected(UpstreamConnection upstream) {
     for (ProxySession session : byId.values()) {
-      if (session.sharedUpstream(upstream.shard()) == upstream || session.transaction.has(upstream)) {
+      if (session.sharedUpstream(upstream.shard()) == upstream
+          || session.transaction.has(upstream)) {
         lent(session, upstream);
       }
     }

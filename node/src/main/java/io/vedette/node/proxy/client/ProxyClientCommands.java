@@ -1,14 +1,14 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.part.tracking.TrackingOptions;
-import io.vedette.node.part.tracking.TrackingReplies;
-import io.vedette.protocol.access.Users;
-import io.vedette.protocol.login.ClientReplies;
-import io.vedette.protocol.login.ClientState;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.ClientReplies;
+import io.vedette.auth.login.ClientState;
+import io.vedette.node.subsystem.tracking.TrackingOptions;
+import io.vedette.node.subsystem.tracking.TrackingReplies;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.HelpReply;
-import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ClientUnblocker;
+import io.vedette.store.command.CommandError;
 import io.vedette.store.command.ReplyMode;
 import io.vedette.store.command.TrackingMode;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.part.tracking.TrackingReplies;
-import io.vedette.protocol.access.User;
-import io.vedette.protocol.login.ClientStats;
-import io.vedette.protocol.login.ClientState;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.login.ClientState;
+import io.vedette.auth.login.ClientStats;
+import io.vedette.node.subsystem.tracking.TrackingReplies;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
 import java.util.concurrent.Executor;
@@ -112,7 +112,7 @@ public final class ProxyClientInfo extends ClientState {
   }
 
   @Override
-  protected ClientStats figures() {
+  protected ClientStats stats() {
     return new ClientStats(
         -1,
         db,

@@ -1,13 +1,13 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.ReplyCollector;
-import io.vedette.node.proxy.lane.UpstreamContext;
-import io.vedette.node.proxy.lane.FailoverBufferLimit;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.UpstreamSocket;
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.SocketOwner;
+import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamContext;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;

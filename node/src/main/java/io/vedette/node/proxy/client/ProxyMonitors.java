@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.part.observe.MonitorLine;
+import io.vedette.node.subsystem.diagnostics.MonitorLine;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;

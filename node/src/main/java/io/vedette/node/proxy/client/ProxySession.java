@@ -1,15 +1,15 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.Requester;
-import io.vedette.node.proxy.lane.ReplyCollector;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.UnconfirmedWrites;
-import io.vedette.node.proxy.lane.WaitLocation;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.Requester;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.pages.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespLimits;
@@ -33,7 +33,7 @@ public final class ProxySession implements Requester {
   /**
    * Limit on buffered reply bytes, whether they wait for earlier replies or for the client to read
    * them. It is well above the share of one client in {@link
-   * io.vedette.protocol.transport.OutputBackpressure}.
+   * io.vedette.transport.OutputBackpressure}.
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 

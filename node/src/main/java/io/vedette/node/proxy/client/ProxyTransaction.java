@@ -1,10 +1,10 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.BufferedRequest;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.upstream.BufferedRequest;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -125,7 +125,8 @@ public final class ProxyTransaction {
     if (handovers != core.handovers()) {
       handovers = core.handovers();
       if (shard >= 0) {
-        shard = core.shardResolver().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
+        shard =
+            core.shardResolver().shardOf(BufferedRequest.parse(block.bytes(), 0, block.size(), -1));
       }
     }
   }

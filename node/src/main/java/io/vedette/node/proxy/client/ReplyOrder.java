@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
 
 /**

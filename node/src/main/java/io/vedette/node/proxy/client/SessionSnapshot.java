@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.UnconfirmedWrites;
-import io.vedette.protocol.access.Account;
+import io.vedette.auth.acl.Account;
+import io.vedette.control.message.WireReader;
+import io.vedette.control.message.WireWriter;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UnconfirmedWrites;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.message.WireReader;
-import io.vedette.protocol.message.WireWriter;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -219,7 +219,8 @@ public final class WatchConnections {
 
   /** The same if what is to confirm its writes now is not what a lane has them confirmed by. */
   void breakThoseOfOthers() {
-    if (upstreams.values().stream().anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
+    if (upstreams.values().stream()
+        .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
       breakAll();
     }
   }

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.Requester;
-import io.vedette.node.proxy.lane.ReplyCollector;
-import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.ReplyCollector;
+import io.vedette.node.proxy.upstream.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.gather;
 
-import io.vedette.node.figures.InfoText;
+import io.vedette.node.stats.InfoText;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -40,7 +40,8 @@ public final class NodeBroadcast {
   private final List<String> refusals = new ArrayList<>();
   private int missing;
 
-  private NodeBroadcast(ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> keeper) {
+  private NodeBroadcast(
+      ProxyCore core, PendingCommand place, byte[] request, Optional<Runnable> keeper) {
     this.keeper = keeper;
     this.core = core;
     this.place = place;

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.gather;
 
-import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
+import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.keyspace.KeyCursor;

@@ -3,11 +3,11 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.UpstreamWaits;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.ShardState;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamWaits;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.WaitArguments;
@@ -204,7 +204,8 @@ public final class Scatter {
     return ABOUT_ALL_KEYS.contains(spec.name());
   }
 
-  private void askOfAllKeys(ProxySession session, PendingCommand place, CommandSpec spec, byte[] request) {
+  private void askOfAllKeys(
+      ProxySession session, PendingCommand place, CommandSpec spec, byte[] request) {
     int shards = core.routing().shards();
     Gather gather =
         switch (spec.name()) {

@@ -1,9 +1,9 @@
 package io.vedette.node.proxy.gather;
 
-import static io.vedette.node.proxy.lane.ReplyBytes.afterLine;
+import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
 
 import io.vedette.node.proxy.client.ProxyCore;
-import io.vedette.node.proxy.lane.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -32,7 +32,8 @@ final class ShardsInfo extends Gather {
   /**
    * @param own the proxy's sections by their titles
    */
-  ShardsInfo(ProxyCore core, PendingCommand place, int parts, Map<String, Map<String, Object>> own) {
+  ShardsInfo(
+      ProxyCore core, PendingCommand place, int parts, Map<String, Map<String, Object>> own) {
     super(core, place, parts);
     this.own = own;
   }

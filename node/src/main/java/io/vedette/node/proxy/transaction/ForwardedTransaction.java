@@ -3,20 +3,20 @@ package io.vedette.node.proxy.transaction;
 import io.vedette.node.proxy.client.CrossShardCommands;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.lane.Requester;
-import io.vedette.node.proxy.lane.InternalRequester;
-import io.vedette.node.proxy.lane.BufferedRequest;
-import io.vedette.node.proxy.lane.PendingCommand;
-import io.vedette.node.proxy.lane.PendingCommand.Kind;
-import io.vedette.node.proxy.lane.ReplyBytes;
-import io.vedette.node.proxy.lane.UpstreamConnection;
-import io.vedette.node.proxy.lane.ShardState;
-import io.vedette.node.proxy.lane.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.BufferedRequest;
+import io.vedette.node.proxy.upstream.InternalRequester;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.Requester;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.resp.TransactionRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -146,7 +146,8 @@ final class ForwardedTransaction {
   }
 
   private void bindWatches() {
-    List<UpstreamConnection> upstreams = commands.watched() == null ? List.of() : commands.watched().upstreams();
+    List<UpstreamConnection> upstreams =
+        commands.watched() == null ? List.of() : commands.watched().upstreams();
     if (!watchedKeys.isEmpty()) {
       watchToken =
           Long.toHexString(core.wallMicros())
@@ -194,7 +195,10 @@ final class ForwardedTransaction {
                 redirects < MAX_REDIRECTS)
             .encode();
     RespArrayBuilder words =
-        new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.TRANSACT).add(part.waitId);
+        new RespArrayBuilder()
+            .add(ProxyCommands.VEDETTE)
+            .add(ProxyCommands.TRANSACT)
+            .add(part.waitId);
     for (int from = 0; from < payload.length; from += CHUNK_BYTES) {
       words.add(Arrays.copyOfRange(payload, from, Math.min(payload.length, from + CHUNK_BYTES)));
     }
@@ -247,7 +251,8 @@ final class ForwardedTransaction {
     for (int i = 0; i < shards; i++) {
       int length = (int) ReplyBytes.numberOf(result, at);
       at = ReplyBytes.afterLine(result, at);
-      core.shardNamed(RespArrayBuilder.text(result, at, length)).ifPresent(session.written()::addSent);
+      core.shardNamed(RespArrayBuilder.text(result, at, length))
+          .ifPresent(session.written()::addSent);
       at += length + 2;
     }
     if (commands.callsScripts()) {

@@ -12,7 +12,7 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardRig;
-import io.vedette.protocol.transport.trunk.MuxPorts;
+import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

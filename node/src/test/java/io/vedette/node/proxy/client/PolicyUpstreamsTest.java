@@ -4,7 +4,7 @@ import static io.vedette.node.proxy.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.node.proxy.lane.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,9 @@ class PolicyUpstreamsTest {
 
   private ProxyHarness.FakeLink link(ConfirmPolicy policy) {
     return proxy.links.stream()
-        .filter(link -> link.upstream instanceof UpstreamConnection upstream && upstream.policy() == policy)
+        .filter(
+            link ->
+                link.upstream instanceof UpstreamConnection upstream && upstream.policy() == policy)
         .reduce((first, second) -> second)
         .orElseThrow();
   }
@@ -55,7 +57,8 @@ class PolicyUpstreamsTest {
   void commandsDoNotOvertakeEachOtherOnTwoWays() {
     client.send("SET a 1", "CLIENT CONFIRM majority", "SET a 2");
     proxy.accept();
-    assertThat(proxy.links).noneMatch(link -> ((UpstreamConnection) link.upstream).policy() != null);
+    assertThat(proxy.links)
+        .noneMatch(link -> ((UpstreamConnection) link.upstream).policy() != null);
     usual().reply("+OK");
     proxy.accept();
     assertThat(link(ConfirmPolicy.MAJORITY).received()).isEqualTo("SET a 2");

@@ -2,9 +2,9 @@ package io.vedette.node.proxy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.metrics.FamilyLatencies;
 import io.vedette.node.proxy.ProxyHarness;
-import io.vedette.protocol.metrics.MetricSet;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

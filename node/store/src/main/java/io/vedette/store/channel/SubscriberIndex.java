@@ -1,6 +1,6 @@
 package io.vedette.store.channel;
 
-import io.vedette.protocol.glob.Glob;
+import io.vedette.runtime.glob.Glob;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;

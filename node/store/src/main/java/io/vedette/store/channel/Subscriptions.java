@@ -1,6 +1,6 @@
 package io.vedette.store.channel;
 
-import io.vedette.protocol.access.User;
+import io.vedette.auth.acl.User;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;

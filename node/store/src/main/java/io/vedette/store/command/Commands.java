@@ -1,10 +1,10 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.command.UnsupportedCommands;
 import io.vedette.protocol.resp.CommandBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

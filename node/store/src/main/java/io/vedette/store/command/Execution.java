@@ -1,7 +1,7 @@
 package io.vedette.store.command;
 
+import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.Request;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;

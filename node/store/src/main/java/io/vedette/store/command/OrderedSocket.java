@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.ArrayDeque;

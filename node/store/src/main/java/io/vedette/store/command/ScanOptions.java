@@ -1,7 +1,7 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.glob.Glob;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.glob.Glob;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 

@@ -1,11 +1,11 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.access.Account;
-import io.vedette.protocol.access.User;
+import io.vedette.auth.acl.Account;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.login.ClientAddress;
+import io.vedette.auth.login.ClientState;
+import io.vedette.auth.login.ClientStats;
 import io.vedette.protocol.command.CommandSpec;
-import io.vedette.protocol.login.ClientAddress;
-import io.vedette.protocol.login.ClientStats;
-import io.vedette.protocol.login.ClientState;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.Subscriptions;
@@ -289,7 +289,7 @@ public final class Session extends ClientState {
   }
 
   @Override
-  protected ClientStats figures() {
+  protected ClientStats stats() {
     CommandBatch arriving = socket.arriving();
     long arguments = arriving == null ? 0 : arriving.partialArgumentBytes();
     return new ClientStats(

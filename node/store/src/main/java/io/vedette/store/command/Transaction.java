@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-import io.vedette.protocol.access.Account;
+import io.vedette.auth.acl.Account;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;

@@ -1,6 +1,6 @@
 package io.vedette.store.keys;
 
-import io.vedette.protocol.glob.Glob;
+import io.vedette.runtime.glob.Glob;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ScanOptions;
 import io.vedette.store.keyspace.Database;

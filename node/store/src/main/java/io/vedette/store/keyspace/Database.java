@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.Decimal;
 import java.util.function.Consumer;
 

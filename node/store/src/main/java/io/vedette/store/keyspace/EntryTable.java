@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-import io.vedette.protocol.pages.PageMemory;
+import io.vedette.offheap.PageMemory;
 import java.util.function.Consumer;
 
 /**

@@ -68,7 +68,8 @@ final class FieldExpiryPolicy {
    *
    * @return whether there were any
    */
-  static boolean remove(Keyspace keyspace, Database database, Segment segment, int slot, int maximum) {
+  static boolean remove(
+      Keyspace keyspace, Database database, Segment segment, int slot, int maximum) {
     Object entry = segment.slots[slot];
     PartlyExpiring value = due(entry, keyspace.nowMs());
     if (value == null) {

@@ -21,7 +21,8 @@ public final class ScriptCache {
   private final Map<HashedBytes, CachedScript> bySource = new HashMap<>();
 
   /** Those that may leave, the one unused for longest first. */
-  private final LinkedHashMap<String, CachedScript> evaluated = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<String, CachedScript> evaluated =
+      new LinkedHashMap<>(16, 0.75f, true);
 
   private final byte[] wanted = new byte[SHA_LENGTH];
 

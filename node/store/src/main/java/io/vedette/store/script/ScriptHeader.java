@@ -1,6 +1,6 @@
 package io.vedette.store.script;
 
-import io.vedette.protocol.config.ConfigTokenizer;
+import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.store.command.CommandError;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

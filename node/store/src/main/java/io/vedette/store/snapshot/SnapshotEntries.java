@@ -4,8 +4,8 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
-import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
 import io.vedette.store.keyspace.PackedEntry;
@@ -34,7 +34,8 @@ final class SnapshotEntries implements SnapshotConsumer {
   /** A part of a large value. */
   private static final int PART_BYTES = 64 * 1024;
 
-  private record Waiting(int database, byte[] key, long expiresAtMs, FrozenValue value, long bytes) {}
+  private record Waiting(
+      int database, byte[] key, long expiresAtMs, FrozenValue value, long bytes) {}
 
   private final Keyspace keyspace;
   private final RdbWriter out;

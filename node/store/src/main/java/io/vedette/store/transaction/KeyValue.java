@@ -32,7 +32,8 @@ public record KeyValue(DatabaseKey key, long expiresAtMs, byte[] payload) {
     if (expiresAtMs == ABSENT) {
       return CommandText.of("DEL", key.name());
     }
-    RespArrayBuilder restore = new RespArrayBuilder().add("RESTORE").add(key.name()).add(expiresAtMs).add(payload);
+    RespArrayBuilder restore =
+        new RespArrayBuilder().add("RESTORE").add(key.name()).add(expiresAtMs).add(payload);
     return restore.add("REPLACE").add("ABSTTL").toBytes();
   }
 }

@@ -85,7 +85,8 @@ public final class LockTable {
   public boolean isLocked(byte[] key, int offset, int length, boolean isWrite) {
     return !byId.isEmpty()
         && (anyExcludes(wholeShard, isWrite, _ -> true)
-            || anyExcludes(byKey.get(RespArrayBuilder.text(key, offset, length)), isWrite, _ -> true));
+            || anyExcludes(
+                byKey.get(RespArrayBuilder.text(key, offset, length)), isWrite, _ -> true));
   }
 
   /** Whether any lock conflicts with the scope. */

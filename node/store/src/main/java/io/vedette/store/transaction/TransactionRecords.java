@@ -41,7 +41,8 @@ public final class TransactionRecords {
   private TransactionRecords() {}
 
   public static byte[] prepare(Lock lock) {
-    RespArrayBuilder words = new RespArrayBuilder().add(PREPARE).add(lock.id()).add(lock.coordinator());
+    RespArrayBuilder words =
+        new RespArrayBuilder().add(PREPARE).add(lock.id()).add(lock.coordinator());
     words.add(lock.database());
     lock.scope().keys().forEach(words::add);
     return words.toBytes();

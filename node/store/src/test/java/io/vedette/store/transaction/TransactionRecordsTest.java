@@ -16,7 +16,8 @@ class TransactionRecordsTest {
   void aSnapshotKeepsPreparedLocksAndCommitRecordsOfBothFormats() {
     locks.put(new Lock("write", "shard-1", 3, new LockScope(Set.of("k\u00ff\r\n"), true), true));
     locks.put(new Lock("read", "shard-1", 0, new LockScope(Set.of("r"), false), false));
-    commits.put(new CommitRecord.Current("new", Map.of("shard-2", RespArrayBuilder.bytes("operations"))));
+    commits.put(
+        new CommitRecord.Current("new", Map.of("shard-2", RespArrayBuilder.bytes("operations"))));
     commits.put(new CommitRecord.Legacy("old", List.of(KeyValue.absent(new DatabaseKey(-1, "k")))));
     LockTable loadedLocks = new LockTable();
     CommitRecords loadedCommits = new CommitRecords();

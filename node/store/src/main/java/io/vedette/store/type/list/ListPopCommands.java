@@ -97,7 +97,8 @@ final class ListPopCommands {
     }
     ListEnd end = count < 0 ? ListEnd.TAIL : ListEnd.HEAD;
     long maximum = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
-    long removed = list.removeMatching(new ListPattern(x, 3), end, maximum, ListLimit.of(x.limits()));
+    long removed =
+        list.removeMatching(new ListPattern(x, 3), end, maximum, ListLimit.of(x.limits()));
     if (removed > 0) {
       x.putBackLess(KEY, list, EventClass.LIST, "lrem");
       x.changed(removed);

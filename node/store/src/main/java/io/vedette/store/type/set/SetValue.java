@@ -2,8 +2,8 @@ package io.vedette.store.type.set;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;

@@ -1,6 +1,6 @@
 package io.vedette.store.type.sort;
 
-import io.vedette.protocol.access.Account;
+import io.vedette.auth.acl.Account;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.util.ArrayList;

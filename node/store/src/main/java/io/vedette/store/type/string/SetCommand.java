@@ -1,6 +1,6 @@
 package io.vedette.store.type.string;
 
-import io.vedette.protocol.pages.PagedBytes;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;

@@ -1,8 +1,8 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.keyspace.EntryDigest;
-import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.FrozenBytes;
+import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.PackableValue;
 import io.vedette.store.keyspace.PackedForm;
 import io.vedette.store.keyspace.PackedLimits;
@@ -241,7 +241,8 @@ public final class ZSetValue extends PackableValue {
     int maximum = orEqual ? 0 : -1;
     if (!isPacked()) {
       return tree.countBelow(
-          (score, element) -> ScoredMember.compareMember(element, limit, offset, length) <= maximum);
+          (score, element) ->
+              ScoredMember.compareMember(element, limit, offset, length) <= maximum);
     }
     int count = 0;
     ZSetCursor all = all();

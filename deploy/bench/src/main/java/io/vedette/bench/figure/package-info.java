@@ -1,2 +1,0 @@
-/** What was measured: medians, rounds, tables and plots. */
-package io.vedette.bench.figure;

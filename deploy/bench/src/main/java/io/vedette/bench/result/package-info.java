@@ -1,0 +1,2 @@
+/** What was measured: medians, rounds, tables and plots. */
+package io.vedette.bench.result;

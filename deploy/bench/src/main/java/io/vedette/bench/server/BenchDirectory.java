@@ -1,0 +1,44 @@
+package io.vedette.bench.server;
+
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** The folder of a benchmark, and the servers that work in it; {@link #close} deletes it. */
+public final class BenchDirectory implements AutoCloseable {
+  private final Launcher launcher;
+  private final Path directory;
+  private final Consumer<String> progress;
+
+  public BenchDirectory(Launcher launcher, Consumer<String> progress) throws IOException {
+    this.launcher = launcher;
+    this.directory = Files.createTempDirectory("vedette-bench");
+    this.progress = progress;
+  }
+
+  public Path resolve(String name) {
+    return directory.resolve(name);
+  }
+
+  /** Starts {@code vedette server} in a folder of that name, which may hold data. */
+  public BenchServer vedette(String name, String... directives) {
+    return BenchServer.vedette(launcher, resolve(name), directives);
+  }
+
+  /** The same with {@code redis-server}. */
+  public BenchServer redis(String name, String... directives) {
+    return BenchServer.redis(resolve(name), directives);
+  }
+
+  @Override
+  public void close() {
+    try {
+      Directories.delete(directory);
+    } catch (IOException e) {
+      progress.accept("cannot delete some files in " + directory + ": " + e.getMessage());
+    }
+  }
+}

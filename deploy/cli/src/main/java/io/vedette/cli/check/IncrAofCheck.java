@@ -1,0 +1,128 @@
+package io.vedette.cli.check;
+
+import io.vedette.protocol.aof.AofAnnotation;
+import io.vedette.protocol.aof.AofException;
+import io.vedette.protocol.aof.AofReader;
+import io.vedette.protocol.aof.AofScanResult;
+import io.vedette.protocol.aof.AofScanner;
+import io.vedette.protocol.aof.AofSource;
+import io.vedette.protocol.aof.AofVisitor;
+import io.vedette.protocol.rdb.RdbFormat;
+import io.vedette.runtime.file.DurableFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** One file of commands: scans it, and cuts it where asked. */
+final class IncrAofCheck {
+  private final Path file;
+  private final boolean checksummed;
+  private final AofAnnotation.History head;
+  private final AofScanResult end;
+
+  private IncrAofCheck(
+      Path file, AofScanner scanner, AofAnnotation.History head, AofScanResult end) {
+    this.file = file;
+    this.checksummed = scanner.isChecksummed();
+    this.head = head;
+    this.end = end;
+  }
+
+  /** The first history of a file. */
+  private static final class Head implements AofVisitor {
+    private AofAnnotation.History first;
+
+    @Override
+    public void commands(byte[] bytes, int at, int length, long filePosition, long streamOffset) {
+      // Only the structure counts here.
+    }
+
+    @Override
+    public void history(AofAnnotation.History history) {
+      first = first == null ? history : first;
+    }
+  }
+
+  /**
+   * Scans a file.
+   *
+   * @param from where commands begin, after an RDB preamble
+   * @param untilUnixSeconds what was written later is to be cut
+   */
+  static IncrAofCheck scan(Path file, long from, long untilUnixSeconds) throws IOException {
+    Head head = new Head();
+    AofScanner scanner = new AofScanner(head, 0, from, untilUnixSeconds);
+    try (FileChannel channel = FileChannel.open(file)) {
+      AofScanResult end =
+          AofReader.read(new AofSource(channel::read, channel.size()), scanner, from, _ -> {});
+      return new IncrAofCheck(file, scanner, head.first, end);
+    } catch (AofException e) {
+      throw new IllegalStateException("unexpected error while scanning the AOF", e);
+    }
+  }
+
+  boolean isGood() {
+    return end instanceof AofScanResult.Complete;
+  }
+
+  boolean isChecksummed() {
+    return checksummed;
+  }
+
+  /** Its head; null unless it is checksummed. */
+  AofAnnotation.History head() {
+    return head;
+  }
+
+  /** Stream offset after its last byte, of a good file. */
+  long endOffset() {
+    return ((AofScanResult.Complete) end).streamOffset();
+  }
+
+  /** Size of the part that is good, without the line that it may need at its end. */
+  long goodBytes() {
+    return switch (end) {
+      case AofScanResult.Complete complete -> complete.fileBytes();
+      case AofScanResult.Torn torn -> torn.keepBytes();
+      case AofScanResult.Damaged damaged -> damaged.intactBytes();
+    };
+  }
+
+  /** Size of the file after {@link #cut}. */
+  long bytesAfterCut() {
+    return goodBytes() + closingLine().length;
+  }
+
+  /** What is wrong, with its position. */
+  String problem() {
+    return switch (end) {
+      case AofScanResult.Complete _ -> "";
+      case AofScanResult.Torn torn ->
+          String.format(Locale.ROOT, "0x%16x: torn: %s", torn.keepBytes(), torn.reason());
+      case AofScanResult.Damaged damaged ->
+          String.format(Locale.ROOT, "0x%16x: damaged: %s", damaged.position(), damaged.reason());
+    };
+  }
+
+  private byte[] closingLine() {
+    return switch (end) {
+      case AofScanResult.Complete _ -> new byte[0];
+      case AofScanResult.Torn torn -> torn.closingLine();
+      case AofScanResult.Damaged damaged -> damaged.closingLine();
+    };
+  }
+
+  /** Cuts the file after its good part. */
+  void cut() throws IOException {
+    DurableFile.cut(file, goodBytes(), closingLine());
+  }
+
+  static boolean isRdb(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      byte[] head = in.readNBytes(RdbFormat.MAGIC_BYTES);
+      return RdbFormat.begins(head, head.length);
+    }
+  }
+}

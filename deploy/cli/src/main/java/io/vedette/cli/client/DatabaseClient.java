@@ -1,0 +1,69 @@
+package io.vedette.cli.client;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The database as it is today. Texts have one char a byte. */
+public final class DatabaseClient implements CommandChannel, Closeable {
+  private static final int TIMEOUT_MS = 30_000;
+
+  private final Address at;
+  private final RespClient client;
+  private int selected;
+
+  private DatabaseClient(Address at, RespClient client) {
+    this.at = at;
+    this.client = client;
+  }
+
+  /** Through a proxy, or at a server. */
+  public static DatabaseClient connect(Address at, ClientAccess access) {
+    try {
+      return new DatabaseClient(at, RespClient.connect(at, TIMEOUT_MS, access).withBytes());
+    } catch (IOException e) {
+      throw failed(at, e);
+    }
+  }
+
+  /** Sends them all before it reads the replies. */
+  @Override
+  public List<Reply> ask(int database, List<List<String>> commands) {
+    try {
+      if (database != selected) {
+        client.require("SELECT", Integer.toString(database));
+        selected = database;
+      }
+      for (List<String> command : commands) {
+        client.send(command.toArray(String[]::new));
+      }
+      client.flush();
+      List<Reply> replies = new ArrayList<>();
+      for (int i = 0; i < commands.size(); i++) {
+        replies.add(client.read());
+      }
+      return replies;
+    } catch (IOException e) {
+      throw failed(at, e);
+    }
+  }
+
+  private static ClusterException failed(Address at, IOException e) {
+    return new ClusterException("connection to " + at + " failed: " + e.getMessage(), e);
+  }
+
+  @Override
+  public void close() {
+    try {
+      client.close();
+    } catch (IOException _) {
+      // Everything was answered.
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.vedette.cli.client;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.protocol.psync.PayloadHeader;
+import io.vedette.protocol.psync.PsyncReply;
+import io.vedette.protocol.psync.Replconf;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Asks a server for its data as a replica does. One thread may read while another sends. */
+public final class ReplicaConnection implements Closeable {
+  /** How long a server may be silent; while it prepares a snapshot it sends empty lines. */
+  private static final int SILENCE_MS = 60_000;
+
+  private static final int CONNECT_MS = 10_000;
+  private static final int MAX_LINE_BYTES = 1024;
+  private static final byte[] EMPTY_LINE = {'\n'};
+
+  private final Address master;
+  private final RespClient client;
+  private final InputStream in;
+
+  /** Connects; the message of an error names the server. */
+  public ReplicaConnection(Address master, ClientAccess access) throws IOException {
+    this.master = master;
+    try {
+      client = RespClient.connect(master, CONNECT_MS, access);
+      client.setReadTimeoutMs(SILENCE_MS);
+      in = client.input();
+    } catch (IOException e) {
+      throw new IOException(master + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Asks for a snapshot, and the stream after it unless only the snapshot is wanted. */
+  public PsyncReply askForAll(boolean snapshotOnly) throws IOException {
+    // A server that knows neither answers an error and sends a snapshot of known length.
+    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+    client.send(Replconf.valkeyVersion());
+    client.flush();
+    client.read();
+    if (snapshotOnly) {
+      client.call("REPLCONF", "rdb-only", "1");
+    }
+    return ask("?", -1);
+  }
+
+  /** Asks for the stream after what came of a history. */
+  public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
+    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+    return ask(replicationId, reachedBytes + 1);
+  }
+
+  private PsyncReply ask(String replicationId, long offset) throws IOException {
+    client.send("PSYNC", replicationId, Long.toString(offset));
+    client.flush();
+    return PsyncReply.parse(line());
+  }
+
+  /** How the snapshot that is coming ends. */
+  public PayloadHeader header() throws IOException {
+    return PayloadHeader.parse(line());
+  }
+
+  /** Tells the master up to where its stream was taken. */
+  public synchronized void acknowledge(long offset) throws IOException {
+    client.send(Replconf.acknowledgement(offset, -1));
+    client.flush();
+  }
+
+  /** Tells the master that its snapshot is still being read. */
+  public synchronized void sayAlive() throws IOException {
+    client.send(EMPTY_LINE);
+    client.flush();
+  }
+
+  /** Snapshot and stream. */
+  public InputStream input() {
+    return in;
+  }
+
+  /** The next line that is not empty, without its end. */
+  private String line() throws IOException {
+    StringBuilder line = new StringBuilder();
+    while (true) {
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException(master + " closed the connection");
+      }
+      if (next == '\n' && !line.isEmpty()) {
+        return line.toString();
+      }
+      if (next != '\n' && next != '\r') {
+        line.append((char) next);
+      }
+      if (line.length() > MAX_LINE_BYTES) {
+        throw new IOException(
+            master + " sent a reply that is not valid in the replication protocol");
+      }
+    }
+  }
+
+  /** Why an answer is neither a snapshot nor the stream. */
+  public static String reasonOf(PsyncReply reply) {
+    return switch (reply) {
+      case PsyncReply.NotNow r -> r.reason();
+      case PsyncReply.NotSupported r -> r.reason();
+      case PsyncReply.Malformed r -> r.reason();
+      case PsyncReply.FullResync _, PsyncReply.Continue _ -> reply.toString();
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    client.close();
+  }
+}

@@ -1,0 +1,152 @@
+package io.vedette.cli.command;
+
+import io.vedette.cli.importer.Importer;
+import io.vedette.cli.importer.Importer.End;
+import io.vedette.cli.importer.Importer.Wish;
+import io.vedette.cli.importer.SourceUrl;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.option.CertificateFiles;
+import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code import}: another server's data come here while it is used. */
+@Command(
+    name = "import",
+    description = {
+      "Import all data from a running Redis or Valkey server, and keep copying new writes.",
+      "Uses replication. If the source refuses replication, copies key by key with SCAN.",
+      "Exits with status 0 if the source and the target match."
+    },
+    mixinStandardHelpOptions = true)
+final class ImportCommand implements Callable<Integer> {
+  @Option(
+      names = "--from",
+      required = true,
+      paramLabel = "URL",
+      description = {
+        "redis://[[USER]:PASSWORD@]HOST[:PORT]: a master, or any node of a Redis Cluster.",
+        "rediss://...: the same over TLS.",
+        "redis-sentinel://HOST[:PORT][,...]/NAME: the master that the sentinels monitor as"
+            + " NAME.",
+        "Other users can see command lines. To hide a password, put the options in a file"
+            + " and pass @FILE."
+      })
+  private String from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "HOST:PORT",
+      description = "Target proxy or server (default: the cluster's proxy).")
+  private String to;
+
+  /** At most one of them. */
+  private static final class Finish {
+    @Option(
+        names = "--once",
+        description = "Exit as soon as the target is in sync (default: keep replicating).")
+    private boolean once;
+
+    @Option(
+        names = "--switch",
+        description =
+            "Cut over: pause writes on the source, wait until the target has caught up,"
+                + " then make the source reject writes.")
+    private boolean switches;
+  }
+
+  @ArgGroup(exclusive = true, multiplicity = "0..1")
+  private Finish finish = new Finish();
+
+  @Option(
+      names = "--replace",
+      description =
+          "Allow a target that is not empty. Imported keys overwrite keys with the same name.")
+  private boolean replaces;
+
+  @Option(
+      names = "--scan",
+      description = "Copy key by key with SCAN, even if the source allows replication.")
+  private boolean scans;
+
+  @Option(
+      names = "--skip-modules",
+      description =
+          "Skip module data (JSON, time series, ...) and report the number of skipped keys.")
+  private boolean skipsModules;
+
+  @Option(
+      names = "--spool",
+      paramLabel = "DIR",
+      description =
+          "Directory for buffering data that arrives faster than the target accepts it"
+              + " (default: the temporary directory).")
+  private Path spool = Path.of(System.getProperty("java.io.tmpdir"));
+
+  @Option(
+      names = "--from-cacert",
+      paramLabel = "FILE",
+      description = "CA certificates for verifying the source.")
+  private Path fromAuthorities;
+
+  @Option(
+      names = "--from-cert",
+      paramLabel = "FILE",
+      description = "Client certificate for the source.")
+  private Path fromCertificate;
+
+  @Option(names = "--from-key", paramLabel = "FILE", description = "Private key for --from-cert.")
+  private Path fromKey;
+
+  @Mixin private ClusterSelection cluster;
+
+  @Override
+  public Integer call() {
+    SourceUrl source = SourceUrl.parse(from);
+    ClientAccess sourceAccess =
+        new ClientAccess(
+            source.login().stream().toList(),
+            new CertificateFiles(fromAuthorities, fromCertificate, fromKey)
+                .encryption(
+                    source.encrypted(),
+                    "--from-cacert, --from-cert and --from-key require a rediss:// URL"));
+    End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_STEP : End.NEVER;
+    Wish wish = new Wish(end, scans, skipsModules, replaces, spool);
+    Address target;
+    ClientAccess access;
+    if (to == null) {
+      ClusterInventory roster = cluster.roster();
+      target =
+          ClusterView.look(roster)
+              .proxy()
+              .orElseThrow(
+                  () ->
+                      new ClusterException(
+                          "the cluster has no known proxy; specify the target with --to HOST:PORT"));
+      access = roster.access();
+    } else {
+      target = address(to);
+      access = cluster.access();
+    }
+    try (Importer migration =
+        new Importer(source, sourceAccess, target, access, wish, System.out::println)) {
+      return migration.run() ? 0 : 1;
+    }
+  }
+
+  private static Address address(String text) {
+    try {
+      return Address.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new ClusterException("invalid --to: " + e.getMessage(), e);
+    }
+  }
+}

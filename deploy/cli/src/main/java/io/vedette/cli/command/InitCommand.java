@@ -1,0 +1,76 @@
+package io.vedette.cli.command;
+
+import io.vedette.cli.hosts.HostPlan;
+import io.vedette.cli.hosts.HostWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code init}. */
+@Command(
+    name = "init",
+    description = {
+      "Generate the configuration for a new multi-host cluster. Each host gets a directory"
+          + " with its node, sentinel and proxy configuration files and the shared secret."
+    },
+    mixinStandardHelpOptions = true)
+final class InitCommand implements Callable<Integer> {
+  private static final int PASSWORD_BYTES = 24;
+
+  @Option(
+      names = "--hosts",
+      required = true,
+      split = ",",
+      paramLabel = "HOST",
+      description =
+          "Names or addresses that the hosts use to reach each other. Failover requires at"
+              + " least three hosts.")
+  private List<String> hosts;
+
+  @Option(
+      names = "--shards",
+      defaultValue = "1",
+      description = "Number of shards (default: ${DEFAULT-VALUE}).")
+  private int shards;
+
+  @Option(names = "--tls", description = "Generate certificates and use TLS for all connections.")
+  private boolean tls;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      defaultValue = "vedette-hosts",
+      description = "Output directory; must be new or empty (default: ${DEFAULT-VALUE}).")
+  private Path dir;
+
+  @Option(
+      names = "--installed",
+      paramLabel = "DIR",
+      defaultValue = "/etc/vedette",
+      description =
+          "Directory where the files will be installed on each host; {host} is replaced by"
+              + " the host name (default: ${DEFAULT-VALUE}).")
+  private String installed;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      defaultValue = "/var/lib/vedette",
+      description = "Data directory on each host (default: ${DEFAULT-VALUE}).")
+  private String data;
+
+  @Override
+  public Integer call() {
+    byte[] password = new byte[PASSWORD_BYTES];
+    new SecureRandom().nextBytes(password);
+    HostPlan plan =
+        new HostPlan(hosts, shards, tls, HexFormat.of().formatHex(password), installed, data);
+    System.out.print(new HostWriter(dir).write(plan));
+    System.out.println("written to " + dir);
+    return 0;
+  }
+}

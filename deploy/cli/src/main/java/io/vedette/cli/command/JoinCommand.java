@@ -1,0 +1,106 @@
+package io.vedette.cli.command;
+
+import io.vedette.cli.hosts.HostJoin;
+import io.vedette.cli.hosts.HostJoin.Joined;
+import io.vedette.cli.hosts.HostStart;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.option.ClusterDirectory;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code join}. */
+@Command(
+    name = "join",
+    description = {
+      "Add this machine to a running cluster. Copies the node and proxy configuration from"
+          + " an existing host, starts both processes, and waits until they are ready.",
+      "The configuration directory must contain control.secret and, if the cluster uses"
+          + " TLS, the files from 'vedette certificates'.",
+      "Without MEMBER, adds a node to the local cluster started by 'up'."
+    },
+    mixinStandardHelpOptions = true)
+final class JoinCommand implements Callable<Integer> {
+  private static final Path INSTALLED = Path.of("/etc/vedette");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "MEMBER",
+      description =
+          "Any host of the cluster. Use HOST:PORT if it does not use the default control"
+              + " ports.")
+  private String member;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description =
+          "Configuration directory (default: /etc/vedette). Without MEMBER, the directory"
+              + " of the local cluster.")
+  private Path dir;
+
+  @Option(
+      names = "--host",
+      paramLabel = "HOST",
+      description =
+          "Name or address that other hosts use to reach this machine (default: the local"
+              + " address of the route to MEMBER).")
+  private String host;
+
+  @Option(
+      names = "--database",
+      paramLabel = "NAME",
+      defaultValue = "vedette",
+      description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
+  private String database;
+
+  @Option(
+      names = "--no-start",
+      description = "Write the configuration files, but do not start the processes.")
+  private boolean noStart;
+
+  @Option(names = "--no-wait", description = "Do not wait until the processes are ready.")
+  private boolean noWait;
+
+  private static void tell(String line) {
+    System.out.println("  " + line);
+  }
+
+  @Override
+  public Integer call() {
+    return member == null ? joinHere() : joinHost(dir == null ? INSTALLED : dir);
+  }
+
+  private int joinHere() {
+    if (host != null || noStart || noWait) {
+      throw new ClusterException("--host, --no-start and --no-wait require a MEMBER argument");
+    }
+    ClusterStateFile state =
+        ClusterDirectory.cluster(dir).join(Timeout.whileMoving(), JoinCommand::tell);
+    System.out.println(
+        state.processes().getLast().member().name() + " joined; the cluster is ready");
+    return 0;
+  }
+
+  private int joinHost(Path directory) {
+    HostJoin join = new HostJoin(directory, database);
+    Joined joined = join.write(member, Optional.ofNullable(host));
+    String names = String.join(" and ", joined.names());
+    System.out.println("configured host " + joined.host() + " with " + names + " in " + directory);
+    if (noStart) {
+      return 0;
+    }
+    HostStart start = new HostStart(join, directory, JoinCommand::tell);
+    start.start();
+    if (!noWait) {
+      start.await(joined);
+      System.out.println("ready");
+    }
+    return 0;
+  }
+}

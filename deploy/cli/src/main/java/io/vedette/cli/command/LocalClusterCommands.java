@@ -1,0 +1,254 @@
+package io.vedette.cli.command;
+
+import io.vedette.cluster.NoSentinelReachableException;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.local.ClusterOptions;
+import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.local.PreviousCluster;
+import io.vedette.cluster.local.PreviousCluster.Shape;
+import io.vedette.cluster.local.StartupCacheTraining;
+import io.vedette.cluster.option.ClusterDirectory;
+import io.vedette.cluster.option.ClusterSelection;
+import io.vedette.cluster.view.ClusterView;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code up}, {@code restart}, {@code status} and {@code down}. */
+public final class LocalClusterCommands {
+  private LocalClusterCommands() {}
+
+  @Command(
+      name = "up",
+      description = "Start a local cluster in the background and wait until it is ready.",
+      mixinStandardHelpOptions = true)
+  static final class Up implements Callable<Integer> {
+    @Mixin private ClusterDirectory directory;
+
+    @Option(names = "--nodes", description = "Number of nodes (default: 3).")
+    private Integer nodes;
+
+    @Option(
+        names = "--shards",
+        description =
+            "Number of shards (default: 1). Cross-shard commands work, but are slower than"
+                + " single-shard commands.")
+    private Integer shards;
+
+    @Option(
+        names = "--replicas",
+        description = "Replicas per shard (default: 2, or fewer if there are not enough nodes).")
+    private Integer replicas;
+
+    @Option(names = "--sentinels", description = "Number of sentinels (default: 3).")
+    private Integer sentinels;
+
+    @Option(names = "--port", description = "Proxy port (default: 6379, or the next free port).")
+    private Integer port;
+
+    @Option(
+        names = "--set",
+        paramLabel = "DIRECTIVE=VALUE",
+        description =
+            "Set a configuration directive on the nodes. proxy-* directives apply to the"
+                + " proxy, down-after-milliseconds and failover-timeout to the sentinels, and"
+                + " requirepass to all processes. Repeatable.")
+    private List<String> settings = new ArrayList<>();
+
+    @Option(
+        names = "--delete-data",
+        description = "Delete the data in the cluster directory and start empty.")
+    private boolean deleteData;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "SECONDS",
+        description = "Timeout in seconds (default: wait while there is progress).")
+    private Integer timeoutSeconds;
+
+    @Override
+    public Integer call() {
+      LocalCluster cluster = directory.cluster();
+      cluster.awaitDown(Up::tell);
+      if (deleteData) {
+        cluster.deleteData(Up::tell);
+      }
+      return cluster.running().isPresent() ? revive(cluster) : start(cluster);
+    }
+
+    private static void tell(String line) {
+      System.out.println("  " + line);
+    }
+
+    private Timeout timeout() {
+      return timeoutSeconds == null
+          ? Timeout.whileMoving()
+          : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
+    }
+
+    private int revive(LocalCluster cluster) {
+      System.out.println("a cluster is already running in " + cluster.dir() + ":");
+      if (Stream.of(nodes, shards, replicas, sentinels, port).anyMatch(Objects::nonNull)
+          || !settings.isEmpty()) {
+        tell("the options are ignored; to change them, run 'vedette down' first");
+      }
+      ClusterStateFile state = cluster.revive(timeout(), Up::tell);
+      System.out.println();
+      System.out.print(StatusReport.text(ClusterView.look(state.roster())));
+      return 0;
+    }
+
+    private int start(LocalCluster cluster) {
+      PrintStream out = System.out;
+      Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
+      ClusterOptions options = options(former);
+      long start = System.nanoTime();
+      ClusterStateFile state = cluster.up(options, timeout(), Up::tell);
+      out.printf(
+          Locale.ROOT,
+          "ready after %.1f s: %s with a master and %d replicas in sync%n",
+          (System.nanoTime() - start) / 1e9,
+          options.shards() == 1 ? "one shard" : options.shards() + " shards, each",
+          options.replicas());
+      if (former.filter(PreviousCluster::hasData).isPresent()) {
+        out.println("existing data was loaded; use --delete-data to start empty");
+      }
+      Address proxy = state.proxy();
+      if (proxy.port() != options.port()) {
+        out.println(
+            "port "
+                + options.port()
+                + " is in use; the proxy listens on port "
+                + proxy.port()
+                + " instead");
+      }
+      out.println("  redis-cli -p " + proxy.port() + " set foo bar");
+      state
+          .members(ProcessRole.PROXY)
+          .forEach(one -> out.println("  dashboard: http://127.0.0.1:" + one.member().httpPort()));
+      out.println("  sentinels: " + state.sentinels());
+      return 0;
+    }
+
+    /** What was not said is as it was last time. */
+    private ClusterOptions options(Optional<PreviousCluster> former) {
+      Optional<Shape> shape = former.map(PreviousCluster::shape);
+      ClusterOptions usual = ClusterOptions.defaults();
+      int wantedNodes = or(nodes, shape.map(Shape::nodes), usual.nodes());
+      return new ClusterOptions(
+          wantedNodes,
+          or(shards, shape.map(Shape::shards), usual.shards()),
+          or(
+              replicas,
+              shape.map(Shape::replicas).filter(count -> count < wantedNodes),
+              Math.min(usual.replicas(), wantedNodes - 1)),
+          or(sentinels, shape.map(Shape::sentinels), usual.sentinels()),
+          or(port, former.flatMap(PreviousCluster::proxyPort), usual.port()),
+          port != null,
+          settings.stream().map(Setting::parse).toList());
+    }
+
+    private static int or(Integer said, Optional<Integer> former, int usual) {
+      return said != null ? said : former.orElse(usual);
+    }
+  }
+
+  @Command(
+      name = "status",
+      description = {
+        "Show the state of a cluster: shards, masters, replicas, replication lag and"
+            + " processes.",
+        "Exits with status 0 if the cluster is ready."
+      },
+      mixinStandardHelpOptions = true)
+  static final class Status implements Callable<Integer> {
+    private static final int NOT_READY = 1;
+
+    @Mixin private ClusterSelection cluster;
+
+    @Option(names = "--json", description = "Print the output as JSON.")
+    private boolean json;
+
+    @Option(
+        names = "--wait",
+        paramLabel = "SECONDS",
+        description = "Wait up to this many seconds for the cluster to become ready.")
+    private int waitSeconds;
+
+    @Override
+    public Integer call() {
+      if (waitSeconds > 0) {
+        Await.until(Duration.ofSeconds(waitSeconds), this::isReady);
+      }
+      ClusterView view = ClusterView.look(cluster.roster().withHttp());
+      System.out.println(json ? StatusReport.json(view) : StatusReport.text(view).stripTrailing());
+      return view.missing().isEmpty() ? 0 : NOT_READY;
+    }
+
+    private boolean isReady() {
+      try {
+        return ClusterView.look(cluster.roster()).missing().isEmpty();
+      } catch (NoSentinelReachableException _) {
+        // The sentinels, too, may have been started a moment ago.
+        return false;
+      }
+    }
+  }
+
+  @Command(
+      name = "down",
+      description = "Stop a local cluster. Its data is kept for the next 'up'.",
+      mixinStandardHelpOptions = true)
+  static final class Down implements Callable<Integer> {
+    @Mixin private ClusterDirectory directory;
+
+    @Option(
+        names = "--force",
+        description = "Kill nodes that cannot save their data. Unsaved data is lost.")
+    private boolean force;
+
+    @Override
+    public Integer call() {
+      LocalCluster cluster = directory.cluster();
+      int ended = force ? cluster.destroy() : cluster.down(System.out::println);
+      System.out.println(
+          ended == 0
+              ? "no cluster is running in " + cluster.dir()
+              : "stopped " + ended + " processes");
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "train",
+      description =
+          "Record a startup profile for faster starts (run by the launcher after a build).",
+      hidden = true)
+  static final class Train implements Callable<Integer> {
+    @Parameters(paramLabel = "DIR")
+    private Path directory;
+
+    @Override
+    public Integer call() throws IOException {
+      new StartupCacheTraining(directory).run();
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package io.vedette.cli.command;
+
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.text.TextTable;
+import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ClusterView.ProxyView;
+import io.vedette.cluster.view.ClusterView.SentinelView;
+import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.MemberView;
+import io.vedette.cluster.view.ReshardClient;
+import io.vedette.cluster.view.ShardView;
+import io.vedette.runtime.json.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** A cluster's status as a table for people and as JSON for tools. */
+final class StatusReport {
+  private StatusReport() {}
+
+  static String json(ClusterView view) {
+    Map<String, Object> root = new LinkedHashMap<>();
+    root.put("proxy", view.proxy().orElse(null));
+    root.put("sentinels", view.roster().sentinels());
+    root.put("shards", view.shards().stream().map(StatusReport::shardJson).toList());
+    root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
+    root.put(
+        "processes",
+        view.roster().processes().stream().map(one -> processJson(one, view.member(one))).toList());
+    root.put("ready", view.missing().isEmpty());
+    root.put("missing", view.missing());
+    return Json.write(root);
+  }
+
+  private static Map<String, Object> shardJson(ShardView shard) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", shard.name());
+    json.put("slots", shard.slots());
+    json.put("epoch", shard.epoch());
+    json.put("master", shard.master().address());
+    json.put("replicas", shard.replicas().stream().map(CopyInfo::address).toList());
+    json.put("offset", shard.master().offsetBytes());
+    json.put("lag", shard.replicas().stream().map(shard::lagBytes).toList());
+    json.put("bytes", shard.dataBytes());
+    json.put("commandsPerSecond", shard.commandsPerSecond());
+    return json;
+  }
+
+  private static List<ReshardClient.Move> moves(ClusterView view) {
+    boolean isAnswered = view.sentinels().stream().anyMatch(SentinelView::reachable);
+    return isAnswered ? new ReshardClient(view.roster(), line -> {}).now() : List.of();
+  }
+
+  private static Map<String, Object> moveJson(ReshardClient.Move move) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("slots", move.slots());
+    json.put("from", move.from());
+    json.put("to", move.to());
+    json.put("phase", move.phase());
+    json.put("keys", move.keys());
+    json.put("expectedKeys", move.expectedKeys());
+    json.put("trouble", move.trouble());
+    return json;
+  }
+
+  private static Map<String, Object> processJson(Entry process, MemberView member) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("role", process.role().command());
+    json.put("name", process.name());
+    json.put("pid", process.pid());
+    json.put("alive", process.isAlive());
+    json.put("address", process.address());
+    process.http().ifPresent(http -> json.put("http", http));
+    json.put("release", member.release());
+    json.put("membership", member.state());
+    json.put("membershipMs", member.forMs());
+    return json;
+  }
+
+  static String text(ClusterView view) {
+    StringBuilder out = new StringBuilder();
+    for (ProxyView proxy : view.proxies()) {
+      out.append("proxy      ").append(proxy.address()).append("  ").append(proxy.answer());
+      out.append('\n');
+    }
+    for (SentinelView sentinel : view.sentinels()) {
+      out.append("sentinel   ")
+          .append(sentinel.address())
+          .append(sentinel.reachable() ? "  epoch " + sentinel.epoch() : "  not responding")
+          .append('\n');
+    }
+    out.append('\n').append(shards(view)).append('\n');
+    List<ReshardClient.Move> moves = moves(view);
+    moves.forEach(move -> out.append(move.text()).append('\n'));
+    out.append(moves.isEmpty() ? "" : "\n").append(processes(view));
+    List<String> missing = view.missing();
+    out.append('\n').append(missing.isEmpty() ? "ready" : "not ready:").append('\n');
+    missing.forEach(line -> out.append("  ").append(line).append('\n'));
+    return out.toString();
+  }
+
+  private static String shards(ClusterView view) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        List.of(
+            "SHARD", "SLOTS", "EPOCH", "COPY", "NODE", "ROLE", "OFFSET", "LAG", "DATA", "LOAD"));
+    for (ShardView shard : view.shards()) {
+      rows.add(
+          row(
+              view,
+              shard.master(),
+              shard.name(),
+              shard.slots(),
+              Long.toString(shard.epoch()),
+              shard.master().role(),
+              "-",
+              megabytes(shard.dataBytes()),
+              shard.commandsPerSecond() < 0 ? "?" : shard.commandsPerSecond() + "/s"));
+      for (CopyInfo replica : shard.replicas()) {
+        String role = replica.reachable() ? replicaRole(replica) : replica.role();
+        rows.add(
+            row(view, replica, "", "", "", role, Long.toString(shard.lagBytes(replica)), "", ""));
+      }
+    }
+    return TextTable.draw(rows);
+  }
+
+  private static String megabytes(long bytes) {
+    return bytes < 0 ? "?" : String.format(Locale.ROOT, "%.1f MB", bytes / (double) (1 << 20));
+  }
+
+  private static String processes(ClusterView view) {
+    int shards = Math.max(view.shards().size(), 1);
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("PROCESS", "PID", "ADDRESS", "HTTP", "RELEASE", "STATE"));
+    for (Entry process : view.roster().processes()) {
+      rows.add(
+          List.of(
+              process.name(),
+              Long.toString(process.pid()),
+              addresses(process, shards),
+              process.http().map(Address::toString).orElse("-"),
+              view.member(process).release().isEmpty() ? "-" : view.member(process).release(),
+              state(process, view.member(process))));
+    }
+    return TextTable.draw(rows);
+  }
+
+  private static String state(Entry process, MemberView member) {
+    if (!process.isAlive()) {
+      return member.hasLeft() ? "exited cleanly" : "exited";
+    }
+    return member.state().equals("unreachable")
+        ? "running, unreachable for " + member.forMs() / 1000 + " s"
+        : "running";
+  }
+
+  private static String replicaRole(CopyInfo replica) {
+    if (!replica.role().equals("slave")) {
+      return replica.role();
+    }
+    return replica.linkUp() ? "replica" : "replica, link down";
+  }
+
+  private static List<String> row(
+      ClusterView view,
+      CopyInfo copy,
+      String shard,
+      String slots,
+      String epoch,
+      String role,
+      String lag,
+      String data,
+      String load) {
+    Address at = copy.address();
+    String node = view.nodes().getOrDefault(at, "?");
+    return List.of(
+        shard,
+        slots,
+        epoch,
+        at.toString(),
+        node,
+        role,
+        Long.toString(copy.offsetBytes()),
+        lag,
+        data,
+        load);
+  }
+
+  private static String addresses(Entry process, int shards) {
+    Address first = process.address();
+    return process.role() == ProcessRole.NODE && shards > 1
+        ? first + "-" + (first.port() + shards - 1)
+        : first.toString();
+  }
+}

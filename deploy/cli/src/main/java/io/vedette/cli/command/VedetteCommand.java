@@ -1,0 +1,69 @@
+package io.vedette.cli.command;
+
+import io.vedette.bench.command.BenchCommand;
+import io.vedette.cluster.ClusterException;
+import io.vedette.drill.MasterDrillCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+
+/** The top of the command line. */
+@Command(
+    name = "vedette",
+    description = "A distributed, Redis-compatible data store with sub-second failover.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      LocalClusterCommands.Up.class,
+      LocalClusterCommands.Status.class,
+      LocalClusterCommands.Down.class,
+      RestartCommand.class,
+      HandoverCommand.class,
+      LeaveCommand.class,
+      ReshardCommand.class,
+      MasterDrillCommand.class,
+      BenchCommand.class,
+      ImportCommand.class,
+      BackupCommand.class,
+      LostWritesCommand.class,
+      InitCommand.class,
+      JoinCommand.class,
+      CertificatesCommand.class,
+      CheckAofCommand.class,
+      CheckRdbCommand.class,
+      LocalClusterCommands.Train.class,
+    },
+    footer = {
+      "",
+      "Foreground processes, for service managers:",
+      "  server [FILE] [--directive value]...   Run a standalone server.",
+      "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
+      "  ping [PORT]                            Check that a local server responds.",
+      "For developers:",
+      "  test [MAVEN ARGUMENTS]                 Build and run the tests.",
+      "  package [DIR]                          Build self-contained packages.",
+    })
+public final class VedetteCommand implements Runnable {
+  private static final int FAILED = 1;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  /** Runs a command line; the result is the exit status. */
+  public static int execute(String... arguments) {
+    CommandLine line = new CommandLine(new VedetteCommand());
+    line.setExecutionExceptionHandler(
+        (e, _, _) -> {
+          if (e instanceof ClusterException) {
+            System.err.println("vedette: " + e.getMessage());
+            return FAILED;
+          }
+          throw e;
+        });
+    return line.execute(arguments);
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Missing command");
+  }
+}

@@ -1,0 +1,206 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PrivateFile;
+import io.vedette.cluster.certificate.CertificateDirectories;
+import io.vedette.cluster.client.Address;
+import io.vedette.control.ProcessDescriptor;
+import io.vedette.control.SentinelDiscovery;
+import io.vedette.control.SharedConfiguration;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.ControlDirectives.Openness;
+import io.vedette.control.wire.JoinQuery;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.ConfigException;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes this machine a host of a cluster that runs, by the address of any of its members: its node
+ * and its proxy are to be like those of the other hosts. Blocking.
+ */
+public final class HostJoin {
+  private static final List<String> ROLES = List.of("node", "proxy");
+  private static final String CLOSED = "closed.conf";
+  private static final String KEY = "host.key";
+
+  /**
+   * What was written.
+   *
+   * @param names of the node and the proxy
+   * @param sentinels where the Sentinel API is
+   */
+  public record Joined(String host, List<String> names, List<Address> sentinels) {}
+
+  private final Path directory;
+  private final String database;
+
+  /**
+   * @param directory with the shared secret, and a certificate if the others have one
+   */
+  public HostJoin(Path directory, String database) {
+    this.directory = directory.toAbsolutePath().normalize();
+    this.database = database;
+  }
+
+  /**
+   * Asks the member, and writes both configurations.
+   *
+   * @param member HOST, or HOST:PORT of its control port
+   * @param said by which the others reach this machine; empty: the address from which it reaches
+   *     them
+   */
+  public Joined write(String member, Optional<String> said) {
+    try {
+      for (String role : ROLES) {
+        if (Files.exists(file(role))) {
+          throw new ClusterException(
+              file(role) + " already exists: this machine is, or was, a host of a cluster");
+        }
+      }
+      List<Endpoint> members = SentinelDiscovery.members(List.of(member));
+      String host =
+          said.isPresent()
+              ? HostNames.parse(List.of(said.get())).getFirst()
+              : ownAddress(members.getFirst());
+      Endpoint self = new Endpoint(host, ControlDirectives.USUAL_PORTS.getFirst());
+      JoinQuery inquiry = new JoinQuery(self, admission());
+      List<Endpoint> sentinels = new SentinelDiscovery(inquiry, Optional.empty()).find(members);
+      List<ProcessDescriptor> processes =
+          ProcessDescriptor.parse(first(inquiry, sentinels, ProcessDescriptor.SUBJECT));
+      return write(inquiry, host, processes);
+    } catch (ConfigException | IOException e) {
+      throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  private Joined write(JoinQuery inquiry, String host, List<ProcessDescriptor> processes)
+      throws IOException {
+    int number = freeNumber(processes);
+    List<String> names = new ArrayList<>();
+    List<List<String>> configurations = new ArrayList<>();
+    for (String role : ROLES) {
+      List<Endpoint> alike =
+          processes.stream()
+              .filter(one -> one.role().equals(role) && one.isAlive())
+              .map(ProcessDescriptor::control)
+              .toList();
+      if (alike.isEmpty()) {
+        throw new ClusterException(
+            "cannot copy the " + role + " configuration: the cluster has no running " + role);
+      }
+      String name = role + "-" + number;
+      names.add(name);
+      configurations.add(
+          new JoinedConfiguration(
+                  SharedConfiguration.parse(first(inquiry, alike, SharedConfiguration.SUBJECT)),
+                  host,
+                  directory,
+                  name)
+              .lines());
+    }
+    if (Files.exists(directory.resolve(KEY)) && !Files.exists(directory.resolve(CLOSED))) {
+      own(directory.resolve(CLOSED), CertificateDirectories.configuration(directory));
+    }
+    for (int i = 0; i < ROLES.size(); i++) {
+      requireFiles(configurations.get(i));
+      own(file(ROLES.get(i)), configurations.get(i));
+    }
+    return new Joined(
+        host,
+        names,
+        processes.stream()
+            .filter(one -> one.role().equals("sentinel"))
+            .map(one -> new Address(one.endpoint().host(), one.endpoint().port()))
+            .toList());
+  }
+
+  /** The configuration of a process of this host. */
+  public Path file(String role) {
+    return directory.resolve(role + ".conf");
+  }
+
+  private PeerAuthentication admission() throws ConfigException {
+    Path secret = directory.resolve(HostPlan.SECRET);
+    if (!Files.exists(secret)) {
+      throw new ClusterException(
+          secret
+              + " is missing; copy it from a host of the cluster or from the output of 'vedette"
+              + " init'");
+    }
+    return PeerAuthentication.of(secret.toString(), Openness.NO, database, List.of("127.0.0.1"));
+  }
+
+  /** Nothing is sent: the system only looks up the way. */
+  private static String ownAddress(Endpoint member) throws IOException {
+    InetSocketAddress there = new InetSocketAddress(member.host(), member.port());
+    if (there.isUnresolved()) {
+      throw new IOException("unknown host " + member.host());
+    }
+    try (DatagramSocket way = new DatagramSocket()) {
+      way.connect(there);
+      return way.getLocalAddress().getHostAddress().replaceFirst("%.*", "");
+    }
+  }
+
+  private static String first(JoinQuery inquiry, List<Endpoint> members, String subject)
+      throws IOException {
+    IOException failure = null;
+    for (Endpoint member : members) {
+      try {
+        return inquiry.ask(member, subject, true);
+      } catch (IOException e) {
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  /** Behind all that there are: that of a process that is gone belongs to whoever replaces it. */
+  static int freeNumber(List<ProcessDescriptor> processes) {
+    int last = 0;
+    for (ProcessDescriptor process : processes) {
+      String number = process.name().replaceFirst("^(node|proxy)-(\\d{1,8})$", "$2");
+      if (!number.equals(process.name())) {
+        last = Math.max(last, Integer.parseInt(number));
+      }
+    }
+    return last + 1;
+  }
+
+  private void requireFiles(List<String> configuration) {
+    for (String line : configuration) {
+      String[] words = line.split(" ");
+      if (words.length == 2
+          && (words[0].equals("include") || words[0].endsWith("-file"))
+          && words[1].startsWith(directory + "/")
+          && !Files.exists(Path.of(words[1]))) {
+        throw new ClusterException(
+            words[1]
+                + " is missing, but the cluster's configuration requires it; create it with"
+                + " 'vedette certificates'");
+      }
+    }
+  }
+
+  /** For the user alone to whom the secret belongs, since it has passwords. */
+  private void own(Path file, List<String> lines) throws IOException {
+    PrivateFile.write(file, lines);
+    PosixFileAttributes secret =
+        Files.readAttributes(directory.resolve(HostPlan.SECRET), PosixFileAttributes.class);
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (!view.readAttributes().owner().equals(secret.owner())) {
+      view.setOwner(secret.owner());
+      view.setGroup(secret.group());
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cluster.ClusterException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Names and addresses that the hosts of a cluster call each other by. */
+final class HostNames {
+  private static final int MAX_HOSTS = 64;
+  private static final String NAME = "[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?";
+
+  /** Of an address that was mistyped, perhaps. */
+  private static final String DIGITS = "[0-9.]+";
+
+  private static final String FOUR_NUMBERS = "\\d+(\\.\\d+){3}";
+
+  private HostNames() {}
+
+  /** The same as they are written in configurations; refuses what cannot be meant. */
+  static List<String> parse(List<String> said) {
+    List<String> hosts = new ArrayList<>();
+    Set<Object> known = new HashSet<>();
+    for (String word : said) {
+      String host = word.strip().replaceFirst("^\\[(.*)]$", "$1");
+      if (!isAddress(host) && (!host.matches(NAME) || host.matches(DIGITS))) {
+        throw new ClusterException(
+            "--hosts: '" + word + "' is not a valid host name or IP address");
+      }
+      if (!known.add(isAddress(host) ? InetAddress.ofLiteral(host) : lowerCase(host))) {
+        throw new ClusterException(
+            "--hosts: " + host + " is listed twice; each host runs one node");
+      }
+      if (said.size() > 1 && isLocal(host)) {
+        throw new ClusterException(
+            "--hosts: other hosts cannot reach " + host + "; use its network name or address");
+      }
+      hosts.add(host);
+    }
+    if (hosts.size() > MAX_HOSTS) {
+      throw new ClusterException("--hosts: at most " + MAX_HOSTS + " hosts are supported");
+    }
+    return hosts;
+  }
+
+  /** Whether it is an address, in which case nobody has to look it up. */
+  static boolean isAddress(String host) {
+    if (host.indexOf('%') >= 0 || host.matches(DIGITS) && !host.matches(FOUR_NUMBERS)) {
+      return false;
+    }
+    try {
+      InetAddress.ofLiteral(host);
+      return true;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private static boolean isLocal(String host) {
+    if (!isAddress(host)) {
+      return lowerCase(host).equals("localhost");
+    }
+    InetAddress address = InetAddress.ofLiteral(host);
+    return address.isLoopbackAddress() || address.isAnyLocalAddress();
+  }
+
+  private static String lowerCase(String host) {
+    return host.toLowerCase(Locale.ROOT);
+  }
+}

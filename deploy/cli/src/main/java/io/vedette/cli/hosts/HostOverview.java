@@ -1,0 +1,90 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.text.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Tells an operator what a plan comes to: what may fail, which ports are open, what to do next. */
+final class HostOverview {
+  private HostOverview() {}
+
+  static String of(HostPlan plan) {
+    return summary(plan) + "\n" + ports(plan) + "\n" + next(plan);
+  }
+
+  private static String summary(HostPlan plan) {
+    int hosts = plan.hosts().size();
+    StringBuilder out = new StringBuilder();
+    out.append(
+        String.format(
+            Locale.ROOT,
+            "%d hosts, %d shards, each with a master and %d replicas. %s%n",
+            hosts,
+            plan.shards(),
+            plan.replicas(),
+            plan.mayOneFail()
+                ? "The cluster tolerates the failure of one host at a time."
+                : "The cluster cannot tolerate a host failure; that requires three hosts."));
+    if (plan.sentinels() < hosts) {
+      out.append(
+          String.format(
+              Locale.ROOT,
+              "Sentinels run on %s (an odd number, because decisions need a majority).%n",
+              String.join(", ", plan.hosts().subList(0, plan.sentinels()))));
+    }
+    if (plan.idleNodes() > 0) {
+      out.append(
+          String.format(
+              Locale.ROOT,
+              "%d nodes will host no shard copy; increase --shards to use them.%n",
+              plan.idleNodes()));
+    }
+    return out.toString();
+  }
+
+  private static String ports(HostPlan plan) {
+    int lastCopy = HostPlan.COPY_PORT + plan.shards() - 1;
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("TCP PORT", "PROCESS", "FROM"));
+    rows.add(List.of(text(HostPlan.PROXY_PORT), "proxy", "clients"));
+    rows.add(List.of(text(HostPlan.SENTINEL_PORT), "sentinel", "operators, Sentinel clients"));
+    rows.add(
+        List.of(
+            text(HostPlan.COPY_PORT) + (plan.shards() > 1 ? "-" + lastCopy : ""),
+            "node",
+            "cluster hosts, operators, Sentinel clients"));
+    rows.add(
+        List.of(
+            text(HostPlan.PROXY_PORT + HostPlan.CONTROL)
+                + ", "
+                + text(HostPlan.COPY_PORT + HostPlan.CONTROL)
+                + ", "
+                + text(HostPlan.SENTINEL_PORT + HostPlan.CONTROL),
+            "all",
+            "cluster hosts"));
+    rows.add(
+        List.of(
+            text(HostPlan.HTTP_PORT) + "-" + text(HostPlan.HTTP_PORT + 2), "all", "monitoring"));
+    return TextTable.draw(rows);
+  }
+
+  private static String text(int port) {
+    return Integer.toString(port);
+  }
+
+  private static String next(HostPlan plan) {
+    Address sentinel = new Address(plan.hosts().getFirst(), HostPlan.SENTINEL_PORT);
+    return String.format(
+        Locale.ROOT,
+        """
+        Copy the contents of each host's directory to %s on that host and start its processes.
+        Then check the cluster from the output directory:
+          REDISCLI_AUTH=$(cat password) vedette status --sentinel %s%s
+        """,
+        plan.installed(),
+        sentinel,
+        plan.tls() ? " --tls --cacert ca.crt" : "");
+  }
+}

@@ -1,0 +1,171 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.runtime.config.ConfigTokenizer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster over several hosts, each with a node and a proxy, and most with a sentinel.
+ *
+ * @param hosts by name or address
+ * @param tls whether all connections are encrypted
+ * @param password that clients need
+ * @param installed where a host's folder will lie on it; {@code {host}} stands for its name
+ * @param data where its processes keep theirs, in the same way
+ */
+public record HostPlan(
+    List<String> hosts, int shards, boolean tls, String password, String installed, String data) {
+  static final int PROXY_PORT = 6379;
+  static final int COPY_PORT = 7000;
+  static final int SENTINEL_PORT = 26379;
+
+  /** Where monitoring asks nodes; proxies and sentinels have the next ones. */
+  static final int HTTP_PORT = 9121;
+
+  /** Members speak to each other so many ports above that for clients. */
+  static final int CONTROL = 10_000;
+
+  static final String SECRET = "control.secret";
+  private static final int MAX_SHARDS = 256;
+  private static final int MAX_SENTINELS = 5;
+  private static final int MAX_REPLICAS = 2;
+
+  public HostPlan {
+    hosts = HostNames.parse(hosts);
+    if (shards < 1 || shards > MAX_SHARDS) {
+      throw new ClusterException("--shards must be 1 to " + MAX_SHARDS + ", not " + shards);
+    }
+  }
+
+  /** An odd number: one more would let no further host fail. */
+  int sentinels() {
+    return Math.min(MAX_SENTINELS, (hosts.size() - 1) / 2 * 2 + 1);
+  }
+
+  int replicas() {
+    return Math.min(MAX_REPLICAS, hosts.size() - 1);
+  }
+
+  /** Whether the others go on with all data when any one fails. */
+  boolean mayOneFail() {
+    return sentinels() > 2;
+  }
+
+  /** How many nodes have no copy, since there are fewer copies than nodes. */
+  int idleNodes() {
+    return Math.max(0, hosts.size() - shards - replicas());
+  }
+
+  boolean hasSentinel(String host) {
+    return hosts.indexOf(host) < sentinels();
+  }
+
+  private int number(String host) {
+    return hosts.indexOf(host) + 1;
+  }
+
+  List<String> node(String host) {
+    List<String> lines = new ArrayList<>();
+    lines.add("# A node stores shard copies. The copy of shard k listens on port-base + k.");
+    lines.addAll(common("node", host, "announce-host", COPY_PORT, HTTP_PORT));
+    if (tls) {
+      lines.add("port 0");
+    }
+    lines.add("port-base " + COPY_PORT);
+    lines.add("dir " + quoted(of(data, host).resolve("node")));
+    lines.add(
+        "# Log every write to the append-only file, which is synced to disk once per second.");
+    lines.add("appendonly yes");
+    lines.add("# Memory limit for data (default: a quarter of the machine's memory).");
+    lines.add("# maxmemory 4gb");
+    lines.add("# Allow 'vedette drill' to inject faults into this node. For test clusters only.");
+    lines.add("# enable-drills yes");
+    return lines;
+  }
+
+  List<String> proxy(String host) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "# The proxy presents all shards as one Redis server. Clients can use any host's"
+            + " proxy.");
+    lines.addAll(common("proxy", host, "announce-host", PROXY_PORT, HTTP_PORT + 1));
+    lines.addAll(port(PROXY_PORT));
+    return lines;
+  }
+
+  List<String> sentinel(String host) {
+    List<String> lines = new ArrayList<>();
+    lines.add("# A sentinel monitors the nodes. A majority of sentinels decides each failover.");
+    lines.addAll(common("sentinel", host, "announce-ip", SENTINEL_PORT, HTTP_PORT + 2));
+    lines.addAll(port(SENTINEL_PORT));
+    lines.add("dir " + quoted(of(data, host).resolve("sentinel")));
+    lines.add("quorum " + (sentinels() / 2 + 1));
+    lines.add(
+        "# Cluster size. 'shards' applies to the first start only; use 'vedette reshard'"
+            + " later.");
+    lines.add("nodes " + hosts.size());
+    lines.add("shards " + shards);
+    lines.add(
+        "# Replicas per shard. If you raise this, new copies are created on available nodes.");
+    lines.add("replicas " + replicas());
+    return lines;
+  }
+
+  private List<String> port(int port) {
+    return tls ? List.of("port 0", "tls-port " + port) : List.of("port " + port);
+  }
+
+  private List<String> common(String role, String host, String announce, int port, int httpPort) {
+    List<String> lines = new ArrayList<>();
+    lines.add("name " + role + "-" + number(host));
+    if (HostNames.isAddress(host)) {
+      String own = host.indexOf(':') < 0 ? "127.0.0.1" : "::1";
+      lines.add("bind " + host + (host.equals(own) ? "" : " " + own));
+    } else {
+      // Its own name may lead a host to a loopback address.
+      lines.add("bind * -::*");
+      lines.add(announce + " " + host);
+    }
+    lines.add("# Monitoring endpoints: /metrics, /health, /ready.");
+    lines.add("http-port " + httpPort);
+    lines.add("# Cluster-internal traffic, authenticated with the shared secret and encrypted.");
+    lines.add("control-port " + (port + CONTROL));
+    if (tls) {
+      lines.add("include " + quoted(installedOn(host).resolve("closed.conf")));
+      lines.add(
+          "# Clients need only the password. Set to 'yes' to require client certificates too.");
+      lines.add("tls-auth-clients no");
+    } else {
+      lines.add("control-secret-file " + quoted(installedOn(host).resolve(SECRET)));
+    }
+    lines.add("sentinels " + sentinelAddresses());
+    lines.add("requirepass " + ConfigTokenizer.quoteIfNeeded(password));
+    return lines;
+  }
+
+  Path installedOn(String host) {
+    return of(installed, host);
+  }
+
+  private static Path of(String directory, String host) {
+    return Path.of(directory.replace("{host}", host));
+  }
+
+  private String sentinelAddresses() {
+    return hosts.stream()
+        .limit(sentinels())
+        .map(host -> new Address(host, SENTINEL_PORT + CONTROL).toString())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Configurations are read one char a byte. */
+  private static String quoted(Path path) {
+    byte[] bytes = path.toString().getBytes(StandardCharsets.UTF_8);
+    return ConfigTokenizer.quoteIfNeeded(new String(bytes, StandardCharsets.ISO_8859_1));
+  }
+}

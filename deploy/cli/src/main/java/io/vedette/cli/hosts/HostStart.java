@@ -1,0 +1,118 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cli.hosts.HostJoin.Joined;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.local.MemberConfiguration;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.PlacementStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Starts the processes of a host that has joined, and waits until they serve. Blocking. */
+public final class HostStart {
+  private static final Path SERVICES = Path.of("/etc/vedette");
+  private static final Path SYSTEMD = Path.of("/run/systemd/system");
+  private static final Duration START = Duration.ofMinutes(2);
+  private static final int POLL_MS = 500;
+
+  /** A copy of much data takes its time, and tells nothing here meanwhile. */
+  private static final Duration QUIET = Duration.ofMinutes(10);
+
+  private final HostJoin host;
+  private final Path directory;
+  private final Consumer<String> progress;
+  private final List<Started> started = new ArrayList<>();
+
+  private record Started(String role, ProcessId id, Path log) {}
+
+  /**
+   * @param directory of the configurations
+   * @param progress gets a line now and then
+   */
+  public HostStart(HostJoin host, Path directory, Consumer<String> progress) {
+    this.host = host;
+    this.directory = directory.toAbsolutePath().normalize();
+    this.progress = progress;
+  }
+
+  /** As services where the package has made these, else in the background. */
+  public void start() {
+    if (directory.equals(SERVICES) && Files.isDirectory(SYSTEMD)) {
+      ExternalProgram.Output output =
+          ExternalProgram.run(
+              List.of("systemctl", "enable", "--now", "vedette-node", "vedette-proxy"), START);
+      if (output.status() != 0) {
+        throw new ClusterException("cannot start the services: " + output.text().strip());
+      }
+      progress.accept("started the services vedette-node and vedette-proxy");
+      return;
+    }
+    for (String role : List.of("node", "proxy")) {
+      Path log = directory.resolve(role + ".log");
+      ProcessId id =
+          Launcher.ofCheckout().start(log, List.of(role, "--config", host.file(role).toString()));
+      started.add(new Started(role, id, log));
+      progress.accept("started the " + role + " (pid " + id.pid() + "); log: " + log);
+    }
+  }
+
+  /** Returns when the cluster has all that it is to have, copies on this host among it. */
+  public void await(Joined joined) {
+    ClientAccess access = MemberConfiguration.read(host.file("node")).access();
+    String told = "";
+    long toldNs = System.nanoTime();
+    while (true) {
+      for (Started one : started) {
+        if (!one.id().isAlive()) {
+          throw new ClusterException(
+              "the "
+                  + one.role()
+                  + " exited; last lines of its log:\n"
+                  + Launcher.endOf(one.log()));
+        }
+      }
+      ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
+      String missing = missing(view, joined.names());
+      if (missing.isEmpty()) {
+        PlacementStatus.complete(view.roster(), progress);
+        return;
+      }
+      if (!missing.equals(told)) {
+        progress.accept(missing);
+        told = missing;
+        toldNs = System.nanoTime();
+      }
+      if (System.nanoTime() - toldNs > QUIET.toNanos()) {
+        throw new ClusterException(
+            "no progress for "
+                + QUIET.toMinutes()
+                + " minutes: "
+                + missing
+                + ". The processes are still running");
+      }
+      PollInterval.ms(POLL_MS);
+    }
+  }
+
+  private static String missing(ClusterView view, List<String> names) {
+    for (String name : names) {
+      boolean isHeard =
+          view.roster().processes().stream()
+              .anyMatch(one -> one.name().equals(name) && one.isAlive());
+      if (!isHeard) {
+        return "no sentinel has received a heartbeat from " + name + " yet";
+      }
+    }
+    return view.missing().isEmpty() ? "" : view.missing().getFirst();
+  }
+}

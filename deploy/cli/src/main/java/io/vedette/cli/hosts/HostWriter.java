@@ -1,0 +1,69 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PrivateFile;
+import io.vedette.cluster.certificate.CertificateDirectories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Writes a plan into a folder that is new: one folder for each host, and what the operator keeps.
+ */
+public final class HostWriter {
+  private static final Duration CERTIFICATES = Duration.ofDays(825);
+
+  private final Path directory;
+
+  public HostWriter(Path directory) {
+    this.directory = directory;
+  }
+
+  /**
+   * Writes all files; those with secrets are readable by their owner alone.
+   *
+   * @return what the operator should know
+   */
+  public String write(HostPlan plan) {
+    try {
+      refuseOverwriting();
+      PrivateFile.writeSecret(directory.resolve(HostPlan.SECRET));
+      for (String host : plan.hosts()) {
+        if (plan.tls()) {
+          new CertificateDirectories(directory, plan.installedOn(host), CERTIFICATES)
+              .make(List.of(host));
+        }
+        Path own = Files.createDirectories(directory.resolve(host));
+        PrivateFile.write(
+            own.resolve(HostPlan.SECRET), Files.readAllLines(directory.resolve(HostPlan.SECRET)));
+        PrivateFile.write(own.resolve("node.conf"), plan.node(host));
+        PrivateFile.write(own.resolve("proxy.conf"), plan.proxy(host));
+        if (plan.hasSentinel(host)) {
+          PrivateFile.write(own.resolve("sentinel.conf"), plan.sentinel(host));
+        }
+      }
+      PrivateFile.write(directory.resolve("password"), List.of(plan.password()));
+      String overview = HostOverview.of(plan);
+      Files.writeString(directory.resolve("OVERVIEW"), overview);
+      return overview;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new ClusterException("cannot write " + directory + ": " + e, e);
+    }
+  }
+
+  private void refuseOverwriting() throws IOException {
+    Files.createDirectories(directory);
+    try (Stream<Path> files = Files.list(directory)) {
+      if (files.findAny().isPresent()) {
+        throw new ClusterException(
+            directory
+                + " is not empty and may contain another cluster's files; choose a new directory"
+                + " with --dir");
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.vedette.cli.hosts;
+
+import io.vedette.control.SharedConfiguration;
+import io.vedette.runtime.config.ConfigTokenizer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The configuration of a process on a host that joins: that of one of its kind, but for what is the
+ * host's own.
+ *
+ * @param theirs of the other process
+ * @param host by which others reach the new one
+ * @param directory with the new host's configurations
+ * @param name of the new process
+ */
+record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name) {
+  private static final String ANYWHERE = "bind * -::*";
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    boolean isAnnounced = HostNames.isAddress(host);
+    for (String line : theirs.lines()) {
+      List<String> words = ConfigTokenizer.split(line).orElse(List.of());
+      String directive = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
+      switch (directive) {
+        case "name" -> lines.add("name " + name);
+        case "announce-host" -> {
+          lines.add("announce-host " + host);
+          isAnnounced = true;
+        }
+        case "bind" -> lines.add(bind(words));
+        default -> lines.add(moved(line));
+      }
+    }
+    if (!isAnnounced) {
+      lines.add("announce-host " + host);
+    }
+    return lines;
+  }
+
+  private String bind(List<String> words) {
+    if (!words.contains(theirs.host())) {
+      return String.join(" ", words);
+    }
+    return HostNames.isAddress(host)
+        ? String.join(
+            " ", words.stream().map(one -> one.equals(theirs.host()) ? host : one).toList())
+        : ANYWHERE;
+  }
+
+  /** What lies beside the configuration lies there on the new host, too. */
+  private String moved(String line) {
+    return line.replace(theirs.directory() + "/", directory + "/");
+  }
+}

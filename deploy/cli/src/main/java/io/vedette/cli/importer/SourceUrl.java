@@ -1,0 +1,91 @@
+package io.vedette.cli.importer;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess.Login;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Where data come from.
+ *
+ * @param hosts the server, any master of a Redis Cluster, or some of the sentinels
+ * @param login empty: nobody logs in
+ * @param encrypted whether connections are by TLS
+ * @param masterName what sentinels call the master; empty: the hosts are no sentinels
+ */
+public record SourceUrl(
+    List<Address> hosts, Optional<Login> login, boolean encrypted, Optional<String> masterName) {
+  private static final String FORMS =
+      "--from must be redis://[[USER]:PASSWORD@]HOST[:PORT] (rediss:// for TLS) or"
+          + " redis-sentinel://HOST[:PORT][,...]/NAME";
+
+  private static final int PORT = 6379;
+  private static final int SENTINEL_PORT = 26379;
+
+  public SourceUrl {
+    hosts = List.copyOf(hosts);
+  }
+
+  /** Reads one as clients write it. */
+  public static SourceUrl parse(String text) {
+    int colon = text.indexOf("://");
+    if (colon < 0) {
+      throw new ClusterException(FORMS);
+    }
+    String scheme = text.substring(0, colon).toLowerCase(Locale.ROOT);
+    boolean hasSentinels =
+        switch (scheme) {
+          case "redis", "rediss" -> false;
+          case "redis-sentinel", "rediss-sentinel" -> true;
+          default -> throw new ClusterException(FORMS);
+        };
+    String rest = text.substring(colon + "://".length());
+    int at = rest.lastIndexOf('@');
+    String hosts = rest.substring(at + 1);
+    int slash = hosts.indexOf('/');
+    String path = slash < 0 ? "" : hosts.substring(slash + 1);
+    if (hasSentinels == path.isEmpty()) {
+      throw new ClusterException(
+          hasSentinels
+              ? FORMS
+              : "import always copies all databases; remove /" + path + " from the URL");
+    }
+    int port = hasSentinels ? SENTINEL_PORT : PORT;
+    return new SourceUrl(
+        Arrays.stream((slash < 0 ? hosts : hosts.substring(0, slash)).split(",", -1))
+            .map(host -> address(host, port))
+            .toList(),
+        at < 0 ? Optional.empty() : Optional.of(login(rest.substring(0, at))),
+        scheme.startsWith("rediss"),
+        hasSentinels ? Optional.of(path) : Optional.empty());
+  }
+
+  private static Address address(String text, int port) {
+    boolean hasPort = text.lastIndexOf(':') > text.lastIndexOf(']');
+    try {
+      if (!text.isEmpty()) {
+        return Address.parse(hasPort && text.indexOf(':') > 0 ? text : text + ":" + port);
+      }
+    } catch (IllegalArgumentException _) {
+      // Refused below.
+    }
+    throw new ClusterException(FORMS);
+  }
+
+  private static Login login(String text) {
+    int colon = text.indexOf(':');
+    // As clients read it: a word alone is a password.
+    return new Login(
+        colon < 0 ? "" : decoded(text.substring(0, colon)), decoded(text.substring(colon + 1)));
+  }
+
+  private static String decoded(String text) {
+    // A plus sign is one, other than in forms.
+    return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+}

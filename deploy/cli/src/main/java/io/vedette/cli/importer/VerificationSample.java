@@ -1,0 +1,54 @@
+package io.vedette.cli.importer;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Some keys of one database of a master that is followed, and which of them differ here. */
+final class VerificationSample {
+  private final ImportVerifier comparison;
+  private final int database;
+
+  /** Keys that differed at every look, with a hash of what the source had at the first. */
+  private final Map<String, Integer> unequal = new HashMap<>();
+
+  private final Set<String> rewritten = new HashSet<>();
+
+  VerificationSample(ImportVerifier comparison, int database) {
+    this.comparison = comparison;
+    this.database = database;
+  }
+
+  /** Compares keys, for the first time or again. */
+  void look(List<String> keys) {
+    Set<String> equal = new HashSet<>(keys);
+    for (DumpedKey value : comparison.different(database, keys)) {
+      int hash = Arrays.hashCode(value.bytes());
+      equal.remove(value.key());
+      if (unequal.computeIfAbsent(value.key(), _ -> hash) != hash) {
+        rewritten.add(value.key());
+      }
+    }
+    equal.forEach(unequal::remove);
+  }
+
+  /** Compares those again that differed: they may just have been written. */
+  void lookAgain() {
+    if (!unequal.isEmpty()) {
+      look(unequal());
+    }
+  }
+
+  /** Keys that were never found equal. */
+  List<String> unequal() {
+    return List.copyOf(unequal.keySet());
+  }
+
+  /** Those of them that stood still at the source, so that no write on its way explains it. */
+  List<String> different() {
+    return unequal().stream().filter(key -> !rewritten.contains(key)).toList();
+  }
+}

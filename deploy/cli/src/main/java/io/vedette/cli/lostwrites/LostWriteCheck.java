@@ -1,0 +1,274 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.cluster.client.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * How to see whether a lost write is missed: one read, and what its reply means. Pure.
+ *
+ * @param question a command that changes nothing
+ * @param judge says what the reply means; it may be an error, as for a key of another type
+ */
+record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
+  /**
+   * What was found.
+   *
+   * @param value that is there today, where it is one; else empty
+   */
+  record Finding(CurrentState today, String value) {
+    Finding(CurrentState today) {
+      this(today, "");
+    }
+  }
+
+  /** For a write that names keys and has enough arguments. */
+  static LostWriteCheck of(LostWrite write) {
+    List<String> words = write.arguments();
+    String key = words.get(1);
+    return switch (name(write)) {
+      case "SET", "SETNX", "GETSET" -> value(words.get(2), "GET", key);
+      case "SETEX", "PSETEX" -> value(words.get(3), "GET", key);
+      case "MSET", "MSETNX" -> values(every(words, 2, 2), ask(every(words, 1, 2), "MGET"));
+      case "HSET", "HMSET", "HSETNX" ->
+          values(every(words, 3, 2), ask(every(words, 2, 2), "HMGET", key));
+      case "DEL", "UNLINK", "GETDEL" -> nothing(ask(write.keys(), "EXISTS"));
+      case "HDEL" -> nothing(ask(every(words, 2, 1), "HMGET", key));
+      case "SADD" -> members(ask(every(words, 2, 1), "SMISMEMBER", key));
+      case "SREM" -> nothing(ask(every(words, 2, 1), "SMISMEMBER", key));
+      case "ZADD" -> scores(key, words);
+      case "ZREM" -> nothing(ask(every(words, 2, 1), "ZMSCORE", key));
+      case "RPUSH", "LPUSH", "RPUSHX", "LPUSHX" ->
+          new LostWriteCheck(
+              List.of("LPOS", key, words.get(2)),
+              reply ->
+                  new Finding(
+                      reply instanceof Reply.Nil ? CurrentState.GONE : CurrentState.UNSURE));
+      case "XADD" -> entry(key, words);
+      case "INCR", "DECR", "INCRBY", "DECRBY", "INCRBYFLOAT", "APPEND" -> adds("GET", key);
+      case "HINCRBY", "HINCRBYFLOAT" -> adds("HGET", key, words.get(2));
+      case "ZINCRBY" -> adds("ZSCORE", key, words.get(3));
+      case "PEXPIREAT" -> expiry(words.get(2), key);
+      case "PERSIST" -> expiry("-1", key);
+      default ->
+          new LostWriteCheck(
+              ask(write.keys(), "EXISTS"),
+              reply ->
+                  new Finding(reply.text().equals("0") ? CurrentState.GONE : CurrentState.UNSURE));
+    };
+  }
+
+  static String name(LostWrite write) {
+    return write.arguments().getFirst().toUpperCase(Locale.ROOT);
+  }
+
+  /** Whether its keys have nothing any more of what they had before. */
+  static boolean replacesAll(LostWrite write) {
+    return switch (name(write)) {
+      case "SET", "GETSET", "SETEX", "PSETEX", "MSET", "DEL", "UNLINK", "GETDEL" -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether it decides if and when its keys expire. */
+  static boolean setsExpiry(LostWrite write) {
+    return replacesAll(write) || name(write).equals("PEXPIREAT") || name(write).equals("PERSIST");
+  }
+
+  /** When what it wrote ends, or ended, in Unix milliseconds; else the end of time. */
+  static long expiresAtMs(LostWrite write) {
+    List<String> words = write.arguments();
+    int at =
+        switch (name(write)) {
+          case "PEXPIREAT" -> 2;
+          case "SET" -> {
+            int option = 3;
+            while (option < words.size() && !words.get(option).equalsIgnoreCase("PXAT")) {
+              option++;
+            }
+            yield option + 1;
+          }
+          default -> words.size();
+        };
+    return at < words.size() && words.get(at).matches("\\d{1,18}")
+        ? Long.parseLong(words.get(at))
+        : Long.MAX_VALUE;
+  }
+
+  private static List<String> every(List<String> words, int from, int step) {
+    List<String> some = new ArrayList<>();
+    for (int i = from; i < words.size(); i += step) {
+      some.add(words.get(i));
+    }
+    return some;
+  }
+
+  private static List<String> ask(List<String> rest, String... begin) {
+    return Stream.concat(Stream.of(begin), rest.stream()).toList();
+  }
+
+  private static LostWriteCheck value(String lost, String... question) {
+    return new LostWriteCheck(
+        List.of(question),
+        reply -> new Finding(same(lost, reply), reply instanceof Reply.Text t ? t.value() : ""));
+  }
+
+  private static CurrentState same(String lost, Reply today) {
+    return today instanceof Reply.Nil
+        ? CurrentState.GONE
+        : today.is(lost) ? CurrentState.SAME : CurrentState.DIFFERS;
+  }
+
+  /** Of several values, some of which may be there. */
+  private static LostWriteCheck values(List<String> lost, List<String> question) {
+    return new LostWriteCheck(
+        question,
+        reply -> {
+          List<Reply> items = reply.items();
+          if (items.size() != lost.size()) {
+            return new Finding(CurrentState.DIFFERS);
+          }
+          List<CurrentState> each = new ArrayList<>();
+          for (int i = 0; i < lost.size(); i++) {
+            each.add(same(lost.get(i), items.get(i)));
+          }
+          return new Finding(all(each));
+        });
+  }
+
+  private static CurrentState all(List<CurrentState> each) {
+    return each.contains(CurrentState.DIFFERS)
+        ? CurrentState.DIFFERS
+        : each.contains(CurrentState.GONE) ? CurrentState.GONE : CurrentState.SAME;
+  }
+
+  /** What was deleted should not be there. */
+  private static LostWriteCheck nothing(List<String> question) {
+    return new LostWriteCheck(
+        question,
+        reply -> {
+          boolean isThere =
+              (reply instanceof Reply.Many ? reply.items() : List.of(reply))
+                  .stream().anyMatch(one -> !(one instanceof Reply.Nil) && !one.text().equals("0"));
+          return new Finding(isThere ? CurrentState.DIFFERS : CurrentState.SAME);
+        });
+  }
+
+  private static LostWriteCheck members(List<String> question) {
+    return new LostWriteCheck(
+        question,
+        reply -> {
+          if (!(reply instanceof Reply.Many)) {
+            return new Finding(CurrentState.DIFFERS);
+          }
+          boolean all = reply.items().stream().allMatch(one -> one.text().equals("1"));
+          return new Finding(all ? CurrentState.SAME : CurrentState.GONE);
+        });
+  }
+
+  private static LostWriteCheck scores(String key, List<String> words) {
+    int first = 2;
+    while (first < words.size() && words.get(first).matches("(?i)nx|xx|gt|lt|ch")) {
+      first++;
+    }
+    if (first < words.size() && words.get(first).equalsIgnoreCase("incr")) {
+      return adds("ZSCORE", key, words.getLast());
+    }
+    List<String> lost = every(words, first, 2);
+    LostWriteCheck exact = values(lost, ask(every(words, first + 1, 2), "ZMSCORE", key));
+    return new LostWriteCheck(
+        exact.question(),
+        reply ->
+            exact.judge.apply(
+                reply instanceof Reply.Many
+                    ? new Reply.Many(spelledAs(lost, reply.items()))
+                    : reply));
+  }
+
+  /** Scores that are equal may be written in several ways. */
+  private static List<Reply> spelledAs(List<String> lost, List<Reply> today) {
+    List<Reply> spelled = new ArrayList<>(today);
+    for (int i = 0; i < Math.min(lost.size(), today.size()); i++) {
+      if (today.get(i) instanceof Reply.Text text && isEqual(lost.get(i), text.value())) {
+        spelled.set(i, new Reply.Text(lost.get(i)));
+      }
+    }
+    return spelled;
+  }
+
+  private static boolean isEqual(String one, String other) {
+    try {
+      return Double.parseDouble(one) == Double.parseDouble(other);
+    } catch (NumberFormatException _) {
+      return one.replace("+", "").equalsIgnoreCase(other.replace("+", ""));
+    }
+  }
+
+  private static LostWriteCheck adds(String... question) {
+    return new LostWriteCheck(
+        List.of(question),
+        reply ->
+            new Finding(CurrentState.ADDS, reply instanceof Reply.Text text ? text.value() : ""));
+  }
+
+  private static LostWriteCheck expiry(String lost, String key) {
+    return new LostWriteCheck(
+        List.of("PEXPIRETIME", key),
+        reply ->
+            new Finding(
+                reply.text().equals("-2")
+                    ? CurrentState.GONE
+                    : reply.text().equals(lost) ? CurrentState.SAME : CurrentState.DIFFERS));
+  }
+
+  private static LostWriteCheck entry(String key, List<String> words) {
+    int id = entryId(words);
+    if (id >= words.size()) {
+      return adds("EXISTS", key);
+    }
+    List<String> fields = words.subList(id + 1, words.size());
+    return new LostWriteCheck(
+        List.of("XRANGE", key, words.get(id), words.get(id)),
+        reply -> {
+          if (reply instanceof Reply.Many(List<Reply> found) && found.isEmpty()) {
+            return new Finding(CurrentState.GONE);
+          }
+          boolean same =
+              !reply.items().isEmpty()
+                  && reply.items().getFirst().items().getLast().items().stream()
+                      .map(Reply::text)
+                      .toList()
+                      .equals(fields);
+          return new Finding(same ? CurrentState.SAME : CurrentState.DIFFERS);
+        });
+  }
+
+  /** Where an XADD names its entry. */
+  private static int entryId(List<String> words) {
+    int id = is(words, 2, "nomkstream") ? 3 : 2;
+    if (is(words, id, "maxlen|minid")) {
+      id += is(words, id + 1, "[=~]") ? 3 : 2;
+      id += is(words, id, "limit") ? 2 : 0;
+    }
+    return id;
+  }
+
+  /**
+   * The command that puts a write back. The stream says to how many entries an XADD trimmed then:
+   * today that would delete others.
+   */
+  static List<String> again(LostWrite write) {
+    List<String> words = write.arguments();
+    if (!name(write).equals("XADD") || entryId(words) >= words.size()) {
+      return words;
+    }
+    return ask(words.subList(entryId(words), words.size()), words.get(0), words.get(1));
+  }
+
+  private static boolean is(List<String> words, int index, String pattern) {
+    return index < words.size() && words.get(index).matches("(?i)" + pattern);
+  }
+}

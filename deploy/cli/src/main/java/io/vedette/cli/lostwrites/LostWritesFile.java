@@ -1,0 +1,136 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.aof.AofCommandSplitter;
+import io.vedette.protocol.aof.AofException;
+import io.vedette.protocol.aof.AofReader;
+import io.vedette.protocol.aof.AofScanner;
+import io.vedette.protocol.aof.AofSource;
+import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.protocol.resp.CommandBatch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** What one copy lost at one time. */
+public record LostWritesFile(Path path, LostWritesHeader head) {
+  /** From a cluster's folder: data, node, shard, lost-writes, file. */
+  private static final int DEPTH = 6;
+
+  /** All that copies below a folder have kept, the oldest first. */
+  public static List<LostWritesFile> below(Path directory) {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> found = Files.walk(directory, DEPTH)) {
+      return found
+          .filter(LostWritesFile::isOne)
+          .map(LostWritesFile::read)
+          .sorted(Comparator.comparing((LostWritesFile file) -> file.head.at()))
+          .toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw new ClusterException("cannot list " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean isOne(Path file) {
+    Path directory = file.toAbsolutePath().getParent();
+    return file.toString().endsWith(LostWritesHeader.SUFFIX)
+        && directory != null
+        && directory.endsWith(LostWritesHeader.DIRECTORY);
+  }
+
+  /** Reads a file's head. */
+  public static LostWritesFile read(Path path) {
+    try (InputStream in = Files.newInputStream(path)) {
+      return new LostWritesFile(
+          path, LostWritesHeader.parse(in.readNBytes(LostWritesHeader.MAX_BYTES)));
+    } catch (IOException | AofException e) {
+      throw new ClusterException("cannot read " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Without those whose writes all stand in another as well: several copies may have had them. */
+  public static List<LostWritesFile> distinct(List<LostWritesFile> files) {
+    List<LostWritesFile> distinct = new ArrayList<>();
+    for (LostWritesFile file : files) {
+      if (files.stream().noneMatch(other -> other != file && other.covers(file, files))) {
+        distinct.add(file);
+      }
+    }
+    return distinct;
+  }
+
+  private boolean covers(LostWritesFile other, List<LostWritesFile> order) {
+    boolean same =
+        head.history().equals(other.head.history())
+            && head.sharedBytes() == other.head.sharedBytes()
+            && head.missingBytes() <= other.head.missingBytes();
+    long more = head.reachedBytes() - other.head.reachedBytes();
+    return same && (more > 0 || more == 0 && order.indexOf(this) < order.indexOf(other));
+  }
+
+  /** Which copy's it is: the last two folders on the way to it. */
+  public String copy() {
+    Path directory = path.toAbsolutePath().normalize().getParent().getParent();
+    int names = directory.getNameCount();
+    return names == 0 ? "/" : directory.subpath(Math.max(0, names - 2), names).toString();
+  }
+
+  /** The shard that it is of, where a node has it. */
+  public String shard() {
+    Path directory = path.toAbsolutePath().normalize().getParent().getParent();
+    return directory.getNameCount() == 0 ? "" : directory.getFileName().toString();
+  }
+
+  /** Its name without the ending, by which people choose it. */
+  public String name() {
+    String name = path.getFileName().toString();
+    return name.substring(0, name.length() - LostWritesHeader.SUFFIX.length());
+  }
+
+  /** Shows the writes in their order. */
+  public void each(Consumer<LostWrite> listener) {
+    try (FileChannel channel = FileChannel.open(path)) {
+      AofReader.read(
+          new AofSource(channel::read, channel.size()),
+          new AofScanner(new AofCommandSplitter(new Writes(listener), 0), 0),
+          0,
+          _ -> {});
+    } catch (IOException | AofException e) {
+      throw new ClusterException("cannot read " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static final class Writes implements AofCommandSplitter.Listener {
+    private final Consumer<LostWrite> listener;
+    private int number;
+    private long seconds = -1;
+
+    Writes(Consumer<LostWrite> listener) {
+      this.listener = listener;
+    }
+
+    @Override
+    public void timestamp(long unixSeconds) {
+      seconds = unixSeconds;
+    }
+
+    @Override
+    public void command(CommandBatch batch, int command, int database, long streamOffset) {
+      LostWrite write = LostWrite.of(number, seconds, database, batch, command);
+      if (!write.arguments().getFirst().equalsIgnoreCase("select")) {
+        number++;
+        listener.accept(write);
+      }
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.cli.client.CommandChannel;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Reply;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Puts lost writes back: those that are missed, in their order. What may replace something newer is
+ * asked for first, key by key together.
+ */
+public final class LostWritesReplay {
+  /**
+   * What became of them.
+   *
+   * @param played back now
+   * @param failed that the database refused
+   * @param left because of a newer value
+   * @param keyless that concern all keys or none, for people to do by hand
+   */
+  public record Result(long played, long failed, long left, long keyless) {}
+
+  private final CommandChannel database;
+  private final Predicate<Set<String>> overwrites;
+  private final Consumer<String> errors;
+  private long played;
+  private long failed;
+  private long left;
+  private long keyless;
+
+  /**
+   * @param overwrites is asked whether the values of these keys may be replaced, which differ from
+   *     the lost ones
+   * @param errors gets a line for each write that is refused
+   */
+  public LostWritesReplay(
+      CommandChannel database, Predicate<Set<String>> overwrites, Consumer<String> errors) {
+    this.database = database;
+    this.overwrites = overwrites;
+    this.errors = errors;
+  }
+
+  /** Does it. */
+  public Result run(LostWritesReport survey) {
+    Map<LostWritesFile, BitSet> wanted = new HashMap<>();
+    Set<String> contested = new HashSet<>();
+    Set<String> names = new TreeSet<>();
+    Set<String> changed = new HashSet<>();
+    survey.show(
+        (file, write, today, _) -> {
+          keyless += today == CurrentState.KEYLESS ? 1 : 0;
+          // What is the same now will not be when an earlier write has been played back.
+          boolean isUndone =
+              today == CurrentState.SAME && write.places().stream().anyMatch(changed::contains);
+          if (today.isPlayable() || isUndone) {
+            changed.addAll(write.places());
+            wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
+          }
+          if (today.isContested()) {
+            contested.addAll(write.places());
+            names.addAll(write.keys());
+          }
+        });
+    if (!contested.isEmpty() && overwrites.test(names)) {
+      contested.clear();
+    }
+    for (LostWritesFile file : survey.files()) {
+      if (wanted.containsKey(file)) {
+        play(file, wanted.get(file), contested);
+      }
+    }
+    return new Result(played, failed, left, keyless);
+  }
+
+  private void play(LostWritesFile file, BitSet wanted, Set<String> contested) {
+    ReplayedWrites done = LostWritesReport.played(file);
+    try {
+      file.each(
+          write -> {
+            if (!wanted.get(write.number())) {
+              return;
+            }
+            if (write.places().stream().anyMatch(contested::contains)) {
+              left++;
+              return;
+            }
+            // One at a time: what has no answer was perhaps not done, and is not noted as such.
+            Reply reply =
+                database.ask(write.database(), List.of(LostWriteCheck.again(write))).getFirst();
+            if (reply instanceof Reply.Failure(String message)) {
+              failed++;
+              errors.accept(EscapedText.command(write.arguments()) + ": " + message);
+            } else {
+              played++;
+              done.add(write);
+            }
+          });
+    } finally {
+      note(done);
+    }
+  }
+
+  private static void note(ReplayedWrites done) {
+    try {
+      done.save();
+    } catch (IOException e) {
+      throw new ClusterException(
+          "cannot record which writes were replayed; do not run replay again, or they may"
+              + " be applied twice: "
+              + e.getMessage(),
+          e);
+    }
+  }
+}

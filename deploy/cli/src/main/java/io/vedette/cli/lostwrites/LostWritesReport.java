@@ -1,0 +1,173 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.cli.client.CommandChannel;
+import io.vedette.cli.lostwrites.LostWriteCheck.Finding;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lost writes beside what the database has today. */
+public final class LostWritesReport {
+  private static final int ASKED_AT_ONCE = 200;
+
+  /** Gets the writes in the order of their files, and in these. */
+  @FunctionalInterface
+  public interface Listener {
+    /**
+     * One write.
+     *
+     * @param value that the database has in its place, where that is one; else empty
+     */
+    void found(LostWritesFile file, LostWrite write, CurrentState today, String value);
+  }
+
+  private record Pending(LostWritesFile file, LostWrite write, CurrentState known) {}
+
+  private final List<LostWritesFile> files;
+  private final Set<String> keys;
+  private final Optional<? extends CommandChannel> database;
+  private final NewerWrites newer;
+  private final long nowMs;
+  private final Map<String, Integer> replaced = new HashMap<>();
+
+  /** Keys that the lost writes gave an end, in Unix milliseconds. */
+  private final Map<String, Long> expiring = new HashMap<>();
+
+  private final List<Pending> pending = new ArrayList<>();
+  private int next;
+
+  /**
+   * Looks through the files once for writes that later ones replace, or whose keys would have
+   * expired since.
+   *
+   * @param keys only writes to one of these; empty: all
+   * @param database empty: nothing is compared
+   * @param newer tells which of its values are
+   */
+  public LostWritesReport(
+      List<LostWritesFile> files,
+      Set<String> keys,
+      Optional<? extends CommandChannel> database,
+      NewerWrites newer,
+      long nowMs) {
+    this.files = files;
+    this.keys = keys;
+    this.database = database;
+    this.newer = newer;
+    this.nowMs = nowMs;
+    for (LostWritesFile file : files) {
+      file.each(
+          write -> {
+            int index = next++;
+            if (LostWriteCheck.replacesAll(write)) {
+              write.places().forEach(place -> replaced.put(place, index));
+            }
+            if (LostWriteCheck.setsExpiry(write)) {
+              long expiresAtMs = LostWriteCheck.expiresAtMs(write);
+              write.places().forEach(place -> expiring.put(place, expiresAtMs));
+            }
+          });
+    }
+  }
+
+  /** The oldest first. */
+  List<LostWritesFile> files() {
+    return files;
+  }
+
+  /** Shows them. */
+  public void show(Listener listener) {
+    next = 0;
+    for (LostWritesFile file : files) {
+      ReplayedWrites played = played(file);
+      file.each(
+          write -> {
+            int index = next++;
+            if (!isWanted(write)) {
+              return;
+            }
+            boolean full = pending.size() == ASKED_AT_ONCE;
+            if (full
+                || !pending.isEmpty() && pending.getLast().write.database() != write.database()) {
+              tell(listener);
+            }
+            pending.add(new Pending(file, write, known(write, index, played)));
+          });
+    }
+    tell(listener);
+  }
+
+  private boolean isWanted(LostWrite write) {
+    return keys.isEmpty() || write.keys().stream().anyMatch(keys::contains);
+  }
+
+  static ReplayedWrites played(LostWritesFile file) {
+    try {
+      return ReplayedWrites.of(file);
+    } catch (IOException e) {
+      throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  /** What needs no question; null: the database must be asked. */
+  private CurrentState known(LostWrite write, int index, ReplayedWrites played) {
+    if (played.has(write)) {
+      return CurrentState.PLAYED;
+    }
+    if (write.keys().isEmpty()) {
+      return CurrentState.KEYLESS;
+    }
+    if (write.places().stream().allMatch(place -> replaced.getOrDefault(place, -1) > index)) {
+      return CurrentState.REPLACED;
+    }
+    if (write.places().stream()
+        .allMatch(place -> expiring.getOrDefault(place, Long.MAX_VALUE) <= nowMs)) {
+      return CurrentState.EXPIRED;
+    }
+    return database.isEmpty() ? CurrentState.UNKNOWN : null;
+  }
+
+  private void tell(Listener listener) {
+    List<LostWriteCheck> comparisons =
+        pending.stream()
+            .filter(one -> one.known == null)
+            .map(one -> LostWriteCheck.of(one.write))
+            .toList();
+    List<Reply> replies =
+        comparisons.isEmpty()
+            ? List.of()
+            : database
+                .orElseThrow()
+                .ask(
+                    pending.getFirst().write.database(),
+                    comparisons.stream().map(LostWriteCheck::question).toList());
+    int answered = 0;
+    for (Pending one : pending) {
+      Finding finding =
+          one.known != null
+              ? new Finding(one.known)
+              : comparisons.get(answered).judge().apply(replies.get(answered++));
+      listener.found(one.file, one.write, judged(one, finding.today()), finding.value());
+    }
+    pending.clear();
+  }
+
+  /** Says more of a value that is another, where the stream since then is known. */
+  private CurrentState judged(Pending one, CurrentState found) {
+    boolean isDeleted = found == CurrentState.GONE && LostWriteCheck.replacesAll(one.write);
+    if (found != CurrentState.DIFFERS && found != CurrentState.UNSURE && !isDeleted) {
+      return found;
+    }
+    Optional<Boolean> isNewer = newer.has(one.file, one.write);
+    if (isNewer.isEmpty()) {
+      return found;
+    }
+    return isNewer.get() ? CurrentState.NEWER : isDeleted ? CurrentState.GONE : CurrentState.OLDER;
+  }
+}

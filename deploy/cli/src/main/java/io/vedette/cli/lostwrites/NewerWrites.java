@@ -1,0 +1,120 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.protocol.aof.AofCommandSplitter;
+import io.vedette.protocol.aof.AofException;
+import io.vedette.protocol.aof.AofScanner;
+import io.vedette.protocol.resp.CommandBatch;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Which keys have been written since the lost writes: the present master's stream tells, from where
+ * it and the copy that lost them have different ones. A key that is not among them has the value
+ * that it had before.
+ */
+public final class NewerWrites {
+  private static final int TIMEOUT_MS = 30_000;
+  private static final int PIECE_BYTES = 64 * 1024;
+
+  private final Function<LostWritesFile, Optional<Address>> masters;
+  private final ClientAccess access;
+  private final Map<LostWritesFile, Optional<Set<String>>> known = new HashMap<>();
+
+  /**
+   * @param masters says who is the master now of the shard that a file is of
+   */
+  public NewerWrites(Function<LostWritesFile, Optional<Address>> masters, ClientAccess access) {
+    this.masters = masters;
+    this.access = access;
+  }
+
+  /** Where nobody can be asked. */
+  public static NewerWrites unknown() {
+    return new NewerWrites(_ -> Optional.empty(), ClientAccess.OPEN);
+  }
+
+  /**
+   * Whether something has been written to a place of the write since; empty: the stream that would
+   * tell is no longer kept, or not for us.
+   */
+  Optional<Boolean> has(LostWritesFile file, LostWrite write) {
+    return known
+        .computeIfAbsent(file, this::read)
+        .map(places -> write.places().stream().anyMatch(places::contains));
+  }
+
+  private Optional<Set<String>> read(LostWritesFile file) {
+    return masters
+        .apply(file)
+        .flatMap(
+            master -> {
+              try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
+                return read(client.withBytes(), file.head().sharedBytes());
+              } catch (IOException | AofException e) {
+                return Optional.empty();
+              }
+            });
+  }
+
+  private static Optional<Set<String>> read(RespClient client, long sharedBytes)
+      throws IOException, AofException {
+    Map<String, String> info = new HashMap<>();
+    for (String line : client.require("INFO", "replication").text().split("\r\n")) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        info.put(line.substring(0, colon), line.substring(colon + 1));
+      }
+    }
+    long endBytes = number(info, "master_repl_offset");
+    long firstByte = number(info, "repl_backlog_first_byte_offset");
+    // Where the stream does not reach back, the master would begin a snapshot for us.
+    if (!"master".equals(info.get("role"))
+        || firstByte < 1
+        || firstByte > sharedBytes + 1
+        || endBytes < sharedBytes) {
+      return Optional.empty();
+    }
+    String next = Long.toString(sharedBytes + 1);
+    if (!client.call("PSYNC", info.get("master_replid"), next).text().startsWith("CONTINUE")) {
+      return Optional.empty();
+    }
+    Places places = new Places();
+    AofScanner scanner = new AofScanner(new AofCommandSplitter(places, 0), sharedBytes);
+    for (long left = endBytes - sharedBytes; left > 0; ) {
+      byte[] piece = client.input().readNBytes((int) Math.min(PIECE_BYTES, left));
+      if (piece.length == 0) {
+        return Optional.empty();
+      }
+      scanner.feed(piece, 0, piece.length);
+      left -= piece.length;
+    }
+    return places.all ? Optional.empty() : Optional.of(places.written);
+  }
+
+  private static long number(Map<String, String> info, String field) {
+    String value = info.getOrDefault(field, "");
+    return value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
+  }
+
+  private static final class Places implements AofCommandSplitter.Listener {
+    private final Set<String> written = new HashSet<>();
+
+    /** Something concerned more than the keys that it named. */
+    private boolean all;
+
+    @Override
+    public void command(CommandBatch batch, int command, int database, long offset) {
+      LostWrite write = LostWrite.of(0, -1, database, batch, command);
+      written.addAll(write.places());
+      all |= write.arguments().getFirst().matches("(?i)flushall|flushdb|swapdb");
+    }
+  }
+}

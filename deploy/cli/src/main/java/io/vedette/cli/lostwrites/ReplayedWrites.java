@@ -1,0 +1,55 @@
+package io.vedette.cli.lostwrites;
+
+import io.vedette.protocol.aof.LostWritesHeader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Which writes of a file have been played back, so that none is twice: a counter would be raised
+ * twice. Kept beside the file, a line {@code FIRST-LAST} for each row of them.
+ */
+final class ReplayedWrites {
+  private final Path path;
+  private final BitSet numbers = new BitSet();
+
+  private ReplayedWrites(Path path) {
+    this.path = path;
+  }
+
+  static ReplayedWrites of(LostWritesFile file) throws IOException {
+    ReplayedWrites played =
+        new ReplayedWrites(Path.of(file.path() + LostWritesHeader.PLAYED_SUFFIX));
+    if (Files.exists(played.path)) {
+      for (String line : Files.readAllLines(played.path)) {
+        if (!line.matches("\\d{1,9}-\\d{1,9}")) {
+          throw new IOException("invalid line in " + played.path + ": " + line);
+        }
+        String[] row = line.split("-");
+        played.numbers.set(Integer.parseInt(row[0]), Integer.parseInt(row[1]) + 1);
+      }
+    }
+    return played;
+  }
+
+  boolean has(LostWrite write) {
+    return numbers.get(write.number());
+  }
+
+  void add(LostWrite write) {
+    numbers.set(write.number());
+  }
+
+  void save() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int first = numbers.nextSetBit(0); first >= 0; ) {
+      int end = numbers.nextClearBit(first);
+      lines.add(first + "-" + (end - 1));
+      first = numbers.nextSetBit(end);
+    }
+    Files.write(path, lines);
+  }
+}

@@ -1,0 +1,88 @@
+package io.vedette.cli.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.cluster.ClusterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostPlanTest {
+  private static final String INSTALLED = "/etc/vedette";
+  private static final String DATA = "/var/lib/{host}";
+
+  @TempDir private Path directory;
+
+  private static HostPlan plan(boolean tls, String... hosts) {
+    return new HostPlan(List.of(hosts), 1, tls, "pass", INSTALLED, DATA);
+  }
+
+  @Test
+  void namesAreAnnouncedAndAddressesListenedTo() {
+    assertThat(plan(false, "db1", "db2", "db3").node("db2"))
+        .contains(
+            "name node-2",
+            "bind * -::*",
+            "announce-host db2",
+            "control-port 17000",
+            "http-port 9121",
+            "dir /var/lib/db2/node",
+            "sentinels db1:36379 db2:36379 db3:36379",
+            "control-secret-file /etc/vedette/control.secret");
+    assertThat(plan(false, "fd00::1", "[fd00::2]", "10.0.0.3").sentinel("fd00::2"))
+        .contains("bind fd00::2 ::1", "sentinels [fd00::1]:36379 [fd00::2]:36379 10.0.0.3:36379")
+        .noneMatch(line -> line.startsWith("announce"));
+  }
+
+  @Test
+  void anOddNumberOfSentinelsWatches() {
+    HostPlan four = plan(false, "a", "b", "c", "d");
+    assertThat(four.sentinels()).isEqualTo(3);
+    assertThat(four.hasSentinel("d")).isFalse();
+    assertThat(four.sentinel("a")).contains("quorum 2", "nodes 4", "replicas 2");
+    assertThat(plan(false, "a", "b").mayOneFail()).isFalse();
+    assertThat(HostOverview.of(plan(false, "a", "b"))).contains("requires three hosts");
+    assertThat(plan(false, "localhost").sentinel("localhost")).contains("nodes 1", "replicas 0");
+  }
+
+  @Test
+  void whatCannotBeMeantIsRefused() {
+    assertRefused("twice", "db1", "DB1");
+    assertRefused("twice", "fd00::1", "fd00:0::1");
+    assertRefused("not a valid", "db1", "");
+    assertRefused("not a valid", "10.0.0.256", "10.0.0.2");
+    assertRefused("not a valid", "db 1");
+    assertRefused("cannot reach", "localhost", "db2");
+    assertRefused("cannot reach", "127.0.0.1", "db2");
+    assertThatThrownBy(() -> new HostPlan(List.of("a"), 0, false, "", INSTALLED, DATA))
+        .hasMessageContaining("--shards");
+  }
+
+  private static void assertRefused(String reason, String... hosts) {
+    assertThatThrownBy(() -> plan(false, hosts))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContaining(reason);
+  }
+
+  @Test
+  void secretsAreTheirOwnersAndNothingIsOverwritten() throws IOException {
+    HostWriter writer = new HostWriter(directory.resolve("new"));
+    String told = writer.write(plan(true, "db1", "db2", "db3"));
+    assertThat(told).contains("6379", "17000", "db1:26379 --tls").doesNotContain("pass\n");
+    Path host = directory.resolve("new/db3");
+    for (String secret : List.of("control.secret", "host.key", "node.conf", "sentinel.conf")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(host.resolve(secret))))
+          .as(secret)
+          .isEqualTo("rw-------");
+    }
+    assertThat(host.resolve("proxy.conf"))
+        .content()
+        .contains("port 0", "tls-port 6379", "include /etc/vedette/closed.conf");
+    assertThatThrownBy(() -> writer.write(plan(true, "db1"))).hasMessageContaining("is not empty");
+  }
+}

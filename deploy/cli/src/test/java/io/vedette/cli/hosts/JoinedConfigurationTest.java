@@ -1,0 +1,61 @@
+package io.vedette.cli.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.control.ProcessDescriptor;
+import io.vedette.control.SharedConfiguration;
+import io.vedette.protocol.topology.Endpoint;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class JoinedConfigurationTest {
+  private static final Path DIRECTORY = Path.of("/etc/vedette");
+
+  private static List<String> joined(String host, String theirHost, String... lines) {
+    SharedConfiguration theirs =
+        new SharedConfiguration(theirHost, Path.of("/srv/db"), List.of(lines));
+    return new JoinedConfiguration(theirs, host, DIRECTORY, "node-4").lines();
+  }
+
+  @Test
+  void isLikeTheOthersButForWhatIsItsOwn() {
+    assertThat(
+            joined(
+                "10.0.0.4",
+                "10.0.0.1",
+                "# a comment",
+                "name node-1",
+                "bind 10.0.0.1 127.0.0.1",
+                "include /srv/db/closed.conf",
+                "dir /var/lib/vedette/node",
+                "maxmemory 4gb"))
+        .containsExactly(
+            "# a comment",
+            "name node-4",
+            "bind 10.0.0.4 127.0.0.1",
+            "include /etc/vedette/closed.conf",
+            "dir /var/lib/vedette/node",
+            "maxmemory 4gb");
+  }
+
+  @Test
+  void aNameIsAnnounced() {
+    assertThat(joined("db4", "db1", "bind * -::*", "announce-host db1"))
+        .containsExactly("bind * -::*", "announce-host db4");
+    assertThat(joined("db4", "10.0.0.1", "bind 10.0.0.1"))
+        .containsExactly("bind * -::*", "announce-host db4");
+  }
+
+  @Test
+  void takesNoNameOfAProcessThatIsGone() {
+    Endpoint at = new Endpoint("10.0.0.1", 7000);
+    assertThat(
+            HostJoin.freeNumber(
+                List.of(
+                    new ProcessDescriptor("node", "node-2", at, at, true),
+                    new ProcessDescriptor("node", "node-7", at, at, false),
+                    new ProcessDescriptor("proxy", "front", at, at, true))))
+        .isEqualTo(8);
+  }
+}

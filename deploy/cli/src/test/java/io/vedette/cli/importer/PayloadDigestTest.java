@@ -1,0 +1,57 @@
+package io.vedette.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.rdb.DumpPayload;
+import io.vedette.protocol.rdb.RdbWriter;
+import io.vedette.protocol.rdb.hash.HashFieldsReader;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class PayloadDigestTest {
+  private static final int SET = 2;
+  private static final int LIST = 1;
+
+  private static byte[] payload(int type, String... elements) {
+    return DumpPayload.of(
+        type,
+        out -> {
+          out.length(elements.length);
+          for (String element : elements) {
+            write(out, element);
+          }
+        });
+  }
+
+  private static void write(RdbWriter out, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+    out.stringValue(bytes, 0, bytes.length);
+  }
+
+  @Test
+  void tellsValuesApartNotTheirEncodings() {
+    PayloadDigest digest = new PayloadDigest(false);
+    assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "b", "a"))).isTrue();
+    assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "a", "c"))).isFalse();
+    assertThat(digest.areEqual(payload(LIST, "a", "b"), payload(LIST, "b", "a"))).isFalse();
+    assertThat(digest.areEqual(payload(LIST, "a"), payload(SET, "a"))).isFalse();
+  }
+
+  private static byte[] expiringField(long atMs) {
+    return DumpPayload.of(
+        HashFieldsReader.TABLE,
+        out -> {
+          out.littleEndian(atMs, Long.BYTES);
+          out.length(1);
+          out.length(1);
+          write(out, "field");
+          write(out, "value");
+        });
+  }
+
+  @Test
+  void timesOfFieldsCount() {
+    assertThat(new PayloadDigest(false).areEqual(expiringField(1000), expiringField(2000)))
+        .isFalse();
+  }
+}

@@ -1,0 +1,48 @@
+package io.vedette.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cli.client.CommandChannel;
+import io.vedette.cluster.client.Reply;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class VerificationSampleTest {
+  private static CommandChannel server(Map<String, String> strings) {
+    return (database, commands) ->
+        commands.stream()
+            .<Reply>map(
+                words ->
+                    words.getFirst().equals("PTTL")
+                        ? new Reply.Number(-1)
+                        : new Reply.Many(
+                            words.stream()
+                                .skip(1)
+                                .<Reply>map(key -> new Reply.Text(strings.get(key)))
+                                .toList()))
+            .toList();
+  }
+
+  @Test
+  void aKeyThatIsWrittenAllTheTimeIsNotTakenForLost() {
+    Map<String, String> there = new HashMap<>(Map.of("late", "1", "busy", "1", "wrong", "1"));
+    Map<String, String> here = new HashMap<>(Map.of("late", "0", "busy", "0", "wrong", "0"));
+    VerificationSample sample =
+        new VerificationSample(
+            new ImportVerifier(
+                server(there),
+                server(here),
+                new ModuleData(false, Set.of()),
+                new PayloadDigest(false)),
+            0);
+    sample.look(List.copyOf(there.keySet()));
+    here.putAll(Map.of("late", "1", "busy", "1"));
+    there.put("busy", "2");
+    sample.lookAgain();
+    assertThat(sample.unequal()).containsExactlyInAnyOrder("busy", "wrong");
+    assertThat(sample.different()).containsExactly("wrong");
+  }
+}

@@ -1,0 +1,96 @@
+package io.vedette.cli.lostwrites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cli.lostwrites.LostWriteCheck.Finding;
+import io.vedette.cluster.client.Reply;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LostWriteCheckTest {
+  private static final Reply NIL = new Reply.Nil();
+  private static final Reply WRONG_TYPE = new Reply.Failure("WRONGTYPE Operation against a key");
+
+  private static LostWrite write(String... words) {
+    return new LostWrite(0, 0, 0, List.of(words), List.of(words[1]));
+  }
+
+  private static CurrentState today(Reply reply, String... words) {
+    return LostWriteCheck.of(write(words)).judge().apply(reply).today();
+  }
+
+  private static Reply many(String... texts) {
+    return new Reply.Many(
+        Stream.of(texts).map(text -> text == null ? NIL : new Reply.Text(text)).toList());
+  }
+
+  @Test
+  void aValueIsGoneTheSameOrAnother() {
+    LostWriteCheck set = LostWriteCheck.of(write("set", "k", "lost", "PXAT", "99"));
+    assertThat(set.question()).containsExactly("GET", "k");
+    assertThat(set.judge().apply(NIL).today()).isEqualTo(CurrentState.GONE);
+    assertThat(set.judge().apply(new Reply.Text("lost")).today()).isEqualTo(CurrentState.SAME);
+    assertThat(set.judge().apply(new Reply.Text("new")))
+        .isEqualTo(new Finding(CurrentState.DIFFERS, "new"));
+    assertThat(set.judge().apply(WRONG_TYPE).today()).isEqualTo(CurrentState.DIFFERS);
+  }
+
+  @Test
+  void partsThatAreMissingReplaceNothing() {
+    String[] hset = {"HSET", "h", "a", "1", "b", "2"};
+    assertThat(LostWriteCheck.of(write(hset)).question()).containsExactly("HMGET", "h", "a", "b");
+    assertThat(today(many("1", "2"), hset)).isEqualTo(CurrentState.SAME);
+    assertThat(today(many("1", null), hset)).isEqualTo(CurrentState.GONE);
+    assertThat(today(many("3", null), hset)).isEqualTo(CurrentState.DIFFERS);
+    assertThat(today(WRONG_TYPE, hset)).isEqualTo(CurrentState.DIFFERS);
+  }
+
+  @Test
+  void scoresAreNumbers() {
+    String[] zadd = {"ZADD", "z", "GT", "1.50", "m", "+inf", "n"};
+    assertThat(LostWriteCheck.of(write(zadd)).question()).containsExactly("ZMSCORE", "z", "m", "n");
+    assertThat(today(many("1.5", "inf"), zadd)).isEqualTo(CurrentState.SAME);
+    assertThat(today(many("2", null), zadd)).isEqualTo(CurrentState.DIFFERS);
+  }
+
+  @Test
+  void whatWasDeletedShouldNotBeThere() {
+    assertThat(today(new Reply.Number(0), "DEL", "k")).isEqualTo(CurrentState.SAME);
+    assertThat(today(new Reply.Number(1), "DEL", "k")).isEqualTo(CurrentState.DIFFERS);
+    assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(CurrentState.DIFFERS);
+  }
+
+  /** The stream says how many entries were left then; today it would delete newer ones. */
+  @Test
+  void anEntryIsPlayedBackWithoutTrimming() {
+    LostWrite add = write("XADD", "s", "MAXLEN", "=", "1", "LIMIT", "5", "7-0", "f", "v");
+    assertThat(LostWriteCheck.of(add).question()).containsExactly("XRANGE", "s", "7-0", "7-0");
+    assertThat(LostWriteCheck.again(add)).containsExactly("XADD", "s", "7-0", "f", "v");
+    LostWrite plain = write("XADD", "s", "NOMKSTREAM", "7-0", "maxlen", "3");
+    assertThat(LostWriteCheck.again(plain)).containsExactly("XADD", "s", "7-0", "maxlen", "3");
+    Reply there =
+        new Reply.Many(List.of(new Reply.Many(List.of(new Reply.Text("7-0"), many("f", "v")))));
+    assertThat(LostWriteCheck.of(add).judge().apply(there).today()).isEqualTo(CurrentState.SAME);
+    assertThat(LostWriteCheck.of(add).judge().apply(many()).today()).isEqualTo(CurrentState.GONE);
+  }
+
+  @Test
+  void whatHasExpiredIsNotMissed() {
+    assertThat(LostWriteCheck.expiresAtMs(write("SET", "k", "PXAT", "PXAT", "99"))).isEqualTo(99);
+    assertThat(LostWriteCheck.expiresAtMs(write("SET", "k", "v"))).isEqualTo(Long.MAX_VALUE);
+    assertThat(LostWriteCheck.expiresAtMs(write("PEXPIREAT", "k", "7"))).isEqualTo(7);
+  }
+
+  @Test
+  void nothingThatATerminalObeysIsShown() {
+    assertThat(EscapedText.of("plain")).isEqualTo("plain");
+    assertThat(EscapedText.of("")).isEqualTo("\"\"");
+    assertThat(EscapedText.of("\u00c3\u00bcnal \"x\\")).isEqualTo("\"\u00fcnal \\\"x\\\\\"");
+    assertThat(EscapedText.of("\u001b[31m\r\n")).isEqualTo("\"\\x1b[31m\\x0d\\x0a\"");
+    assertThat(EscapedText.of("\u00ff\u0000a")).isEqualTo("\"\\xff\\x00a\"");
+    // The UTF-8 of U+202E, which turns what follows around.
+    assertThat(EscapedText.of("\u00e2\u0080\u00ae")).isEqualTo("\"\\xe2\\x80\\xae\"");
+    assertThat(EscapedText.shortened("x".repeat(100))).isEqualTo("x".repeat(80) + "… (100 bytes)");
+  }
+}

@@ -1,0 +1,118 @@
+package io.vedette.cli.lostwrites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cli.client.CommandChannel;
+import io.vedette.cluster.client.Reply;
+import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.protocol.resp.CommandText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a database holds after lost writes were played back into it. */
+class LostWritesReplayTest {
+  private static final long NOW_MS = 100_000;
+
+  @TempDir Path directory;
+
+  /** Strings by their key, fields of hashes by key and field. */
+  private final Map<String, String> data = new TreeMap<>();
+
+  private final ByteArrayOutputStream lost = new ByteArrayOutputStream();
+
+  private void lose(String... command) {
+    lost.writeBytes(CommandText.of(command));
+  }
+
+  private List<Reply> execute(int database, List<List<String>> commands) {
+    return commands.stream().map(this::execute).toList();
+  }
+
+  private Reply execute(List<String> words) {
+    String key = words.get(1);
+    return switch (words.getFirst()) {
+      case "GET" -> get(key);
+      case "SET" -> put(key, words.get(2));
+      case "HSET" -> put(key + "." + words.get(2), words.get(3));
+      case "HMGET" -> new Reply.Many(List.of(get(key + "." + words.get(2))));
+      case "HDEL" -> new Reply.Number(data.remove(key + "." + words.get(2)) == null ? 0 : 1);
+      case "INCR" -> put(key, Long.toString(Long.parseLong(data.getOrDefault(key, "0")) + 1));
+      case "PEXPIRETIME" -> new Reply.Number(data.containsKey(key) ? -1 : -2);
+      default -> new Reply.Failure("ERR " + words);
+    };
+  }
+
+  private Reply get(String place) {
+    return data.containsKey(place) ? new Reply.Text(data.get(place)) : new Reply.Nil();
+  }
+
+  private Reply put(String place, String value) {
+    data.put(place, value);
+    return new Reply.Text("OK");
+  }
+
+  private LostWritesReplay.Result replay(boolean overwrites) throws IOException {
+    Path path = directory.resolve("one.aof");
+    if (!Files.exists(path)) {
+      LostWritesHeader head = new LostWritesHeader(Instant.EPOCH, "host:1", "id", 0, 9, 0, 0);
+      Files.write(path, head.toBytes());
+      Files.write(path, lost.toByteArray(), StandardOpenOption.APPEND);
+    }
+    LostWritesReport survey =
+        new LostWritesReport(
+            List.of(LostWritesFile.read(path)),
+            Set.of(),
+            Optional.of((CommandChannel) this::execute),
+            NewerWrites.unknown(),
+            NOW_MS);
+    return new LostWritesReplay(this::execute, _ -> overwrites, line -> assertThat(line).isNull())
+        .run(survey);
+  }
+
+  /** Compared one by one, the last of each pair changes nothing, and the first would be wrong. */
+  @Test
+  void whatFollowsAPlayedWriteIsPlayedToo() throws IOException {
+    data.put("h.count", "2");
+    lose("HSET", "h", "added", "1");
+    lose("HDEL", "h", "added");
+    lose("HSET", "h", "count", "1");
+    lose("HSET", "h", "count", "2");
+    replay(true);
+    assertThat(data).isEqualTo(Map.of("h.count", "2"));
+  }
+
+  @Test
+  void whatWouldHaveExpiredStaysAway() throws IOException {
+    lose("HSET", "session", "user", "7");
+    lose("PEXPIREAT", "session", "99999");
+    lose("HSET", "session", "page", "home");
+    lose("SET", "token", "x", "PXAT", "99999");
+    lose("SET", "kept", "x", "PXAT", "100001");
+    replay(true);
+    assertThat(data).isEqualTo(Map.of("kept", "x"));
+  }
+
+  @Test
+  void countersAreRaisedOnceAndNewerValuesOnlyWithLeave() throws IOException {
+    data.put("visits", "5");
+    data.put("balance", "75");
+    lose("INCR", "visits");
+    lose("SET", "balance", "90");
+    assertThat(replay(false)).isEqualTo(new LostWritesReplay.Result(1, 0, 1, 0));
+    assertThat(replay(false)).isEqualTo(new LostWritesReplay.Result(0, 0, 1, 0));
+    assertThat(data).isEqualTo(Map.of("visits", "6", "balance", "75"));
+    assertThat(replay(true)).isEqualTo(new LostWritesReplay.Result(1, 0, 0, 0));
+    assertThat(data).isEqualTo(Map.of("visits", "6", "balance", "90"));
+  }
+}

@@ -1,2 +1,0 @@
-/** Rules for the sources of all modules, which hold before any of them is compiled. */
-package io.vedette.gate;

@@ -1,0 +1,48 @@
+package io.vedette.lint;
+
+import io.vedette.lint.SourceTree.Source;
+import java.util.List;
+
+/**
+ * The packages that decide and do not act: no Akka, no Netty, no clock, no randomness, no files, no
+ * threads of their own. Classes named {@code *Actor, *Adapter, *Guardian, *Main} are the thin shell
+ * around them and may stand beside them, and so are the two links: the ends of a replication
+ * connection.
+ */
+final class PurePackages {
+  /** Package prefixes, all below {@code io.vedette}. */
+  private static final List<String> PREFIXES =
+      List.of(
+          "io.vedette.protocol.resp",
+          "io.vedette.auth.acl",
+          "io.vedette.auth.login",
+          "io.vedette.protocol.command",
+          "io.vedette.protocol.confirm",
+          "io.vedette.protocol.slot",
+          "io.vedette.protocol.topology",
+          "io.vedette.protocol.psync",
+          "io.vedette.protocol.rdb",
+          "io.vedette.protocol.aof",
+          "io.vedette.store",
+          "io.vedette.node.log",
+          "io.vedette.node.stats",
+          "io.vedette.node.engine.blocking",
+          "io.vedette.sentinel.monitor",
+          "io.vedette.sentinel.election",
+          "io.vedette.sentinel.failover",
+          "io.vedette.sentinel.consensus",
+          "io.vedette.sentinel.redis.core");
+
+  private PurePackages() {}
+
+  static boolean isPure(Source source) {
+    return PREFIXES.stream()
+            .anyMatch(prefix -> source.path().contains(prefix.replace('.', '/') + "/"))
+        && !isShell(source.simpleName());
+  }
+
+  /** Whether a class of this name may import Akka. */
+  static boolean isShell(String simpleName) {
+    return simpleName.matches(".*(Actor|Adapter|Guardian|Main)|MasterLink|ReplicaLink");
+  }
+}

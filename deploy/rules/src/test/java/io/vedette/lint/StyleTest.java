@@ -1,0 +1,144 @@
+package io.vedette.lint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.lint.SourceTree.Source;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/** What the compiler and the formatter do not see. */
+class StyleTest {
+  /** A file that is longer probably has two subjects. */
+  private static final int LONG_FILE_LINES = 400;
+
+  private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
+  private static final Pattern SHAPELESS_NAME =
+      Pattern.compile(".*(Manager|Helper|Helpers|Util|Utils|Impl)");
+  private static final Pattern CLOCK =
+      Pattern.compile(
+          "System\\.(currentTimeMillis|nanoTime)\\(|Instant\\.now\\(|new Random\\(|"
+              + "ThreadLocalRandom|Math\\.random\\(|new Thread\\(|Thread\\.of");
+
+  private static final Pattern PROCESS_TEST =
+      Pattern.compile(
+          "deploy/tests/src/test/.*/(process|application|differential|network|dashboard|fuzz)/");
+
+  /** Awaitility's own bound, which is ten seconds, and bounds of less than a minute. */
+  private static final Pattern IMPATIENT =
+      Pattern.compile(
+          "await\\(\\)\\s*\\.until|"
+              + "TIMEOUT\\w* = (Duration\\.ofSeconds\\()?([0-5]?\\d(_000)?)\\)?;|"
+              + "@Timeout\\([0-5]?\\d\\)");
+
+  private static final Pattern MACHINE_PATH =
+      Pattern.compile("(^|[^A-Za-z0-9._-])/(work|farm|root|home)/");
+
+  private static final List<Source> SOURCES = SourceTree.all();
+  private static final String THIS = "StyleTest";
+
+  /** A report and no failure: a file is split where it has two subjects, not at a number. */
+  @Test
+  void reportsLongFiles(TestReporter reporter) {
+    for (Source source : SOURCES) {
+      if (source.lines().size() > LONG_FILE_LINES) {
+        reporter.publishEntry(source.path(), source.lines().size() + " lines");
+      }
+    }
+  }
+
+  @Test
+  void nothingIsLeftUnfinished() {
+    assertThat(linesWith(source -> true, UNFINISHED)).isEmpty();
+  }
+
+  @Test
+  void testsAwaitConditionsInsteadOfSleeping() {
+    assertThat(linesWith(Source::isTest, Pattern.compile("Thread\\.sleep\\("))).isEmpty();
+  }
+
+  /** A wait ends when its condition holds; a short bound only fails where the machine is busy. */
+  @Test
+  void processTestsHaveGenerousTimeouts() {
+    assertThat(
+            SOURCES.stream()
+                .filter(source -> PROCESS_TEST.matcher(source.path()).find())
+                .filter(source -> IMPATIENT.matcher(source.text()).find())
+                .map(Source::path))
+        .isEmpty();
+  }
+
+  /** A red gate tells of a change: there the property is always the same. */
+  @Test
+  void testsTakeTheirSeedFromAProperty() {
+    assertThat(linesWith(Source::isTest, Pattern.compile("[sS]eed = System\\.nanoTime"))).isEmpty();
+  }
+
+  @Test
+  void pureClassesGetTimeRandomnessAndThreadsFromOutside() {
+    assertThat(linesWith(source -> !source.isTest() && PurePackages.isPure(source), CLOCK))
+        .isEmpty();
+  }
+
+  @Test
+  void errorsAreHandledNotPrinted() {
+    assertThat(linesWith(source -> true, Pattern.compile("\\.printStackTrace\\("))).isEmpty();
+  }
+
+  @Test
+  void namesSayWhatAClassIs() {
+    assertThat(
+            SOURCES.stream()
+                .filter(source -> SHAPELESS_NAME.matcher(source.simpleName()).matches())
+                .map(Source::path))
+        .isEmpty();
+  }
+
+  /** A search for a class name must have one answer. Tests may repeat names among themselves. */
+  @Test
+  void classNamesAreUnique() {
+    Map<String, List<Source>> byName =
+        SOURCES.stream()
+            .filter(source -> !source.simpleName().equals("package-info"))
+            .collect(Collectors.groupingBy(Source::simpleName));
+    assertThat(
+            byName.values().stream()
+                .filter(same -> same.size() > 1 && !same.stream().allMatch(Source::isTest))
+                .flatMap(same -> same.stream().map(Source::path)))
+        .isEmpty();
+  }
+
+  @Test
+  void noPathOfOneMachine() {
+    assertThat(linesWith(source -> true, MACHINE_PATH)).isEmpty();
+  }
+
+  @Test
+  void everyPackageSaysWhatItIsFor() {
+    Set<String> described = packagesOf(source -> source.simpleName().equals("package-info"));
+    Set<String> undescribed = packagesOf(source -> !source.isTest());
+    undescribed.removeAll(described);
+    assertThat(undescribed).isEmpty();
+  }
+
+  private static Set<String> packagesOf(Predicate<Source> which) {
+    return SOURCES.stream()
+        .filter(which)
+        .map(Source::packageName)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static List<String> linesWith(Predicate<Source> which, Pattern pattern) {
+    return SOURCES.stream()
+        .filter(which)
+        .filter(source -> !source.simpleName().equals(THIS))
+        .flatMap(source -> source.linesWith(pattern))
+        .toList();
+  }
+}

@@ -1,2 +1,0 @@
-/** Connections to databases and servers, as a client and as a replica. */
-package io.vedette.deploy.client;

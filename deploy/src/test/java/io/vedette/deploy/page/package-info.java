@@ -1,2 +1,0 @@
-/** The page for people, as a browser shows it. */
-package io.vedette.deploy.page;

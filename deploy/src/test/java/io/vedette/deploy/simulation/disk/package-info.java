@@ -1,2 +1,0 @@
-/** An in-memory file system that can lose power. */
-package io.vedette.deploy.simulation.disk;

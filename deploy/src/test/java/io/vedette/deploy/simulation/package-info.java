@@ -1,2 +1,0 @@
-/** A deterministic simulation of a whole cluster: scenarios, fault injection and final checks. */
-package io.vedette.deploy.simulation;

@@ -1,2 +1,0 @@
-/** The real sentinel, node and proxy cores, wired to the simulated network and disks. */
-package io.vedette.deploy.simulation.server;

@@ -1,2 +1,0 @@
-/** The clients of the simulation, their history and its checkers. */
-package io.vedette.deploy.simulation.workload;

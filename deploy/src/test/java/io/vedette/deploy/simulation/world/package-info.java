@@ -1,2 +1,0 @@
-/** Virtual time, processes and the network of the simulation. */
-package io.vedette.deploy.simulation.world;

@@ -1,0 +1,14 @@
+package io.vedette.control.wire;
+
+/**
+ * Gives the cluster simulation access to the package-private constructor of {@link
+ * SettingsReplication}.
+ */
+public final class SettingsReplicationAccess {
+  private SettingsReplicationAccess() {}
+
+  /** Returns an exchange that has no peers. */
+  public static SettingsReplication unconnected() {
+    return new SettingsReplication(0, Runnable::run, (_, _) -> {});
+  }
+}

@@ -1,0 +1,17 @@
+package io.vedette.node.engine;
+
+/**
+ * Gives the cluster simulation access to the package-private methods of {@link
+ * ShardMessageHandler}.
+ */
+public final class ShardMessageHandlerAccess {
+  private ShardMessageHandlerAccess() {}
+
+  public static void handle(ShardMessageHandler duties, ShardMessage message) {
+    duties.on(message);
+  }
+
+  public static void resumeStalled(ShardMessageHandler duties) {
+    duties.resumeStalled();
+  }
+}

@@ -1,0 +1,28 @@
+package io.vedette.node.subsystem.aof;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Gives the cluster simulation access to the package-private {@link AofFiles}. */
+public final class AofFilesAccess {
+  private final AofFiles files;
+
+  public AofFilesAccess(Path directory, String fileName) {
+    this.files = new AofFiles(directory, fileName);
+  }
+
+  /** Runs a task and deletes the files that the manifest no longer lists. */
+  public AofTaskResult run(long chain, AofTask task) {
+    AofTaskResult done = files.run(chain, task);
+    try {
+      for (Path unlisted : files.takeUnlisted()) {
+        Files.deleteIfExists(unlisted);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return done;
+  }
+}

@@ -1,0 +1,75 @@
+package io.vedette.tests.application;
+
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.tests.process.RealTools;
+import io.vedette.tests.process.TestDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The JavaScript applications, beside the packages of {@code package-lock.json} that they need. */
+final class JavaScript {
+  private static final Duration INSTALL = Duration.ofMinutes(3);
+  private static final List<String> FILES =
+      List.of(
+          "package.json",
+          "package-lock.json",
+          "program.js",
+          "leaderboard.js",
+          "mails.js",
+          "thumbnails.js",
+          "scripted/bullmq.js",
+          "scripted/bull.js",
+          "scripted/redlock.js",
+          "scripted/rate-limiter.js");
+
+  private static Path installed;
+
+  private JavaScript() {}
+
+  /** A program, ready to run; the running test is skipped where it cannot be made so. */
+  static synchronized Path program(String file) {
+    if (installed == null) {
+      installed = install();
+    }
+    return installed.resolve(file);
+  }
+
+  /** Installs the packages, and nothing else: no script of theirs is run. */
+  private static Path install() {
+    RealTools.require("node", "nodejs");
+    RealTools.require("npm", "npm");
+    Path directory = TestDirectory.of("applications-javascript");
+    try {
+      Files.createDirectories(directory.resolve("scripted"));
+      for (String file : FILES) {
+        Files.copy(resources().resolve(file), directory.resolve(file));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    ExternalProgram.Output output =
+        ExternalProgram.run(
+            List.of(
+                "npm",
+                "ci",
+                "--prefix",
+                directory.toString(),
+                "--ignore-scripts",
+                "--no-audit",
+                "--no-fund"),
+            INSTALL);
+    RealTools.skipUnless(
+        output.status() == 0, "npm cannot install the packages: " + output.text().strip());
+    return directory;
+  }
+
+  /** Where the applications in other languages are. */
+  static Path resources() {
+    return Launcher.checkout().resolve("deploy/tests/src/test/resources/applications");
+  }
+}

@@ -1,0 +1,179 @@
+package io.vedette.tests.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which module and which package may lean on which. */
+class ArchitectureTest {
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .importPackages("io.vedette");
+
+  /** What stands on top of the servers: the command line, and all that only tries or measures. */
+  private static final String[] ABOVE_SERVERS = {
+    "io.vedette.deploy..",
+    "io.vedette.cli..",
+    "io.vedette.cluster..",
+    "io.vedette.bench..",
+    "io.vedette.drill.."
+  };
+
+  /** Each package by itself: one and those below it are different ones as well. */
+  private static final SliceAssignment PACKAGES =
+      new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+          return SliceIdentifier.of(type.getPackageName());
+        }
+
+        @Override
+        public String getDescription() {
+          return "packages, at every level";
+        }
+      };
+
+  @Test
+  void nodeAndSentinelMeetOnlyInProtocol() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage("io.vedette.node..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.vedette.sentinel.."));
+  }
+
+  @Test
+  void sentinelKnowsNoNode() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage("io.vedette.sentinel..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.vedette.node.."));
+  }
+
+  @Test
+  void sharedModulesDoNotDependOnNodeOrSentinel() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                "io.vedette.runtime..",
+                "io.vedette.offheap..",
+                "io.vedette.protocol..",
+                "io.vedette.auth..",
+                "io.vedette.transport..",
+                "io.vedette.control..",
+                "io.vedette.http..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vedette.node..", "io.vedette.sentinel.."));
+  }
+
+  @Test
+  void serversKnowNothingAboveThem() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(ABOVE_SERVERS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(ABOVE_SERVERS));
+  }
+
+  /** The product runs without them: the command line alone offers them. */
+  @Test
+  void benchmarksAndDrillsStandApart() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages("io.vedette.bench..", "io.vedette.drill..")
+            .and()
+            .doNotHaveSimpleName("VedetteCommand")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.vedette.bench..", "io.vedette.drill.."));
+  }
+
+  /** Who may use them is a rule for sources, which sees only what they name. */
+  @ParameterizedTest
+  @ValueSource(strings = {"akka.", "io.netty."})
+  void whoUsesItNamesIt(String library) throws IOException {
+    Set<String> users = new TreeSet<>();
+    for (JavaClass type : CLASSES) {
+      if (type.getDirectDependenciesFromSelf().stream()
+          .anyMatch(
+              one -> one.getTargetClass().getBaseComponentType().getName().startsWith(library))) {
+        users.add(type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java");
+      }
+    }
+    assertThat(users).isNotEmpty();
+    for (Path module : Modules.directories()) {
+      for (String user : List.copyOf(users)) {
+        Path source = module.resolve("src/main/java").resolve(user);
+        if (Files.isRegularFile(source) && Files.readString(source).contains(library)) {
+          users.remove(user);
+        }
+      }
+    }
+    assertThat(users).isEmpty();
+  }
+
+  @Test
+  void packagesHaveNoCycles() {
+    check(slices().assignedFrom(PACKAGES).should().beFreeOfCycles());
+  }
+
+  /** What executes commands is told of subsystems by their list alone. */
+  @Test
+  void theEngineDoesNotDependOnSubsystems() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage("io.vedette.node.engine..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                "io.vedette.node.subsystem..",
+                "io.vedette.node.copy..",
+                "io.vedette.node.process..",
+                "io.vedette.node.proxy.."));
+  }
+
+  @Test
+  void subsystemsDoNotDependOnTheProxyOrTheProcess() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage("io.vedette.node.subsystem..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                "io.vedette.node.copy..", "io.vedette.node.process..", "io.vedette.node.proxy.."));
+  }
+
+  private static void check(ArchRule rule) {
+    rule.allowEmptyShould(true).check(CLASSES);
+  }
+}

@@ -1,0 +1,164 @@
+package io.vedette.tests.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.node.copy.CopyDirectives;
+import io.vedette.node.process.NodeDirectives;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import io.vedette.sentinel.SentinelSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+
+/** What the package brings for Kubernetes and Compose is understood by them, and by us. */
+class ManifestsTest {
+  private static final Path PACKAGE = Launcher.checkout().resolve("deploy/package");
+
+  private static List<JsonObject> documents(String file) throws IOException {
+    Gson gson = new Gson();
+    List<JsonObject> documents = new ArrayList<>();
+    for (Object document : new Yaml().loadAll(Files.readString(PACKAGE.resolve(file)))) {
+      documents.add(gson.toJsonTree(document).getAsJsonObject());
+    }
+    return documents;
+  }
+
+  private static List<JsonObject> kubernetes() throws IOException {
+    List<JsonObject> all = new ArrayList<>();
+    for (JsonElement file :
+        documents("kubernetes/kustomization.yaml").getFirst().getAsJsonArray("resources")) {
+      all.addAll(documents("kubernetes/" + file.getAsString()));
+    }
+    return all;
+  }
+
+  private static JsonObject at(JsonObject from, String... names) {
+    JsonObject at = from;
+    for (String name : names) {
+      at = at.getAsJsonObject(name);
+    }
+    return at;
+  }
+
+  private static List<JsonObject> containers(JsonObject statefulSet) {
+    return objects(at(statefulSet, "spec", "template", "spec"), "containers");
+  }
+
+  private static List<JsonObject> objects(JsonObject from, String list) {
+    return StreamSupport.stream(from.getAsJsonArray(list).spliterator(), false)
+        .map(JsonElement::getAsJsonObject)
+        .toList();
+  }
+
+  /** The classes of its Java client are made from the schema, and check by it. */
+  @Test
+  void agreeWithTheSchemaOfKubernetes() throws Exception {
+    for (JsonObject document : kubernetes()) {
+      Class.forName("io.kubernetes.client.openapi.models.V1" + document.get("kind").getAsString())
+          .getMethod("validateJsonElement", JsonElement.class)
+          .invoke(null, document);
+    }
+  }
+
+  @Test
+  void probesAskPortsThatAreThere() throws IOException {
+    int probes = 0;
+    for (JsonObject document : kubernetes()) {
+      if (!document.get("kind").getAsString().equals("StatefulSet")) {
+        continue;
+      }
+      for (JsonObject container : containers(document)) {
+        Set<String> ports =
+            objects(container, "ports").stream()
+                .map(port -> port.get("name").getAsString())
+                .collect(Collectors.toSet());
+        for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+          assertThat(ports).contains(at(container, probe, "httpGet").get("port").getAsString());
+          probes++;
+        }
+      }
+    }
+    assertThat(probes).isEqualTo(6);
+  }
+
+  @Test
+  void processesKnowTheirOptions() throws IOException {
+    for (JsonObject document : kubernetes()) {
+      if (document.get("kind").getAsString().equals("StatefulSet")) {
+        containers(document).forEach(container -> checkOptions(container, "args"));
+      }
+    }
+    JsonObject services = at(documents("image/compose.yaml").getFirst(), "services");
+    assertThat(services.size()).isEqualTo(6);
+    services.keySet().forEach(name -> checkOptions(at(services, name), "command"));
+  }
+
+  /** A sentinel is known by its address, and tells it and the masters' to every namespace. */
+  @Test
+  void membersHaveNamesThatResolveInEveryNamespace() throws IOException {
+    int announced = 0;
+    for (JsonObject document : kubernetes()) {
+      if (!document.get("kind").getAsString().equals("StatefulSet")) {
+        continue;
+      }
+      String service = at(document, "spec").get("serviceName").getAsString();
+      List<String> sentinels =
+          IntStream.range(0, 3)
+              .mapToObj(i -> "vedette-sentinels-" + i + ".vedette-sentinels.$(NAMESPACE).svc:7200")
+              .toList();
+      for (JsonObject container : containers(document)) {
+        List<String> words = words(container, "args");
+        int option =
+            words.indexOf(words.getFirst().equals("node") ? "--announce-host" : "--announce-ip");
+        assertThat(words.get(option + 1)).isEqualTo("$(POD)." + service + ".$(NAMESPACE).svc");
+        assertThat(words).containsAll(sentinels);
+        assertThat(objects(container, "env"))
+            .extracting(variable -> variable.get("name").getAsString())
+            .contains("POD", "NAMESPACE");
+        announced++;
+      }
+    }
+    assertThat(announced).isEqualTo(2);
+  }
+
+  /** Docker and podman start at the machine's start only what shall always run. */
+  @Test
+  void servicesOfComposeOutliveTheMachinesRestart() throws IOException {
+    JsonObject services = at(documents("image/compose.yaml").getFirst(), "services");
+    for (String name : services.keySet()) {
+      assertThat(at(services, name).get("restart").getAsString()).isEqualTo("always");
+    }
+  }
+
+  private static List<String> words(JsonObject process, String list) {
+    return StreamSupport.stream(process.getAsJsonArray(list).spliterator(), false)
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
+  private static void checkOptions(JsonObject process, String list) {
+    List<String> words = words(process, list);
+    Directives known =
+        words.getFirst().equals("node")
+            ? CopyDirectives.with(NodeDirectives.all())
+            : SentinelSettings.DIRECTIVES;
+    assertThat(known.all().stream().map(Directive::name).map("--"::concat))
+        .containsAll(
+            words.stream()
+                .filter(word -> word.startsWith("--") && !word.equals("--config"))
+                .toList());
+  }
+}

@@ -1,0 +1,23 @@
+package io.vedette.tests.architecture;
+
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The folders of this build, each with a {@code pom.xml}. */
+final class Modules {
+  /** As {@code deploy/bench/pom.xml}. */
+  private static final int DEPTH = 3;
+
+  private Modules() {}
+
+  static List<Path> directories() throws IOException {
+    try (Stream<Path> files =
+        Files.find(Launcher.checkout(), DEPTH, (file, _) -> file.endsWith("pom.xml"))) {
+      return files.map(Path::getParent).sorted().toList();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.vedette.tests.dashboard;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Chromium without a window. */
+final class Browser {
+  /** It talks to nobody but the page. */
+  private static final List<String> FLAGS =
+      List.of(
+          "--headless",
+          "--disable-gpu",
+          "--disable-quic",
+          "--no-first-run",
+          "--disable-background-networking",
+          "--disable-component-update",
+          "--disable-sync");
+
+  private Browser() {}
+
+  /** What a page has come to after some time of its own; skips the test without a browser. */
+  static String contentOf(String address, int afterMs, Path directory) throws Exception {
+    List<String> command = new ArrayList<>();
+    command.add(find());
+    command.addAll(FLAGS);
+    command.add("--user-data-dir=" + directory.resolve("profile"));
+    if (System.getProperty("user.name").equals("root")) {
+      command.add("--no-sandbox");
+    }
+    command.add("--virtual-time-budget=" + afterMs);
+    command.add("--dump-dom");
+    command.add(address);
+    Path content = directory.resolve("content.html");
+    Process browser =
+        new ProcessBuilder(command)
+            .redirectOutput(content.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      assertThat(browser.waitFor(WAIT_TIMEOUT)).isTrue();
+    } finally {
+      browser.descendants().forEach(ProcessHandle::destroyForcibly);
+      browser.destroyForcibly();
+    }
+    return Files.readString(content, StandardCharsets.UTF_8);
+  }
+
+  private static String find() {
+    String found =
+        Pattern.compile(File.pathSeparator)
+            .splitAsStream(System.getenv("PATH"))
+            .map(directory -> Path.of(directory, "chromium"))
+            .filter(Files::isExecutable)
+            .map(Path::toString)
+            .findFirst()
+            .orElse("");
+    assumeTrue(!found.isEmpty(), "there is no chromium: install the package to test the page");
+    return found;
+  }
+}

@@ -1,0 +1,162 @@
+package io.vedette.tests.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.http.WebDirectives;
+import io.vedette.http.WebPort;
+import io.vedette.http.WebResponse;
+import io.vedette.http.WebRoutes;
+import io.vedette.http.WebUsers;
+import io.vedette.http.dashboard.Dashboard;
+import io.vedette.http.dashboard.DashboardSource;
+import io.vedette.http.dashboard.DashboardViewer;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.json.Json;
+import io.vedette.tests.process.Servers;
+import io.vedette.transport.tls.Tls;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page in a browser, with figures that a sentinel could tell. */
+class DashboardIT {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String HOSTILE = "<img src=x onerror=\"document.title='owned'\">";
+  private static final int A_WHILE_MS = 1_500;
+  private static final int POINTS = 90;
+
+  private static final DashboardSource SOURCE =
+      new DashboardSource() {
+        @Override
+        public CompletionStage<String> stats(DashboardViewer viewer) {
+          return CompletableFuture.completedFuture(Json.write(DashboardIT.stats(viewer)));
+        }
+
+        @Override
+        public CompletionStage<String> slowCommands() {
+          return CompletableFuture.completedFuture(
+              Json.write(
+                  Map.of(
+                      "node-1",
+                      List.of(
+                          Map.of(
+                              "shard",
+                              "shard-0",
+                              "id",
+                              1,
+                              "atMs",
+                              1_000,
+                              "tookMicros",
+                              12_000,
+                              "command",
+                              "SET " + HOSTILE,
+                              "client",
+                              "",
+                              "clientName",
+                              HOSTILE)))));
+        }
+
+        @Override
+        public CompletionStage<WebResponse> resize(String name, String value) {
+          return CompletableFuture.completedFuture(WebResponse.text(200, name + " " + value));
+        }
+
+        @Override
+        public CompletionStage<WebResponse> handOver(String shard) {
+          return CompletableFuture.completedFuture(WebResponse.text(409, "not now"));
+        }
+      };
+
+  @Test
+  void showsWhatIsWrongAndTakesTextForText(@TempDir Path directory) throws Exception {
+    ConfigSet config = new ConfigSet(Directives.of(WebDirectives.all()));
+    config.put(WebDirectives.PORT, Servers.ports(1));
+    WebRoutes routes = new WebRoutes();
+    Dashboard.join(routes, "proxy-1", SOURCE);
+    try (WebPort port =
+        WebPort.open(config, List.of(LOOPBACK), Tls.Entry.PLAIN, WebUsers.withPassword(""), routes)
+            .orElseThrow()) {
+      String content =
+          Browser.contentOf(
+              "http://" + LOOPBACK + ":" + port.number() + "/", A_WHILE_MS, directory);
+      assertThat(content)
+          .contains(
+              "1 problem",
+              "node node-3 is not responding",
+              "<span>master</span>",
+              "4.2&nbsp;kB behind")
+          .contains("Hand over shard-0 to a replica", "shard-0: from a:1 to b:2", "+312&nbsp;ms")
+          .contains("reads 1&nbsp;k/s, peak 1&nbsp;k/s", "40&nbsp;MB", "12&nbsp;ms")
+          .contains("<code>SET &lt;img src=x")
+          .doesNotContain("<img", "owned</title>", "Update failed", "Cannot load");
+    }
+  }
+
+  private static Map<String, Object> stats(DashboardViewer viewer) {
+    return Map.ofEntries(
+        Map.entry("database", HOSTILE),
+        Map.entry("from", "sentinel-1"),
+        Map.entry("user", viewer.user()),
+        Map.entry("nowMs", 1_000_000),
+        Map.entry("epoch", 7),
+        Map.entry("mayHandOver", viewer.mayHandOver()),
+        Map.entry("maySeeCommands", viewer.maySeeCommands()),
+        Map.entry("troubles", List.of("node node-3 is not responding")),
+        Map.entry(
+            "processes",
+            List.of(process("node-1", true), process("node-2", true), process("node-3", false))),
+        Map.entry(
+            "shards",
+            List.of(
+                Map.of(
+                    "name",
+                    "shard-0",
+                    "slots",
+                    "0-16383",
+                    "master",
+                    "node-1",
+                    "copies",
+                    List.of(copy("node-1", 0), copy("node-2", 4_200))))),
+        Map.entry("use", Map.of("node-1", use())),
+        Map.entry(
+            "failovers",
+            List.of(
+                Map.of(
+                    "title",
+                    "shard-0: from a:1 to b:2",
+                    "atMs",
+                    1_000,
+                    "steps",
+                    List.of(Map.of("afterMs", 312, "text", HOSTILE, "turn", true))))));
+  }
+
+  private static Map<String, Object> use() {
+    List<Integer> points = Collections.nCopies(POINTS, 1_000);
+    return Map.ofEntries(
+        Map.entry("usedBytes", 40_000_000),
+        Map.entry("maxBytes", 0),
+        Map.entry("residentBytes", 90_000_000),
+        Map.entry("machineBytes", 900_000_000),
+        Map.entry("evictedKeys", 0),
+        Map.entry("everyMs", 2_000),
+        Map.entry("reads", points),
+        Map.entry("writes", points),
+        Map.entry("received", points),
+        Map.entry("sent", points),
+        Map.entry("copies", Map.of()));
+  }
+
+  private static Map<String, Object> process(String name, boolean alive) {
+    return Map.of("role", "node", "name", name, "host", "10.0.0.1", "port", 7000, "alive", alive);
+  }
+
+  private static Map<String, Object> copy(String node, int lag) {
+    return Map.of("node", node, "down", false, "trouble", "", "offset", 9_000 - lag, "lag", lag);
+  }
+}

@@ -1,0 +1,2 @@
+/** The page for people, as a browser shows it. */
+package io.vedette.tests.dashboard;

@@ -1,0 +1,143 @@
+package io.vedette.tests.differential;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Commands with the replies that they shall get, one a line: {@code COMMAND => reply}. {@code lua
+ * CODE} stands for {@code EVAL CODE 0}, {@code fn CODE} loads CODE as the library {@code t}; a word
+ * in back quotes is taken as it is, one in double quotes may hold escapes, {@code ⏎} is a line end.
+ * {@code @b} in front chooses a connection, {@code @b>} only sends, {@code @b<} only reads. In a
+ * reply {@code ...} stands for any text and {@code SHA} for a digest. {@code =>7.2} is what an
+ * earlier redis-server answers differently. {@code ==} begins anew.
+ */
+record AnswerTable(List<Step> steps) {
+  private static final Pattern LINE =
+      Pattern.compile("(?:@(\\w)([<>]?) ?)?(.*?)(?: =>(7\\.2)? (.*))?");
+  private static final Pattern WORD =
+      Pattern.compile("`([^`]*)`|\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S+)");
+
+  /**
+   * One line.
+   *
+   * @param command null if only a reply is read
+   * @param expected null if no reply is read, or any will do
+   * @param ofNewest whether only Redis 7.2 answers so
+   */
+  record Step(
+      int line,
+      String text,
+      String connection,
+      byte[][] command,
+      boolean reads,
+      String expected,
+      boolean ofNewest) {
+
+    /** A line that has everything begin anew. */
+    boolean isFresh() {
+      return command == null && !reads;
+    }
+
+    boolean agrees(String reply) {
+      if (expected == null || expected.equals(reply)) {
+        return true;
+      }
+      String[] parts = expected.split("\\.\\.\\.", -1);
+      StringBuilder pattern = new StringBuilder(Pattern.quote(parts[0]));
+      for (int i = 1; i < parts.length; i++) {
+        pattern.append(".*").append(Pattern.quote(parts[i]));
+      }
+      try {
+        return parts.length > 1 && reply.matches(pattern.toString());
+      } catch (PatternSyntaxException e) {
+        throw new IllegalArgumentException("line " + line, e);
+      }
+    }
+  }
+
+  static AnswerTable read(String resource) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    try (InputStream in = AnswerTable.class.getResourceAsStream(resource)) {
+      List<String> lines = new String(in.readAllBytes(), UTF_8).lines().toList();
+      for (int i = 0; i < lines.size(); i++) {
+        String line = lines.get(i);
+        if (!line.isBlank() && !line.startsWith("#")) {
+          steps.add(step(i + 1, line));
+        }
+      }
+    }
+    return new AnswerTable(steps);
+  }
+
+  private static Step step(int number, String line) {
+    if (line.startsWith("==")) {
+      return new Step(number, line, "a", null, false, null, false);
+    }
+    Matcher parts = LINE.matcher(line);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("line " + number + ": " + line);
+    }
+    String connection = parts.group(1) == null ? "a" : parts.group(1);
+    boolean reads = !">".equals(parts.group(2));
+    byte[][] command = "<".equals(parts.group(2)) ? null : command(parts.group(3));
+    boolean ofNewest = parts.group(4) != null;
+    return new Step(number, line, connection, command, reads, parts.group(5), ofNewest);
+  }
+
+  private static byte[][] command(String text) {
+    if (text.startsWith("lua ")) {
+      return new byte[][] {Draw.bytes("EVAL"), raw(text.substring(4)), Draw.bytes("0")};
+    }
+    if (text.startsWith("fn ")) {
+      byte[] library = raw("#!lua name=t⏎" + text.substring(3));
+      return new byte[][] {
+        Draw.bytes("FUNCTION"), Draw.bytes("LOAD"), Draw.bytes("REPLACE"), library
+      };
+    }
+    List<byte[]> words = new ArrayList<>();
+    Matcher word = WORD.matcher(text);
+    while (word.find()) {
+      if (word.group(1) != null) {
+        words.add(raw(word.group(1)));
+      } else {
+        words.add(word.group(2) == null ? raw(word.group(3)) : unescaped(word.group(2)));
+      }
+    }
+    return words.toArray(byte[][]::new);
+  }
+
+  private static byte[] raw(String text) {
+    return text.replace('⏎', '\n').getBytes(UTF_8);
+  }
+
+  private static byte[] unescaped(String text) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c != '\\') {
+        out.writeBytes(String.valueOf(c).getBytes(ISO_8859_1));
+        continue;
+      }
+      c = text.charAt(++i);
+      switch (c) {
+        case 'n' -> out.write('\n');
+        case 'r' -> out.write('\r');
+        case 'x' -> {
+          out.write(Integer.parseInt(text.substring(i + 1, i + 3), 16));
+          i += 2;
+        }
+        default -> out.write(c);
+      }
+    }
+    return out.toByteArray();
+  }
+}

@@ -1,0 +1,97 @@
+package io.vedette.tests.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.tests.process.RealRedis;
+import io.vedette.tests.process.TestServer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What scripts and functions answer, case by case; {@code redis-server} gives the same answers. */
+class ScriptAnswersIT {
+  private static final String[][] BEGINNING = {
+    {"FLUSHALL"}, {"FUNCTION", "FLUSH"}, {"SCRIPT", "FLUSH"}, {"CONFIG", "RESETSTAT"}
+  };
+
+  @AutoClose private static RealRedis redis;
+  @AutoClose private static TestServer vedette;
+
+  @BeforeAll
+  static void start() {
+    redis = RealRedis.start("answers-redis", "--enable-debug-command", "yes");
+    vedette = TestServer.start("answers-vedette", "--enable-debug-command", "yes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"calls", "values", "lua", "libraries", "functions", "rules", "running", "server"})
+  void answersAreAsTheTableSays(String name) throws IOException {
+    AnswerTable table = AnswerTable.read("/scripts/" + name + ".txt");
+    assertThat(table.steps()).hasSizeGreaterThan(30);
+    assertThat(differences(table, redis.address(), false)).as("redis-server").isEmpty();
+    assertThat(differences(table, vedette.address(), true)).isEmpty();
+  }
+
+  private static List<String> differences(AnswerTable table, Address at, boolean isNewest)
+      throws IOException {
+    List<String> differences = new ArrayList<>();
+    Map<String, RespConnection> connections = new HashMap<>();
+    try {
+      begin(connections, at);
+      for (AnswerTable.Step step : table.steps()) {
+        if (step.isFresh()) {
+          begin(connections, at);
+          continue;
+        }
+        if (step.ofNewest() && !isNewest) {
+          continue;
+        }
+        if (!connections.containsKey(step.connection())) {
+          connections.put(step.connection(), new RespConnection(at));
+        }
+        RespConnection connection = connections.get(step.connection());
+        if (step.command() != null) {
+          connection.send(Collections.singletonList(step.command()));
+        }
+        if (step.reads()) {
+          String reply = shown(RespReply.parse(connection.read()));
+          if (!step.agrees(reply)) {
+            differences.add("line " + step.line() + ": " + step.text() + "\n  but was " + reply);
+          }
+        }
+      }
+    } finally {
+      closeAll(connections);
+    }
+    return differences;
+  }
+
+  private static void begin(Map<String, RespConnection> connections, Address at)
+      throws IOException {
+    closeAll(connections);
+    connections.put("a", new RespConnection(at));
+    for (String[] command : BEGINNING) {
+      connections.get("a").call(command);
+    }
+  }
+
+  private static void closeAll(Map<String, RespConnection> connections) throws IOException {
+    for (RespConnection connection : connections.values()) {
+      connection.close();
+    }
+    connections.clear();
+  }
+
+  private static String shown(RespReply reply) {
+    return reply.toString().replaceAll("\\b[0-9a-f]{40}\\b", "SHA");
+  }
+}

@@ -1,0 +1,205 @@
+package io.vedette.tests.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.tests.process.RealTools;
+import io.vedette.tests.process.TestDirectory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Hosts that start at the same moment, work on a full machine, are cut off and come back. {@code
+ * -Dhosts.starts=30} starts all hosts more often, {@code -Dhosts.calm.seconds=600} lets them work
+ * for longer, both while {@code -Dhosts.busy=30} other processes use the processors; {@code
+ * -Dhosts.cut.seconds=300} cuts for longer.
+ */
+@Timeout(7200)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HostFaultIT {
+  /** After a cut. TCP alone would wait for about as long as that lasted. */
+  private static final Duration IN_STEP = Duration.ofSeconds(15);
+
+  private static final Duration CUT = Duration.ofSeconds(Long.getLong("hosts.cut.seconds", 20));
+
+  private static final Duration CALM = Duration.ofSeconds(Long.getLong("hosts.calm.seconds", 10));
+  private static final int LARGE_BYTES = 50 << 20;
+
+  private static final int STARTS = Integer.getInteger("hosts.starts", 1);
+  private static final int BUSY = Integer.getInteger("hosts.busy", 0);
+
+  /** Among thirty others on two processors nine processes take minutes to start. */
+  private static final Duration START = Duration.ofSeconds(120 + 15L * BUSY);
+
+  private static TestHosts hosts;
+
+  @BeforeAll
+  static void start() throws IOException {
+    RealTools.require("ip", "iproute2");
+    RealTools.skipUnless(
+        System.getProperty("user.name").equals("root"), "network namespaces need root");
+    hosts = TestHosts.create(TestDirectory.of("host-fault"));
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (hosts != null) {
+      hosts.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void hostsThatStartTogetherAllHearEachOther() throws IOException {
+    List<Process> busy = new ArrayList<>();
+    try {
+      startBusy(busy);
+      for (int i = 0; i < STARTS; i++) {
+        hosts.killAll();
+        long startedNanos = System.nanoTime();
+        hosts.start(1, 2, 3);
+        assertThat(Await.until(START, hosts::isWhole)).as("start %d", i).isTrue();
+        tell("all hosts hear each other after their start", startedNanos);
+      }
+    } finally {
+      busy.forEach(Process::destroyForcibly);
+    }
+  }
+
+  /** An operator elsewhere needs a user with a password, and the authority's certificate. */
+  @Test
+  @Order(2)
+  void operatorsWorkFromElsewhere() throws IOException {
+    hosts.addOperator(3);
+    // Every process hears of the new user, one after the other.
+    assertThat(Await.until(START, () -> isToldReady(1))).isTrue();
+    ExternalProgram.Output drill =
+        hosts.vedette(2, "drill", "handover", "--seconds", "6", "--rate", "200");
+    System.out.println(drill.text());
+    assertThat(drill.status()).isZero();
+  }
+
+  private static boolean isToldReady(int byHost) {
+    try {
+      ExternalProgram.Output status = hosts.vedette(byHost, "status");
+      return status.status() == 0
+          && status.text().contains(TestHosts.name(3) + ":")
+          && status.text().contains("ready");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static void startBusy(List<Process> busy) throws IOException {
+    for (int i = 0; i < BUSY; i++) {
+      busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
+    }
+  }
+
+  @Test
+  @Order(3)
+  void aFullMachineAndLargeValuesAreNoFault() throws IOException {
+    String[] write = {"SET", "large", "x".repeat(LARGE_BYTES)};
+    String before = hosts.topology(1);
+    int written = 0;
+    List<Process> busy = new ArrayList<>();
+    long startedNanos = System.nanoTime();
+    try {
+      startBusy(busy);
+      while (System.nanoTime() - startedNanos < CALM.toNanos()) {
+        assertThat(hosts.askPatiently(hosts.proxy(1), write)).isEqualTo(new Reply.Text("OK"));
+        written++;
+      }
+    } finally {
+      busy.forEach(Process::destroyForcibly);
+    }
+    assertThat(hosts.topology(1)).as("after %d large values", written).isEqualTo(before);
+    tell("no failover while " + written + " values of 50 MiB were written", startedNanos);
+    assertThat(hosts.askPatiently(hosts.proxy(1), "DEL", "large")).isEqualTo(new Reply.Number(1));
+    assertThat(Await.until(START, hosts::isWhole)).isTrue();
+  }
+
+  @Test
+  @Order(4)
+  void aHostThatWasCutOffIsInStepSoonAfterwards() {
+    int master = hosts.masterBySentinel(1);
+    int other = master % TestHosts.COUNT + 1;
+    hosts.cut(master);
+    long cutNanos = System.nanoTime();
+    assertThat(Await.until(START, () -> hosts.masterBySentinel(other) != master)).isTrue();
+    assertThat(Await.until(START, () -> isWritten(other))).isTrue();
+    Await.until(CUT, () -> System.nanoTime() - cutNanos > CUT.toNanos());
+    hosts.heal(master);
+    long healedNanos = System.nanoTime();
+    assertThat(Await.until(IN_STEP, hosts::isWhole)).isTrue();
+    tell("in step after a cut of " + CUT.toSeconds() + " s", healedNanos);
+  }
+
+  /**
+   * The host that came back must count as one of the two that are left. Names are lost with the
+   * next one. Another machine takes its place, and gets all data.
+   */
+  @Test
+  @Order(5)
+  void theNextHostMayFailRightAfterwards() throws IOException {
+    int master = hosts.masterBySentinel(1);
+    int other = master % TestHosts.COUNT + 1;
+    hosts.silenceNames(true);
+    hosts.kill(master);
+    long killedNanos = System.nanoTime();
+    // One look-up on a thread that serves, and it takes longer.
+    assertThat(Await.until(IN_STEP, () -> isWritten(other))).isTrue();
+    tell("first write after the next host was killed, and the name server", killedNanos);
+    hosts.silenceNames(false);
+    assertThat(Await.until(START, () -> isMissed(master, other)))
+        .as("the lost host missing, the other replica in sync")
+        .isTrue();
+    hosts.empty(master);
+    hosts.start(master);
+    assertThat(Await.until(START, hosts::isWhole)).isTrue();
+  }
+
+  /** A stack trace in a log is an error that nobody has thought of. */
+  @Test
+  @Order(6)
+  void noProcessLogsAnErrorThatItDidNotExpect() throws IOException {
+    assertThat(hosts.stackTraces()).isEmpty();
+  }
+
+  private static boolean isWritten(int proxyHost) {
+    try {
+      return hosts.ask(hosts.proxy(proxyHost), "SET", "written", "1").equals(new Reply.Text("OK"));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** The replica that is left needs a moment to find its new master, writes do not wait for it. */
+  private static boolean isMissed(int lostHost, int byHost) {
+    try {
+      ExternalProgram.Output status = hosts.vedette(byHost, "status");
+      return status.status() == 1
+          && status.text().contains("sentinel at " + TestHosts.name(lostHost))
+          && status.text().contains("1 of 2 replicas in sync");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static void tell(String what, long sinceNanos) {
+    long ms = Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
+    System.out.printf(Locale.ROOT, "%s: %d ms%n", what, ms);
+  }
+}

@@ -1,0 +1,341 @@
+package io.vedette.tests.network;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cli.command.VedetteCommand;
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.ClientAccess.Login;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import io.vedette.transport.tls.ClientIdentity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Three hosts, each with a node, a sentinel and a proxy, and one for clients, all on one switch.
+ * One shard with a copy on each host, everything encrypted, as {@code vedette init} writes it. They
+ * know each other by names, and the system's messages there are German. No address of theirs is
+ * ever used outside their namespaces.
+ */
+final class TestHosts implements AutoCloseable {
+  static final int COUNT = 3;
+  private static final int CLIENT = 9;
+  private static final int COPY_PORT = 7000;
+  private static final int PROXY_PORT = 6379;
+  private static final int SENTINEL_PORT = 26379;
+
+  /** Of what is asked again and again. */
+  private static final int LOOK_MS = 1_000;
+
+  private static final String OPERATOR = "operator";
+  private static final List<String> ROLES = List.of("sentinel", "node", "proxy");
+
+  private final String prefix = "vt" + ProcessHandle.current().pid() % 100_000 + "-";
+  private final Path directory;
+  private final Map<String, ProcessId> processes = new HashMap<>();
+  private NameServer names;
+  private String password;
+  private Path authority;
+  private ClientAccess access;
+
+  private TestHosts(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Makes the hosts and configures them. */
+  static TestHosts create(Path directory) throws IOException {
+    TestHosts hosts = new TestHosts(directory);
+    try {
+      hosts.build();
+      return hosts;
+    } catch (IOException | RuntimeException e) {
+      hosts.close();
+      throw e;
+    }
+  }
+
+  private void build() throws IOException {
+    String hub = prefix + "sw";
+    ip("netns add " + hub);
+    ip("-n " + hub + " link add br0 type bridge");
+    ip("-n " + hub + " link set br0 up");
+    for (int host : new int[] {1, 2, 3, CLIENT}) {
+      plugIn(host, hub);
+    }
+    Map<String, InetAddress> addresses = new HashMap<>();
+    for (int host = 1; host <= COUNT; host++) {
+      addresses.put(name(host), InetAddress.ofLiteral(address(host)));
+    }
+    names = on(CLIENT, () -> new NameServer(address(CLIENT), addresses));
+    configure();
+  }
+
+  private void plugIn(int host, String hub) throws IOException {
+    Files.createDirectories(resolver(host));
+    Files.writeString(
+        resolver(host).resolve("resolv.conf"), "nameserver " + address(CLIENT) + "\n");
+    String name = prefix + host;
+    ip("netns add " + name);
+    ip("-n " + hub + " link add p" + host + " type veth peer name eth0 netns " + name);
+    ip("-n " + hub + " link set p" + host + " master br0 up");
+    ip("-n " + name + " addr add " + address(host) + "/64 dev eth0 nodad");
+    ip("-n " + name + " link set eth0 up");
+    ip("-n " + name + " link set lo up");
+  }
+
+  /** Whose files {@code ip netns exec} puts in the place of those in {@code /etc}. */
+  private Path resolver(int host) {
+    return Path.of("/etc/netns", prefix + host);
+  }
+
+  /** Before a command that is to run on a host. */
+  private String[] there(int host) {
+    String[] language = {"env", "LC_ALL=C.UTF-8", "LANGUAGE=de"};
+    return Stream.concat(Stream.of("ip", "netns", "exec", prefix + host), Stream.of(language))
+        .toArray(String[]::new);
+  }
+
+  private void ip(String arguments) {
+    List<String> command = new ArrayList<>(List.of("ip"));
+    command.addAll(List.of(arguments.split(" ")));
+    ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
+    if (output.status() != 0) {
+      throw new IllegalStateException("ip " + arguments + ": " + output.text());
+    }
+  }
+
+  private interface Task<T> {
+    T run() throws IOException;
+  }
+
+  /** Runs on a host: its sockets belong there. */
+  private <T> T on(int host, Task<T> task) throws IOException {
+    int home = Namespaces.current();
+    int there = Namespaces.named(prefix + host);
+    try {
+      Namespaces.enter(there);
+      try {
+        return task.run();
+      } finally {
+        Namespaces.enter(home);
+      }
+    } finally {
+      Namespaces.close(there);
+      Namespaces.close(home);
+    }
+  }
+
+  /** All other tests have clusters on addresses of version 4. */
+  private static String address(int host) {
+    return "fd79::" + host;
+  }
+
+  /** As the others know it. */
+  static String name(int host) {
+    return "db" + host;
+  }
+
+  /** From now on no host learns the address of another, or all do again. */
+  void silenceNames(boolean now) {
+    names.silence(now);
+  }
+
+  /** As docs/DEPLOY.md says of hosts that share a file system. */
+  private void configure() throws IOException {
+    String all = name(1) + "," + name(2) + "," + name(3);
+    Path made = directory.resolve("made");
+    List<String> line = new ArrayList<>(List.of("init", "--hosts", all, "--tls"));
+    line.addAll(
+        List.of("--dir", made.toString(), "--installed", made.resolve("{host}").toString()));
+    line.addAll(List.of("--data", directory.resolve("data/{host}").toString()));
+    assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isZero();
+    password = Files.readString(made.resolve("password")).strip();
+    authority = made.resolve("ca.crt");
+    ClientIdentity client =
+        new ClientIdentity(Optional.of(authority), Optional.empty(), Optional.empty(), "");
+    access =
+        new ClientAccess(
+            List.of(new Login("", password)), Optional.of(client.context().getSocketFactory()));
+  }
+
+  /** Takes all from a host that does not run, as if another machine stood in its place. */
+  void empty(int host) throws IOException {
+    Directories.delete(directory.resolve("data").resolve(name(host)));
+  }
+
+  private Path config(int host, String role) {
+    return directory.resolve("made").resolve(name(host)).resolve(role + ".conf");
+  }
+
+  /** Makes a user of the database, through one host's proxy, for {@link #vedette}. */
+  void addOperator(int host) throws IOException {
+    askPatiently(
+        proxy(host), "ACL", "SETUSER", OPERATOR, "on", ">" + password, "~*", "&*", "+@all");
+  }
+
+  /** Runs a command on the clients' host that finds the cluster by one host's sentinel. */
+  ExternalProgram.Output vedette(int host, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of(there(CLIENT)));
+    command.add("VEDETTE_BUILD=never");
+    command.add("REDISCLI_AUTH=" + password);
+    command.add(Launcher.checkout().resolve("deploy/vedette").toString());
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--sentinel", new Address(name(host), SENTINEL_PORT).toString()));
+    command.addAll(List.of("--tls", "--cacert", authority.toString(), "--user", OPERATOR));
+    return ExternalProgram.run(command, WAIT_TIMEOUT);
+  }
+
+  /** Starts all processes of these hosts, as after a power cut. */
+  void start(int... hosts) {
+    for (int host : hosts) {
+      for (String role : ROLES) {
+        Path log = log(host, role);
+        List<String> arguments = List.of(role, "--config", config(host, role).toString());
+        Launcher launcher = Launcher.ofCheckout().behind(there(host));
+        processes.put(role + host, launcher.start(log, arguments));
+      }
+    }
+  }
+
+  /** Kills all processes of a host at once. */
+  void kill(int host) {
+    ROLES.forEach(role -> processes.get(role + host).signal("KILL"));
+  }
+
+  /** Nothing gets from the host or to it, and nobody is told. */
+  void cut(int host) {
+    ip("-n " + prefix + "sw link set p" + host + " nomaster");
+  }
+
+  void heal(int host) {
+    ip("-n " + prefix + "sw link set p" + host + " master br0");
+  }
+
+  Address copy(int host) {
+    return new Address(address(host), COPY_PORT);
+  }
+
+  Address proxy(int host) {
+    return new Address(address(host), PROXY_PORT);
+  }
+
+  Reply ask(Address at, String... command) throws IOException {
+    return ask(at, LOOK_MS, command);
+  }
+
+  /** For what takes long on a machine that is full. */
+  Reply askPatiently(Address at, String... command) throws IOException {
+    return ask(at, TIMEOUT_MS, command);
+  }
+
+  private Reply ask(Address at, int timeoutMs, String... command) throws IOException {
+    return on(
+        CLIENT,
+        () -> {
+          try (RespClient client = RespClient.connect(at, timeoutMs, access)) {
+            return client.call(command);
+          }
+        });
+  }
+
+  /** Epoch and revision of the topology that this host's sentinel knows. */
+  String topology(int host) throws IOException {
+    Address sentinel = new Address(address(host), SENTINEL_PORT);
+    Map<String, Reply> told = askPatiently(sentinel, "SENTINEL", "TOPOLOGY").fields();
+    return told.get("epoch").text() + "." + told.get("revision").text();
+  }
+
+  /** The host of the master, as this host's sentinel knows it; 0 if it cannot say. */
+  int masterBySentinel(int host) {
+    try {
+      Address sentinel = new Address(address(host), SENTINEL_PORT);
+      Reply master = ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "shard-0");
+      String address = master.items().getFirst().text();
+      return Integer.parseInt(address.substring(name(0).length() - 1));
+    } catch (IOException | RuntimeException e) {
+      return 0;
+    }
+  }
+
+  /** Whether every sentinel hears every process, and both replicas are in step with the master. */
+  boolean isWhole() {
+    try {
+      for (int host = 1; host <= COUNT; host++) {
+        Address sentinel = new Address(address(host), SENTINEL_PORT);
+        List<Reply> known = ask(sentinel, "SENTINEL", "TOPOLOGY").fields().get("processes").items();
+        long alive =
+            known.stream().filter(p -> p.fields().get("alive").equals(new Reply.Number(1))).count();
+        if (alive != (long) COUNT * ROLES.size() || masterBySentinel(host) != masterBySentinel(1)) {
+          return false;
+        }
+      }
+      String info = ask(copy(masterBySentinel(1)), "INFO", "replication").text();
+      return info.contains("role:master") && info.split("state=online").length == COUNT;
+    } catch (IOException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  /**
+   * The line before each stack trace in the logs, but for those of threads that are at work: how
+   * long that takes is the machine's matter.
+   */
+  List<String> stackTraces() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (int host = 1; host <= COUNT; host++) {
+      for (String role : ROLES) {
+        List<String> lines = Files.readAllLines(log(host, role));
+        for (int i = 1; i < lines.size(); i++) {
+          String before = lines.get(i - 1);
+          if (lines.get(i).startsWith("\tat ")
+              && !before.startsWith("\tat ")
+              && !before.contains(" has been busy with one task ")) {
+            found.add(role + "-" + host + ": " + before);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private Path log(int host, String role) {
+    return directory.resolve(role + "-" + host + ".log");
+  }
+
+  /** Kills all processes of all hosts, and waits until they are gone. */
+  void killAll() {
+    processes.values().forEach(process -> process.signal("KILL"));
+    Await.until(WAIT_TIMEOUT, () -> processes.values().stream().noneMatch(ProcessId::isAlive));
+  }
+
+  /** Ends all processes and takes the hosts down. */
+  @Override
+  public void close() throws IOException {
+    killAll();
+    if (names != null) {
+      names.close();
+    }
+    for (int host : new int[] {1, 2, 3, CLIENT}) {
+      Directories.delete(resolver(host));
+    }
+    for (String name : List.of("1", "2", "3", Integer.toString(CLIENT), "sw")) {
+      ExternalProgram.run(List.of("ip", "netns", "del", prefix + name), WAIT_TIMEOUT);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.LocalCluster;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.ShardView;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What earlier releases wrote is opened whole. The files lie in {@code resources/released}. */
+class EarlierFilesIT {
+  /** A copy of what a release wrote, since a start changes it. */
+  private static Path copy(String released) throws IOException {
+    Path directory = TestDirectory.of("earlier-files/" + released);
+    Directories.copy(
+        Launcher.checkout().resolve("deploy/tests/src/test/resources/released").resolve(released),
+        directory);
+    return directory;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "f105a3e/server-snapshot, no, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
+    "f105a3e/server-snapshot, yes, 1237092f9f0e27d36d0edc69b3c2034aa6e0eb87",
+    "f105a3e/server-log, yes, 521e47938351cad69903b37dfade4fb9e610f96e",
+    "78e37f04/server-snapshot, no, b0ab8f651ac4312f7a76b347f449e37f98a3edfc"
+  })
+  void aServerLoadsFilesOfEveryType(String released, String appendOnly, String digest)
+      throws IOException {
+    try (TestServer server =
+        TestServer.startIn(
+            copy(released), "--appendonly", appendOnly, "--enable-debug-command", "yes")) {
+      assertThat(Servers.digest(server.address())).isEqualTo(digest);
+    }
+  }
+
+  /** Its nodes had append-only files; this up is not told so. */
+  @Test
+  void upGoesOnWithAClusterOfAnEarlierRelease() throws IOException {
+    withCluster(
+        "f105a3e/cluster",
+        (_, proxy) ->
+            assertThat(Servers.call(proxy, "GET", "kept")).isEqualTo(new Reply.Text("1")));
+  }
+
+  /** It was killed while a transfer from b to a had locked b, and it has leaked commit records. */
+  @Test
+  void transactionsOfFormat3AreResolved() throws IOException {
+    withCluster(
+        "78e37f04/cluster",
+        (cluster, proxy) -> {
+          for (String account : List.of("a", "b")) {
+            assertThat(Servers.call(proxy, "INCR", account)).isEqualTo(new Reply.Number(101));
+            assertThat(Servers.call(proxy, "GET", "{" + account + "}n"))
+                .isEqualTo(new Reply.Text("200"));
+          }
+          List<ShardView> shards = ClusterView.look(cluster.roster()).shards();
+          assertThat(shards).hasSize(3);
+          for (ShardView shard : shards) {
+            Address master = shard.master().address();
+            await()
+                .atMost(WAIT_TIMEOUT)
+                .untilAsserted(
+                    () ->
+                        assertThat(Servers.call(master, "INFO", "cluster").text())
+                            .contains("transaction_locks:0", "transaction_commit_records:0"));
+          }
+        });
+  }
+
+  private interface Check {
+    void run(ClusterStateFile cluster, Address proxy) throws IOException;
+  }
+
+  private static void withCluster(String released, Check check) throws IOException {
+    Path dir = copy(released);
+    // Git keeps no file modes, and processes refuse secrets that others can read.
+    try (Stream<Path> files = Files.walk(dir)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+      }
+    }
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(dir.resolve("config"))) {
+      for (Path file : files) {
+        Files.writeString(file, Files.readString(file).replace("@DIR@", dir.toString()));
+      }
+    }
+    Launcher launcher = Launcher.ofCheckout();
+    LocalCluster cluster = new LocalCluster(dir, launcher);
+    try {
+      ExternalProgram.Output up =
+          launcher.run(WAIT_TIMEOUT, List.of("up", "--dir", dir.toString()));
+      assertThat(up.status()).as(up.text()).isZero();
+      ClusterStateFile state = ClusterStateFile.load(dir).orElseThrow();
+      check.run(state, state.proxy());
+    } finally {
+      cluster.destroy();
+    }
+  }
+}

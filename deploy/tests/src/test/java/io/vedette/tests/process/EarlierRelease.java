@@ -1,0 +1,64 @@
+package io.vedette.tests.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * The first commit whose users were promised that later ones understand its files and messages,
+ * with its own launcher and jars. {@code -Dearlier.release=build} builds it once below {@code
+ * deploy/target}, from this clone's history; with a folder it is a checkout that is built already.
+ */
+final class EarlierRelease {
+  private static final String COMMIT = "f105a3eb2430b9c75b60d4c4ef7a9627aa03a473";
+  private static final Duration GIT = Duration.ofSeconds(60);
+  private static final Duration BUILD = Duration.ofMinutes(10);
+
+  private EarlierRelease() {}
+
+  /** Skips the running test unless the property asks for it: building takes a minute or two. */
+  static Launcher launcher() {
+    String wanted = System.getProperty("earlier.release");
+    Assumptions.assumeTrue(wanted != null, "runs with -Dearlier.release=build");
+    return Launcher.of(wanted.equals("build") ? build() : Path.of(wanted).toAbsolutePath());
+  }
+
+  private static Path build() {
+    Path checkout = Launcher.checkout();
+    Path home = checkout.resolve("deploy/target/released").resolve(COMMIT.substring(0, 7));
+    if (!Files.exists(home.resolve("deploy/target/.built"))) {
+      String git = "git -C '" + checkout + "' ";
+      RealTools.skipUnless(
+          ExternalProgram.run(shell(git + "cat-file -e " + COMMIT + "^{commit}"), GIT).status()
+              == 0,
+          "this clone lacks commit "
+              + COMMIT
+              + ", from which the earlier release is built: git fetch --unshallow");
+      try {
+        Files.createDirectories(home);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      succeed(git + "archive " + COMMIT + " | tar -x -C '" + home + "'", GIT);
+      succeed("env -u VEDETTE_BUILD VEDETTE_AOT=never '" + home + "/deploy/vedette' --help", BUILD);
+    }
+    return home;
+  }
+
+  private static void succeed(String command, Duration bound) {
+    ExternalProgram.Output output = ExternalProgram.run(shell(command), bound);
+    assertThat(output.status()).as(output.text()).isZero();
+  }
+
+  private static List<String> shell(String command) {
+    return List.of("bash", "-o", "pipefail", "-c", command);
+  }
+}

@@ -1,0 +1,110 @@
+package io.vedette.tests.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.control.wire.ControlDirectives.Openness;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.drill.Drill;
+import io.vedette.drill.fault.FaultInjector;
+import io.vedette.drill.fault.MasterFault;
+import io.vedette.drill.report.DrillOptions;
+import io.vedette.drill.report.DrillReport;
+import io.vedette.drill.report.DrillText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The main job: a master dies or falls silent under load, and no confirmed write is lost. */
+class FailoverDrillIT {
+  private static final int WRITES_PER_SECOND = 500;
+  private static final int SECONDS = 9;
+
+  private static TestDeployment cluster;
+
+  @BeforeAll
+  static void start() {
+    cluster = TestDeployment.start("failover-drill", 3, "enable-drills=yes");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void aKilledMasterIsReplacedWithoutLoss() {
+    assertGreen(
+        new Drill(cluster.cluster(), options(MasterFault.KILL_MASTER), System.out::println));
+  }
+
+  @Test
+  void noClientNeedsToAskWhereTheDatabaseConfirms() {
+    DrillOptions options =
+        new DrillOptions(MasterFault.KILL_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
+    assertGreen(new Drill(cluster.cluster(), options, System.out::println));
+  }
+
+  @Test
+  void aSilentMasterIsReplacedWithoutLoss() {
+    assertGreen(
+        new Drill(cluster.cluster(), options(MasterFault.PAUSE_MASTER), System.out::println));
+  }
+
+  /** It wakes beside the new master, and by its clock still has the lease. */
+  @Test
+  void aMasterWhoseMachineSleptConfirmsNothingThatIsLost() {
+    DrillOptions options =
+        new DrillOptions(MasterFault.SUSPEND_MASTER, 0, WRITES_PER_SECOND, SECONDS, "majority");
+    assertGreen(new Drill(cluster.cluster(), options, System.out::println));
+  }
+
+  /** Knowing of the cluster no more than where a sentinel is. */
+  @Test
+  void aMasterHandsOverWithoutLoss() {
+    List<Address> sentinel = List.of(cluster.sentinels().getLast());
+    Supplier<ClusterInventory> anywhere = () -> ClusterInventory.of(sentinel, ClientAccess.OPEN);
+    assertGreen(
+        new Drill(
+            anywhere,
+            FaultInjector.on(Optional.empty()),
+            options(MasterFault.HANDOVER),
+            System.out::println));
+  }
+
+  /** Its process is asked to drop out, as on a cluster of other machines. */
+  @Test
+  void aMasterThatIsCutOffIsReplacedWithoutLoss() throws Exception {
+    Path secret = cluster.cluster().dir().resolve("config/control.secret");
+    PeerAuthentication members =
+        PeerAuthentication.of(secret.toString(), Openness.NO, "vedette", List.of("127.0.0.1"));
+    ClientAccess member = ClientAccess.password(members.login(""));
+    Supplier<ClusterInventory> anywhere = () -> ClusterInventory.of(cluster.sentinels(), member);
+    assertGreen(
+        new Drill(
+            anywhere,
+            FaultInjector.on(Optional.empty()),
+            options(MasterFault.CUT_MASTER),
+            System.out::println));
+  }
+
+  private static DrillOptions options(MasterFault fault) {
+    return new DrillOptions(fault, 0, WRITES_PER_SECOND, SECONDS);
+  }
+
+  private static void assertGreen(Drill drill) {
+    // The old master of the drill before has only just come back.
+    cluster.awaitReady();
+    DrillReport report = drill.run();
+    System.out.println(DrillText.of(report));
+    assertThat(report.failures()).isEmpty();
+  }
+}

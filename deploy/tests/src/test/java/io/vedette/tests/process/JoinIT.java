@@ -1,0 +1,142 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.NoSentinelReachableException;
+import io.vedette.cluster.PrivateFile;
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node is told of one member of a closed cluster, and nothing else of it. */
+class JoinIT {
+  private static final String NAME = "node-9";
+
+  private final Path directory = TestDirectory.of("join-newcomer");
+  private TestDeployment cluster;
+  private int port;
+  private ProcessId newcomer = ProcessId.NONE;
+
+  @AfterEach
+  void end() {
+    newcomer.signal("KILL");
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void aNodeJoinsByTheAddressOfAnotherAndNeedsItNoMore() throws Exception {
+    cluster = TestDeployment.startSmall("join", 1);
+    port = Servers.ports(2);
+    try (RespClient client = cluster.connect()) {
+      assertThat(client.call("SET", "key", "value")).isEqualTo(new Reply.Text("OK"));
+    }
+    Running master = cluster.nodeOfMaster(0);
+    Running contact =
+        cluster.state().members(ProcessRole.NODE).stream()
+            .filter(one -> !one.equals(master))
+            .findFirst()
+            .orElseThrow();
+    configure(contact);
+    start();
+    awaitState("member");
+    allowReplicas(2);
+    awaitCopy();
+
+    // The sentinel has to know it before, to know that it has left.
+    awaitState("member");
+    end("TERM");
+    awaitState("left");
+    cluster.kill(contact);
+    start();
+    awaitCopy();
+  }
+
+  private void configure(Running contact) throws IOException {
+    Path secret = cluster.cluster().dir().resolve("config/control.secret");
+    PrivateFile.write(
+        directory.resolve("node.conf"),
+        List.of(
+            "name " + NAME,
+            "port-base " + port,
+            "control-port " + (port + 1),
+            "dir " + directory.resolve("data"),
+            "control-secret-file " + secret,
+            "join " + contact.member().controlAddress()));
+  }
+
+  private void start() {
+    newcomer =
+        Launcher.ofCheckout()
+            .start(
+                directory.resolve("log"),
+                List.of("node", "--config", directory.resolve("node.conf").toString()));
+  }
+
+  private void end(String signal) {
+    newcomer.signal(signal);
+    await().atMost(WAIT_TIMEOUT).until(() -> !newcomer.isAlive());
+  }
+
+  /** What the sentinel knows, of whoever there is. */
+  private ClusterView view() {
+    return ClusterView.look(ClusterInventory.of(cluster.sentinels(), cluster.state().access()));
+  }
+
+  private void awaitState(String state) {
+    await(state)
+        .atMost(WAIT_TIMEOUT)
+        .ignoreException(NoSentinelReachableException.class)
+        .until(
+            () -> {
+              ClusterView view = view();
+              return view.roster().processes().stream()
+                  .filter(one -> one.name().equals(NAME))
+                  .anyMatch(one -> view.member(one).state().equals(state));
+            });
+  }
+
+  /** The sentinel starts again meanwhile. */
+  private void awaitCopy() {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .ignoreException(NoSentinelReachableException.class)
+        .until(this::hasCopy);
+  }
+
+  private boolean hasCopy() {
+    Address copy = Address.local(port);
+    return view().shards().stream()
+        .flatMap(shard -> shard.replicas().stream())
+        .anyMatch(one -> one.address().equals(copy) && one.linkUp());
+  }
+
+  private void allowReplicas(int replicas) throws IOException {
+    Running sentinel = cluster.state().members(ProcessRole.SENTINEL).getFirst();
+    Path file = sentinel.member().configFile(cluster.cluster().dir());
+    PrivateFile.write(
+        file,
+        Files.readAllLines(file).stream()
+            .map(line -> line.startsWith("replicas ") ? "replicas " + replicas : line)
+            .map(line -> line.startsWith("nodes ") ? "nodes " + (replicas + 1) : line)
+            .toList());
+    sentinel.id().signal("TERM");
+    await().atMost(WAIT_TIMEOUT).until(() -> !sentinel.id().isAlive());
+    cluster.restart(sentinel);
+  }
+}

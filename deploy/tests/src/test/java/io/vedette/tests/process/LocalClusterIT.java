@@ -1,0 +1,284 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
+import io.vedette.cluster.view.CopyInfo;
+import io.vedette.cluster.view.ShardView;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The walk of a new user: up, a client through the proxy, status, down. */
+class LocalClusterIT {
+  /** Directives that say which cluster a node belongs to. */
+  private static final Set<String> SHARED = Set.of("sentinels", "database", "control-secret-file");
+
+  private static TestDeployment cluster;
+
+  @BeforeAll
+  static void start() {
+    cluster = TestDeployment.start("local-cluster", 3);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  /** What the test before has started and ended may not have been noticed by all yet. */
+  @BeforeEach
+  void awaitReady() {
+    cluster.awaitReady();
+  }
+
+  /** Where a machine stalled during the start, masters are spread anew after a minute. */
+  @Test
+  void everyShardHasAMasterAndItsReplicasInSync() {
+    await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertWhole(cluster.view()));
+  }
+
+  private static void assertWhole(ClusterView view) {
+    assertThat(view.missing()).isEmpty();
+    assertThat(view.shards()).hasSize(3);
+    for (ShardView shard : view.shards()) {
+      assertThat(shard.replicas()).hasSize(2).allMatch(CopyInfo::follows);
+      assertThat(shard.slots()).isNotEmpty();
+    }
+    assertThat(
+            view.shards().stream()
+                .map(shard -> cluster.state().nodeAt(shard.master().address()).orElseThrow()))
+        .as("masters are spread over the nodes")
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void writesThroughTheProxyReachEveryReplica() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      for (int i = 0; i < 30; i++) {
+        assertThat(client.call("SET", "key:" + i, "v" + i)).isEqualTo(new Reply.Text("OK"));
+      }
+      assertThat(client.call("WAIT", "2", "60000")).isEqualTo(new Reply.Number(2));
+      assertThat(client.call("MGET", "key:0", "key:29").items())
+          .containsExactly(new Reply.Text("v0"), new Reply.Text("v29"));
+      assertThat(client.call("DBSIZE")).isInstanceOf(Reply.Number.class);
+    }
+  }
+
+  /** Without an append-only file, who wants the disk is told that nothing is written there. */
+  @Test
+  void clientsOfTheProxyMayHavePoliciesOfTheirOwn() throws IOException {
+    try (RespClient client = cluster.connect();
+        RespClient user = cluster.connect()) {
+      assertThat(client.call("CLIENT", "CONFIRM", "majority").is("OK")).isTrue();
+      assertThat(client.call("SET", "policy", "majority").is("OK")).isTrue();
+      assertThat(client.call("CLIENT", "CONFIRM", "disk").is("OK")).isTrue();
+      assertThat(client.call("SET", "policy", "disk").toString()).contains("MISCONF");
+      client.require("ACL", "SETUSER", "ledger", "on", "nopass", "~*", "+@all");
+      await().atMost(WAIT_TIMEOUT).until(() -> user.call("AUTH", "ledger", "any").is("OK"));
+      assertThat(user.call("SET", "policy", "none").is("OK")).isTrue();
+      client.require("CONFIG", "SET", "confirm-writes-users", "ledger=disk");
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> user.call("SET", "policy", "disk").toString().contains("MISCONF"));
+      client.require("CONFIG", "SET", "confirm-writes-users", "");
+      await().atMost(WAIT_TIMEOUT).until(() -> user.call("SET", "policy", "none").is("OK"));
+    }
+  }
+
+  @Test
+  void aVeryLargeValuePassesWithoutAFailover() throws IOException {
+    List<Long> epochs = epochs();
+    String value = "v".repeat(100_000_000);
+    try (RespClient client = cluster.connect()) {
+      assertThat(client.call("SET", "large", value).is("OK")).isTrue();
+      assertThat(client.call("WAIT", "2", "60000")).isEqualTo(new Reply.Number(2));
+      assertThat(client.call("GET", "large").text().equals(value)).isTrue();
+      client.require("UNLINK", "large");
+    }
+    assertThat(epochs()).isEqualTo(epochs);
+  }
+
+  private static List<Long> epochs() {
+    return cluster.view().shards().stream().map(ShardView::epoch).toList();
+  }
+
+  @Test
+  void aPipelineMayBeWrittenBeforeItIsRead() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      LongPipeline.run(client);
+    }
+  }
+
+  @Test
+  void statusSpeaksToToolsAndPeople() {
+    String json = vedette("status", "--json").ofSuccess();
+    assertThat(json)
+        .startsWith("{\"proxy\":\"" + cluster.proxy() + "\",\"sentinels\":[\"127.0.0.1:")
+        .contains("\"name\":\"shard-2\"", "\"role\":\"node\",\"name\":\"node-1\",\"pid\":")
+        .contains("\"ready\":true");
+    assertThat(vedette("status").ofSuccess()).contains("shard-0", "master", "replica", "ready");
+  }
+
+  @Test
+  void aSentinelIsEnoughToWorkOnAnyCluster() {
+    String sentinel = cluster.sentinels().getLast().toString();
+    Path elsewhere = TestDirectory.of("local-cluster-elsewhere");
+    // Another test's process may just have left, and sentinels take three seconds to notice.
+    assertThat(
+            Await.until(
+                WAIT_TIMEOUT,
+                () ->
+                    ClusterView.look(ClusterInventory.of(cluster.sentinels(), ClientAccess.OPEN))
+                        .missing()
+                        .isEmpty()))
+        .isTrue();
+    assertThat(vedetteIn(elsewhere, "status", "--json", "--sentinel", sentinel).ofSuccess())
+        .contains("\"proxy\":\"" + cluster.proxy(), "\"name\":\"shard-2\"", "\"ready\":true")
+        .contains(httpPorts());
+    Path backup = elsewhere.resolve("backup");
+    assertThat(vedetteIn(elsewhere, "backup", backup.toString(), "--sentinel", sentinel))
+        .matches(output -> output.status() == 0);
+    assertThat(backup.resolve("shard-2.rdb")).exists();
+  }
+
+  /** Of all processes, as JSON has them. */
+  private static List<String> httpPorts() {
+    return cluster.state().processes().stream()
+        .map(one -> "\"http\":\"" + Address.local(one.member().httpPort()) + "\"")
+        .toList();
+  }
+
+  @Test
+  void aNodeMayHoldAProxyOfItsOwn() throws IOException {
+    Address proxy = Address.local(Servers.ports(1));
+    ProcessId node = startNodeWithProxy("node-4", proxy);
+    try {
+      assertThat(Await.until(WAIT_TIMEOUT, () -> Await.answersPing(proxy))).isTrue();
+      assertThat(Await.until(WAIT_TIMEOUT, () -> answers(proxy, "SET", "through-node-4", "1")))
+          .isTrue();
+      try (RespClient client = cluster.connect()) {
+        assertThat(client.call("GET", "through-node-4")).isEqualTo(new Reply.Text("1"));
+      }
+      ProcessId rival = startNodeWithProxy("node-5", proxy);
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !rival.isAlive())).isTrue();
+      assertThat(Launcher.endOf(logOf("node-5"))).contains("cannot listen", "in use");
+    } finally {
+      node.signal("TERM");
+    }
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !node.isAlive())).isTrue();
+  }
+
+  private static boolean answers(Address at, String... command) {
+    try (RespClient client = RespClient.connect(at, 1000)) {
+      return client.call(command).equals(new Reply.Text("OK"));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** A further node of the cluster, which gets no copy and has a proxy. */
+  private static ProcessId startNodeWithProxy(String name, Address proxy) throws IOException {
+    Path dir = cluster.cluster().dir();
+    int ports = Servers.ports(2);
+    List<String> lines = new ArrayList<>();
+    for (String line : Files.readAllLines(dir.resolve("config/node-1.conf"))) {
+      if (SHARED.contains(line.split(" ", 2)[0])) {
+        lines.add(line);
+      }
+    }
+    lines.add("name " + name);
+    lines.add("port-base " + ports);
+    lines.add("control-port " + (ports + 1));
+    lines.add("dir " + Files.createDirectories(dir.resolve("data").resolve(name)));
+    lines.add("proxy-port " + proxy.port());
+    Path config = Files.write(dir.resolve("config").resolve(name + ".conf"), lines);
+    return Launcher.ofCheckout().start(logOf(name), List.of("node", "--config", config.toString()));
+  }
+
+  private static Path logOf(String name) {
+    return cluster.cluster().dir().resolve("log").resolve(name + ".log");
+  }
+
+  @Test
+  void aSecondUpSaysWhatRuns() {
+    assertThat(vedette("up").ofSuccess()).contains("running in", "already", "shard-0");
+    assertThat(cluster.cluster().running().map(ClusterStateFile::processes))
+        .contains(cluster.state().processes());
+  }
+
+  @Test
+  void upRefusesATakenPortAndBadNumbers() throws IOException {
+    Path other = TestDirectory.of("local-cluster-refused");
+    try (ServerSocket taken = new ServerSocket(0)) {
+      assertThat(vedetteIn(other, "up", "--port", Integer.toString(taken.getLocalPort())).text())
+          .contains("in use");
+    }
+    assertThat(vedetteIn(other, "up", "--replicas", "3").text()).contains("needs 4 nodes");
+    assertThat(vedetteIn(other, "status").text()).contains("no cluster is running");
+    assertThat(vedetteIn(other.getParent(), "up").text()).contains("contains unrelated files");
+  }
+
+  @Test
+  void upNamesTheProcessThatCannotStart() {
+    Path other = TestDirectory.of("local-cluster-bad-directive");
+    RealTools.Output output =
+        vedetteIn(
+            other,
+            "up",
+            "--port",
+            Integer.toString(Servers.ports(1)),
+            "--set",
+            "no-such-directive=1");
+    assertThat(output.status()).isEqualTo(1);
+    assertThat(output.text()).contains("node-").contains("no-such-directive");
+    assertThat(ClusterStateFile.load(other)).isEmpty();
+  }
+
+  @Test
+  void downEndsEveryProcessOfItsOwnCluster() {
+    try (TestDeployment other = TestDeployment.startSmall("local-cluster-down", 1)) {
+      ClusterStateFile state = other.state();
+      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess()).contains("stopped 4");
+      assertThat(state.processes()).noneMatch(one -> one.id().isAlive());
+      assertThat(vedetteIn(other.cluster().dir(), "down").ofSuccess())
+          .contains("no cluster is running");
+    }
+    assertThat(Await.answersPing(cluster.proxy())).as("the other cluster stays").isTrue();
+  }
+
+  private static RealTools.Output vedette(String... arguments) {
+    return vedetteIn(cluster.cluster().dir(), arguments);
+  }
+
+  /** Runs the launcher as a user does, on the jars of this build. */
+  private static RealTools.Output vedetteIn(Path dir, String... arguments) {
+    List<String> command = new ArrayList<>();
+    command.addAll(List.of("env", "VEDETTE_BUILD=never"));
+    command.add(Launcher.checkout().resolve("deploy/vedette").toString());
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--dir", dir.toString()));
+    return RealTools.run(command);
+  }
+}

@@ -1,0 +1,135 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Nodes with so many copies that the proxy's connections, and those of replicas, share sockets. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ManyShardsIT {
+  private static final int SHARDS = 6;
+
+  /** Keys of the first shard and of the third, whose masters start on the same node. */
+  private static final String FIRST = "{k2}";
+
+  private static final String THIRD = "{c}";
+
+  private static TestDeployment cluster;
+
+  @BeforeAll
+  static void start() {
+    // Who is killed refuses connections at once; a slow machine shall not look like a death.
+    cluster =
+        TestDeployment.startSmall(
+            "many-shards",
+            SHARDS,
+            "trunk-min-copies=4",
+            "confirm-writes=replica",
+            "down-after-milliseconds=5000");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  /** A connection within a trunk has no descriptor of its own. */
+  static void awaitMuxes(TestDeployment database, int shard) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () -> {
+              Address at = database.masterOf(shard);
+              try (RespClient master =
+                  RespClient.connect(at, TIMEOUT_MS, database.state().access())) {
+                assertThat(master.call("CLIENT", "LIST").text().lines())
+                    .anyMatch(line -> line.contains("name=proxy:") && line.contains(" fd=-1 "))
+                    .anyMatch(line -> line.contains(" flags=S ") && line.contains(" fd=-1 "));
+              }
+            });
+  }
+
+  private static void awaitMuxes() {
+    for (int shard = 0; shard < SHARDS; shard++) {
+      awaitMuxes(cluster, shard);
+    }
+  }
+
+  @Test
+  @Order(1)
+  void longValuesGoThereAndBackAndToReplicas() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      client.require("DBSIZE");
+      awaitMuxes();
+      String value = "0123456789".repeat(500_000);
+      for (String key : List.of(FIRST, THIRD)) {
+        client.require("SET", key, key + value);
+      }
+      for (String key : List.of(FIRST, THIRD)) {
+        assertThat(client.call("GET", key).text().equals(key + value)).as(key).isTrue();
+      }
+    }
+  }
+
+  @Test
+  @Order(2)
+  void aShardThatTakesNothingHoldsUpNoOther() throws IOException {
+    String value = "v".repeat(200_000);
+    int writes = 20;
+    try (RespClient master = Servers.connect(cluster.masterOf(0));
+        RespClient held = cluster.connect();
+        RespClient other = cluster.connect()) {
+      master.require("CLIENT", "PAUSE", Long.toString(2 * WAIT_TIMEOUT.toMillis()), "WRITE");
+      for (int i = 0; i < writes; i++) {
+        held.send("SET", FIRST + i, value);
+      }
+      held.flush();
+      for (int i = 0; i < writes; i++) {
+        other.require("SET", THIRD + i, value);
+      }
+      assertThat(master.call("EXISTS", FIRST + 0)).isEqualTo(new Reply.Number(0));
+      master.require("CLIENT", "UNPAUSE");
+      for (int i = 0; i < writes; i++) {
+        assertThat(held.read()).isEqualTo(new Reply.Text("OK"));
+      }
+    }
+  }
+
+  @Test
+  @Order(3)
+  void nothingConfirmedIsLostWhenANodeDies() throws Exception {
+    SteadyWriter writer = SteadyWriter.start(cluster.proxy());
+    try {
+      writer.awaitMore(200);
+      Running node = cluster.nodeOfMaster(0);
+      cluster.kill(node);
+      cluster.restart(node);
+      cluster.awaitReady();
+      writer.awaitMore(200);
+    } finally {
+      writer.stop();
+    }
+    try (RespClient client = cluster.connect()) {
+      for (String key : writer.acknowledged()) {
+        assertThat(client.call("GET", key)).isEqualTo(new Reply.Text(key));
+      }
+    }
+    awaitMuxes();
+  }
+}

@@ -1,0 +1,135 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.ExternalProgram;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A cluster is replaced process by process, from an earlier release to this one. On the way nodes,
+ * sentinels and proxies of both work together, and masters fail over from either to the other.
+ */
+class MixedReleasesIT {
+  private static final int WRITES = 100;
+
+  private final Launcher earlier = EarlierRelease.launcher();
+  private final Launcher current = Launcher.ofCheckout();
+  private final List<String> confirmed = new ArrayList<>();
+  private TestDeployment cluster;
+
+  @Test
+  void aClusterIsReplacedProcessByProcess() throws Exception {
+    Path dir = TestDirectory.of("mixed-releases");
+    ExternalProgram.Output up = earlier.run(WAIT_TIMEOUT, up(dir));
+    assertThat(up.status()).as(up.text()).isZero();
+    cluster = TestDeployment.of(dir);
+    try {
+      write("earlier release alone");
+      replace(sentinel(0));
+      replace(otherNode(cluster.nodeOfMaster(0)));
+      write("replica and a sentinel replaced");
+      failOver("the master of the earlier release was killed", earlier);
+      replace(sentinel(1));
+      replace(cluster.state().members(ProcessRole.PROXY).getFirst());
+      write("proxy and two sentinels replaced");
+      failOver("the master of this release was killed", current);
+      askForMoreThanItsMasterKnows();
+      replace(sentinel(2));
+      replace(cluster.nodeOfMaster(0));
+      cluster.awaitReady();
+      write("everything replaced");
+    } finally {
+      cluster.close();
+    }
+  }
+
+  /** Two copies, one of each release for most of the time, so that a failover has one way to go. */
+  private static List<String> up(Path dir) {
+    List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
+    command.add(Integer.toString(Servers.ports(1)));
+    // So many shards that a proxy of this release asks for trunks.
+    command.addAll(List.of("--nodes", "2", "--replicas", "1", "--shards", "4"));
+    command.addAll(List.of("--set", "appendonly=yes"));
+    return command;
+  }
+
+  private Running sentinel(int index) {
+    return cluster.state().members(ProcessRole.SENTINEL).get(index);
+  }
+
+  private Running otherNode(Running node) {
+    return cluster.state().members(ProcessRole.NODE).stream()
+        .filter(one -> !one.equals(node))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Ends a process as an operator does, and starts this release in its place. */
+  private void replace(Running process) {
+    process.id().signal("TERM");
+    await().atMost(WAIT_TIMEOUT).until(() -> !process.id().isAlive());
+    cluster.restart(process, current);
+    awaitService();
+  }
+
+  /**
+   * Everything serves. A proxy of the earlier release never connects again to a sentinel that was
+   * replaced, so that this pair is missing until the proxy is replaced as well.
+   */
+  private void awaitService() {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () ->
+                cluster.view().missing().stream()
+                    .allMatch(line -> line.endsWith(" receives no heartbeats from proxy-1")));
+  }
+
+  /** Kills the master; afterwards the same release comes back as the replica. */
+  private void failOver(String what, Launcher build) throws IOException {
+    Running node = cluster.nodeOfMaster(0);
+    Address before = cluster.masterOf(0);
+    cluster.kill(node);
+    await(what).atMost(WAIT_TIMEOUT).until(() -> !cluster.masterOf(0).equals(before));
+    cluster.restart(node, build);
+    awaitService();
+    write(what);
+  }
+
+  /** Who wants more than the earlier release can do for one client gets no less. */
+  private void askForMoreThanItsMasterKnows() throws IOException {
+    try (RespClient client = cluster.connect()) {
+      client.require("CLIENT", "CONFIRM", "replica");
+      assertThat(client.call("SET", "policy", "replica").text()).startsWith("NOPERM ");
+      client.require("CLIENT", "CONFIRM", "no");
+      assertThat(client.call("SET", "policy", "no")).isEqualTo(new Reply.Text("OK"));
+    }
+  }
+
+  /** Writes that a replica has, through the proxy; all earlier ones are there as well. */
+  private void write(String when) throws IOException {
+    try (RespClient client = cluster.connect()) {
+      for (int i = 0; i < WRITES; i++) {
+        String key = when + ":" + i;
+        assertThat(client.call("SET", key, key)).isEqualTo(new Reply.Text("OK"));
+        confirmed.add(key);
+      }
+      assertThat(client.call("WAIT", "1", "60000")).as(when).isEqualTo(new Reply.Number(1));
+      for (String key : confirmed) {
+        assertThat(client.call("GET", key)).as(when).isEqualTo(new Reply.Text(key));
+      }
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The machine's {@code redis-server}, without persistence, to compare with. */
+public final class RealRedis implements AutoCloseable {
+  private final Process process;
+  private final Address address;
+
+  private RealRedis(Process process, Address address) {
+    this.process = process;
+    this.address = address;
+  }
+
+  /** Starts it on a free port; the running test is skipped where it is not installed. */
+  public static RealRedis start(String name, String... directives) {
+    return startIn(TestDirectory.of(name), directives);
+  }
+
+  /** The same in a folder that may hold data already. */
+  static RealRedis startIn(Path directory, String... directives) {
+    return Servers.onFreePort(port -> startOn(port, directory, directives));
+  }
+
+  private static RealRedis startOn(int port, Path directory, String... directives) {
+    Address address = Address.local(port);
+    List<String> arguments = new ArrayList<>();
+    arguments.addAll(List.of("--port", Integer.toString(address.port())));
+    arguments.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--dir", directory.toString()));
+    arguments.addAll(List.of(directives));
+    return start(directory, address, arguments);
+  }
+
+  /** Starts it with a configuration file, which must say this port, and logs beside the file. */
+  static RealRedis startWith(Path configuration, int port) {
+    return start(configuration.getParent(), Address.local(port), List.of(configuration.toString()));
+  }
+
+  private static RealRedis start(Path directory, Address address, List<String> arguments) {
+    RealTools.require("redis-server", "redis-server");
+    List<String> command = new ArrayList<>(List.of("redis-server"));
+    command.addAll(arguments);
+    Path log = directory.resolve("redis.log");
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start();
+      RealRedis redis = new RealRedis(process, address);
+      Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !process.isAlive());
+      if (!process.isAlive() || !Await.answersPing(address)) {
+        redis.close();
+        throw new AssertionError("no redis-server: " + Launcher.endOf(log));
+      }
+      return redis;
+    } catch (IOException e) {
+      throw new AssertionError("cannot start redis-server", e);
+    }
+  }
+
+  public Address address() {
+    return address;
+  }
+
+  RespClient connect() throws IOException {
+    return RespClient.connect(address, TIMEOUT_MS);
+  }
+
+  /** Waits until its process is gone, and with it all that it still had to write. */
+  void awaitEnd() {
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).isTrue();
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+    awaitEnd();
+  }
+}

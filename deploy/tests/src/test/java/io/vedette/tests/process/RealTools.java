@@ -1,0 +1,63 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.process.ExternalProgram;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+
+/** The machine's Redis tools; a test that needs a missing one is skipped, or fails with CI=true. */
+public final class RealTools {
+  /** Debian's Python, whose {@code python3-redis} another Python on the PATH would not have. */
+  public static final String PYTHON = "/usr/bin/python3";
+
+  private RealTools() {}
+
+  /** Skips the running test unless the command is installed. */
+  public static void require(String command, String debianPackage) {
+    boolean present =
+        command.startsWith("/")
+            ? Files.isExecutable(Path.of(command))
+            : List.of(System.getenv("PATH").split(":")).stream()
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, command)));
+    skipUnless(present, command + " is not installed (package " + debianPackage + ")");
+  }
+
+  /** Skips the running test unless Debian's redis-py can be imported. */
+  public static void requirePythonRedis() {
+    requireLibrary("python3-redis", PYTHON, "-c", "import redis");
+  }
+
+  /** Skips the running test unless this command, which loads a library, succeeds. */
+  public static void requireLibrary(String debianPackage, String... command) {
+    require(command[0], debianPackage);
+    skipUnless(run(List.of(command)).status() == 0, debianPackage + " is not installed");
+  }
+
+  /** Skips the running test, or fails it with CI=true, unless this holds. */
+  public static void skipUnless(boolean present, String reason) {
+    if (!present && "true".equals(System.getenv("CI"))) {
+      Assertions.fail(reason);
+    }
+    Assumptions.assumeTrue(present, reason);
+  }
+
+  /** What a command printed, both streams together, and its exit status. */
+  record Output(int status, String text) {
+    /** The text of a command that must succeed. */
+    String ofSuccess() {
+      assertThat(status).as(text).isZero();
+      return text;
+    }
+  }
+
+  /** Runs a command to its end, with patience. */
+  static Output run(List<String> command) {
+    ExternalProgram.Output output = ExternalProgram.run(command, WAIT_TIMEOUT);
+    return new Output(output.status(), output.text().strip());
+  }
+}

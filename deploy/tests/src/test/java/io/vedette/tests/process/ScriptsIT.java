@@ -1,0 +1,187 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static io.vedette.tests.process.Servers.awaitEqual;
+import static io.vedette.tests.process.Servers.call;
+import static io.vedette.tests.process.Servers.connect;
+import static io.vedette.tests.process.Servers.follow;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Scripts and functions with a real Redis as replica, master and reader of files, and by proxy. */
+class ScriptsIT {
+  private static final String[] DEBUG = {"--enable-debug-command", "yes"};
+  private static final String LIBRARY =
+      """
+      #!lua name=counters
+      redis.register_function('hit', function(keys, args)
+        redis.call('incrby', keys[1], args[1])
+        return redis.call('get', keys[1])
+      end)
+      """;
+
+  @AutoClose private static RealRedis redis;
+  @AutoClose private static TestServer vedette;
+
+  @BeforeAll
+  static void start() {
+    redis =
+        RealRedis.start(
+            "scripts-redis", "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0");
+    vedette = TestServer.start("scripts-vedette", DEBUG);
+  }
+
+  @Test
+  void aRealRedisTakesScriptsEffectsAndFunctions() throws IOException {
+    assertFollowed(vedette.address(), redis.address());
+  }
+
+  @Test
+  void functionsOfARealRedisAreTaken() throws IOException {
+    assertFollowed(redis.address(), vedette.address());
+  }
+
+  private static void assertFollowed(Address master, Address replica) throws IOException {
+    call(master, "FUNCTION", "FLUSH");
+    call(master, "FUNCTION", "LOAD", LIBRARY);
+    follow(replica, master);
+    assertThat(call(replica, "FUNCTION", "LIST", "WITHCODE").toString()).contains("counters");
+    call(master, "FUNCTION", "LOAD", LIBRARY.replace("counters", "more").replace("hit", "more"));
+    call(
+        master,
+        "EVAL",
+        "for i = 1, 20 do redis.call('rpush', KEYS[1], i, math.random()) end"
+            + " redis.call('incr', KEYS[2]) redis.call('expire', KEYS[2], 1000)",
+        "2",
+        "list",
+        "number");
+    assertThat(call(master, "FCALL", "hit", "1", "n", "5").text()).isEqualTo("5");
+    awaitEqual(master, replica);
+    call(replica, "REPLICAOF", "NO", "ONE");
+    assertThat(call(replica, "FCALL", "hit", "1", "n", "1").text()).isEqualTo("6");
+    assertThat(call(replica, "FCALL", "more", "1", "n", "1").text()).isEqualTo("7");
+    call(replica, "FLUSHALL");
+    call(master, "FLUSHALL");
+  }
+
+  @Test
+  void filesHoldFunctionsForEither() throws IOException {
+    Path directory = TestDirectory.of("scripts-files");
+    // Ends by a kill: what was answered is in the file.
+    String[] kept = {"--appendonly", "yes", "--appendfsync", "always"};
+    String sha;
+    try (TestServer writer = TestServer.startIn(directory, kept)) {
+      call(writer.address(), "FUNCTION", "LOAD", LIBRARY);
+      sha = call(writer.address(), "SCRIPT", "LOAD", "return 'known'").text();
+      call(writer.address(), "FCALL", "hit", "1", "n", "2");
+      call(writer.address(), "SAVE");
+    }
+    try (TestServer reader = TestServer.startIn(directory, kept)) {
+      assertThat(call(reader.address(), "FCALL", "hit", "1", "n", "2").text()).isEqualTo("4");
+      assertThat(call(reader.address(), "EVALSHA", sha, "0").text()).isEqualTo("known");
+      endAmidAScript(reader);
+    }
+    try (RealRedis reader = RealRedis.startIn(directory, "--appendonly", "yes")) {
+      assertThat(call(reader.address(), "FCALL", "hit", "1", "n", "2").text()).isEqualTo("6");
+    }
+  }
+
+  /** What the script wrote by then is in no file. */
+  private static void endAmidAScript(TestServer server) throws IOException {
+    Address at = server.address();
+    call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
+    try (RespClient running = connect(at)) {
+      running.send("EVAL", "redis.call('incr', 'n') while true do end", "0");
+      running.flush();
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "n").text().startsWith("BUSY "));
+      assertThat(call(at, "SCRIPT", "KILL").text()).startsWith("UNKILLABLE ");
+      assertThat(call(at, "SHUTDOWN").text()).startsWith("BUSY ");
+      try (RespClient other = connect(at)) {
+        other.send("SHUTDOWN", "NOSAVE");
+        other.flush();
+        await().atMost(WAIT_TIMEOUT).until(() -> !server.process().isAlive());
+      }
+    }
+  }
+
+  @Test
+  void aLongScriptHoldsUpOnlyWhoNeedsItsData() throws IOException {
+    Address at = vedette.address();
+    call(at, "CONFIG", "SET", "busy-reply-threshold", "100");
+    try (RespClient running = connect(at)) {
+      running.send("EVAL", "while true do end", "0");
+      running.flush();
+      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
+      assertThat(call(at, "SCRIPT", "KILL").text()).isEqualTo("OK");
+      assertThat(running.read().text()).startsWith("ERR Script killed by user with SCRIPT KILL");
+    }
+    assertThat(call(at, "PING").text()).isEqualTo("PONG");
+  }
+
+  @Test
+  void throughTheProxyScriptsAreKnownEverywhere() throws IOException {
+    try (TestDeployment cluster = TestDeployment.startSmall("scripts-proxy", 3);
+        RespClient client = cluster.connect()) {
+      String sha = client.require("SCRIPT", "LOAD", "return redis.call('incr', KEYS[1])").text();
+      for (int i = 0; i < 20; i++) {
+        assertThat(client.call("EVALSHA", sha, "1", "k" + i).text()).isEqualTo("1");
+      }
+      client.require("EVAL", "return KEYS[1]", "1", "a");
+      String ofEval = "4a2267357833227dd98abdedb8cf24b15a986445";
+      assertThat(client.call("SCRIPT", "EXISTS", sha).items().getFirst().text()).isEqualTo("1");
+      for (int i = 0; i < 20; i++) {
+        assertThat(client.call("EVALSHA", ofEval, "1", "k" + i).text()).isEqualTo("k" + i);
+      }
+      client.require("FUNCTION", "LOAD", LIBRARY);
+      for (int i = 0; i < 20; i++) {
+        assertThat(client.call("FCALL", "hit", "1", "k" + i, "1").text()).isEqualTo("2");
+      }
+      assertDoneOrUndone(client);
+      cluster.kill(cluster.nodeOfMaster(0));
+      assertKnown(client, sha);
+      Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
+      cluster.kill(proxy);
+      cluster.restart(proxy);
+      // PING is its own: it answers before it knows where the shards are.
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .until(() -> call(cluster.proxy(), "DBSIZE") instanceof Reply.Number);
+      try (RespClient other = cluster.connect()) {
+        assertKnown(other, sha);
+      }
+    }
+  }
+
+  /** A write that was in flight when its master failed may be answered by UNKNOWN. */
+  private static void assertKnown(RespClient client, String sha) throws IOException {
+    for (int i = 0; i < 20; i++) {
+      assertThat(client.call("EVALSHA", sha, "1", "k" + i).text()).matches("\\d+|UNKNOWN .*");
+      assertThat(client.call("FCALL", "hit", "1", "k" + i, "1").text()).matches("\\d+|UNKNOWN .*");
+    }
+  }
+
+  /** A script reaches undeclared keys of any shard and database. A refused one has no effect. */
+  private static void assertDoneOrUndone(RespClient client) throws IOException {
+    String push = "redis.call('rpush', KEYS[1], 'x') ";
+    String read = "for i = 1, 50 do redis.call('get', 'any' .. i) end";
+    client.require("EVAL", push + read, "1", "own");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("1");
+    client.require("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
+    Reply refused = client.call("EVAL", push + "return redis.call('keys', '*')", "1", "own");
+    assertThat(refused.text()).startsWith("ERR KEYS in a script");
+    assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
+  }
+}

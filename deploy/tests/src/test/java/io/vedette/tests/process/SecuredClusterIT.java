@@ -1,0 +1,225 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.cli.backup.Backup;
+import io.vedette.cli.command.VedetteCommand;
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.ClusterMember;
+import io.vedette.drill.Drill;
+import io.vedette.drill.fault.MasterFault;
+import io.vedette.drill.report.DrillOptions;
+import io.vedette.drill.report.DrillReport;
+import io.vedette.drill.report.DrillText;
+import io.vedette.transport.tls.ClientIdentity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * A closed cluster: everything is encrypted, only who has a certificate of its authority is let in,
+ * on every port of every process. What is done to an open one works all the same.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SecuredClusterIT {
+  /** So many that trunks are made. */
+  private static final int SHARDS = 4;
+
+  private static final Path DIRECTORY = TestDirectory.of("closed-certificates");
+  private static final Path HOST = DIRECTORY.resolve("host");
+
+  private static TestDeployment cluster;
+  private static SSLSocketFactory client;
+  private static SSLSocketFactory stranger;
+
+  @BeforeAll
+  static void start() throws Exception {
+    certify("host,127.0.0.1", "client");
+    client = sockets(true);
+    stranger = sockets(false);
+    cluster =
+        TestDeployment.startSmall(
+            "closed-cluster",
+            SHARDS,
+            "trunk-min-copies=" + SHARDS,
+            "port=0",
+            "tls-cert-file=" + HOST.resolve("host.crt"),
+            "tls-key-file=" + HOST.resolve("host.key"),
+            "tls-ca-cert-file=" + HOST.resolve("ca.crt"),
+            "requirepass=first");
+  }
+
+  private static void certify(String... hosts) {
+    List<String> line = new ArrayList<>(List.of("certificates", DIRECTORY.toString()));
+    line.addAll(List.of(hosts));
+    assertThat(VedetteCommand.execute(line.toArray(String[]::new))).isZero();
+  }
+
+  private static SSLSocketFactory sockets(boolean proving) throws IOException {
+    Path own = DIRECTORY.resolve("client");
+    return new ClientIdentity(
+            Optional.of(own.resolve("ca.crt")),
+            Optional.of(own.resolve("host.crt")).filter(_ -> proving),
+            Optional.of(own.resolve("host.key")).filter(_ -> proving),
+            "")
+        .context()
+        .getSocketFactory();
+  }
+
+  @AfterAll
+  static void end() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private static Jedis connect(Address at, String password) {
+    return new Jedis(
+        new HostAndPort(at.host(), at.port()),
+        DefaultJedisClientConfig.builder()
+            .ssl(true)
+            .sslSocketFactory(client)
+            .password(password)
+            .timeoutMillis(TIMEOUT_MS)
+            .build());
+  }
+
+  private static List<ClusterMember> members() {
+    return cluster.state().processes().stream().map(Running::member).toList();
+  }
+
+  @Test
+  @Order(1)
+  void whoeverHasNoCertificateIsNotHeard() throws Exception {
+    for (ClusterMember member : members()) {
+      Address at = member.address();
+      assertThatThrownBy(
+              () -> {
+                try (RespClient plain = RespClient.connect(at, TIMEOUT_MS)) {
+                  plain.call("PING");
+                }
+              })
+          .as("plain at %s", member)
+          .isInstanceOf(IOException.class);
+      assertThatThrownBy(
+              () -> {
+                try (Jedis jedis =
+                    new Jedis(
+                        new HostAndPort(at.host(), at.port()),
+                        DefaultJedisClientConfig.builder()
+                            .ssl(true)
+                            .sslSocketFactory(stranger)
+                            .build())) {
+                  jedis.ping();
+                }
+              })
+          .as("no certificate at %s", member)
+          .isInstanceOf(JedisException.class);
+      for (String hello : List.of("AKKA\1", "VDCT\0\0\0\1\2", "PING\r\n")) {
+        assertThat(answer(member.controlPort(), hello)).as("control port of %s", member).isEmpty();
+      }
+    }
+  }
+
+  /** All that comes until the other end closes the connection. */
+  private static byte[] answer(int port, String hello) throws IOException {
+    try (Socket socket = new Socket("127.0.0.1", port);
+        InputStream in = socket.getInputStream()) {
+      socket.setSoTimeout(TIMEOUT_MS);
+      socket.getOutputStream().write(hello.getBytes(StandardCharsets.ISO_8859_1));
+      return in.readAllBytes();
+    }
+  }
+
+  /** The number of the certificate that a server shows. */
+  private static BigInteger shownAt(int port) throws IOException {
+    try (SSLSocket socket = (SSLSocket) client.createSocket("127.0.0.1", port)) {
+      return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
+    }
+  }
+
+  @Test
+  @Order(2)
+  void certificatesAreRenewedWhileAllRun() throws Exception {
+    BigInteger before = shownAt(cluster.masterOf(0).port());
+    certify("host,127.0.0.1");
+    for (ClusterMember member : members()) {
+      assertThat(shownAt(member.port())).as("%s", member).isNotEqualTo(before);
+    }
+  }
+
+  @Test
+  @Order(3)
+  void aMasterIsReplacedAfterThePasswordWasChanged() {
+    try (Jedis proxy = connect(cluster.proxy(), "first")) {
+      proxy.aclSetUser("default", "resetpass", ">second");
+    }
+    assertThat(Await.until(WAIT_TIMEOUT, () -> cluster.view().missing().isEmpty())).isTrue();
+    DrillReport report =
+        new Drill(
+                cluster.cluster(),
+                new DrillOptions(MasterFault.KILL_MASTER, 0, 200, 6),
+                System.out::println)
+            .run();
+    System.out.println(DrillText.of(report));
+    assertThat(report.failures()).isEmpty();
+    // The drill has started a process anew.
+    cluster = TestDeployment.of(cluster.cluster().dir());
+  }
+
+  @Test
+  @Order(4)
+  void aNodeWithoutDataGetsThemAllAndSoDoesABackup() throws Exception {
+    String key = "kept";
+    try (Jedis proxy = connect(cluster.proxy(), "second")) {
+      proxy.set(key, "value");
+    }
+    Running master = cluster.nodeOfMaster(0);
+    Running replica =
+        cluster.cluster().require().processes().stream()
+            .filter(one -> one.member().name().startsWith("node-"))
+            .filter(one -> !one.member().equals(master.member()))
+            .findFirst()
+            .orElseThrow();
+    cluster.kill(replica);
+    Directories.delete(cluster.cluster().dir().resolve("data").resolve(replica.member().name()));
+    cluster.restart(replica);
+    cluster.awaitReady();
+    try (RespClient copy =
+        RespClient.connect(replica.member().address(), TIMEOUT_MS, cluster.state().access())) {
+      assertThat(copy.call("GET", key)).isEqualTo(new Reply.Text("value"));
+    }
+    ManyShardsIT.awaitMuxes(cluster, 0);
+    Path backup = DIRECTORY.resolve("backup");
+    String dir = cluster.cluster().dir().toString();
+    assertThat(VedetteCommand.execute("backup", backup.toString(), "--dir", dir)).isZero();
+    assertThat(new Backup(backup, _ -> {}).verify().files()).hasSize(SHARDS);
+  }
+}

@@ -1,0 +1,173 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.RedisProtocol;
+
+/** {@code vedette server} in the place of {@code redis-server}. */
+class ServerIT {
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start("server");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @Test
+  void saysThatItIsReadyAndWhoItIs() {
+    server.awaitLog("Ready to accept connections");
+    assertThat(server.log())
+        .contains("Server initialized")
+        .containsPattern("\\d+:M \\d\\d \\w{3} \\d{4} [\\d:.]+ \\* Ready to accept connections")
+        .contains(Long.toString(server.process().pid()));
+  }
+
+  @Test
+  void aPipelineMayBeWrittenBeforeItIsRead() throws IOException {
+    try (RespClient client = server.connect()) {
+      LongPipeline.run(client);
+    }
+  }
+
+  @Test
+  void servesRedisCli() {
+    CommandLineClients.walkWithRedisCli(server.address());
+  }
+
+  @Test
+  void servesRedisBenchmark() {
+    CommandLineClients.walkWithRedisBenchmark(server.address());
+  }
+
+  @Test
+  void servesPythonRedis() throws IOException {
+    CommandLineClients.walkWithPython(server.address(), TestDirectory.of("server-python"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(RedisProtocol.class)
+  void servesJedis(RedisProtocol protocol) {
+    JavaClients.walkWithJedis(server.address(), protocol);
+  }
+
+  @ParameterizedTest
+  @EnumSource(ProtocolVersion.class)
+  void servesLettuce(ProtocolVersion protocol) {
+    JavaClients.walkWithLettuce(server.address(), protocol);
+  }
+
+  @Test
+  void answersWrongCommandsAsRedisDoes() throws IOException {
+    try (RespClient client = server.connect()) {
+      assertThat(client.call("NOSUCH", "a"))
+          .isEqualTo(
+              new Reply.Failure("ERR unknown command 'NOSUCH', with args beginning with: 'a' "));
+      assertThat(client.call("GET"))
+          .isEqualTo(new Reply.Failure("ERR wrong number of arguments for 'get' command"));
+    }
+  }
+
+  @Test
+  void leavesOnSigterm() {
+    try (TestServer another = TestServer.start("server-sigterm")) {
+      another.terminate();
+    }
+  }
+
+  /** As a script starts it in the background, and from a terminal that is closed. */
+  @Test
+  void outlivesItsTerminalAndLeavesOnSigint() throws IOException {
+    Launcher script =
+        Launcher.ofCheckout().behind("sh", "-c", "trap '' INT; exec \"$@\"", "script");
+    Path directory = TestDirectory.of("server-signals");
+    try (TestServer another = TestServer.startIn(script, directory)) {
+      assertThat(Await.until(WAIT_TIMEOUT, () -> another.log().contains("Ready to accept")))
+          .isTrue();
+      another.process().signal("HUP");
+      another.process().signal("INT");
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !another.process().isAlive())).isTrue();
+      assertThat(another.log()).contains("Received SIGINT", "ready to exit");
+    }
+  }
+
+  @Test
+  void leavesOnShutdown() throws IOException {
+    try (TestServer another = TestServer.start("server-shutdown")) {
+      try (RespClient client = another.connect()) {
+        client.send("SHUTDOWN", "NOSAVE");
+        client.flush();
+        another.awaitEnd("leaves on SHUTDOWN");
+      }
+      assertThat(another.log()).contains("ready to exit");
+    }
+  }
+
+  @Test
+  void followsTheMasterThatItsCommandLineNames() throws IOException {
+    try (TestServer replica =
+            TestServer.start("server-replicaof", "--replicaof", "127.0.0.1", server.port());
+        RespClient master = server.connect();
+        RespClient follower = replica.connect()) {
+      Servers.awaitLink(replica.address());
+      assertThat(master.call("SET", "followed", "yes").is("OK")).isTrue();
+      assertThat(master.call("WAIT", "1", "60000").text()).isEqualTo("1");
+      assertThat(follower.call("GET", "followed").text()).isEqualTo("yes");
+      assertThat(follower.call("CONFIG", "GET", "replicaof").items().get(1).text())
+          .isEqualTo("127.0.0.1 " + server.port());
+    }
+  }
+
+  @Test
+  void refusesAPortInUse() {
+    String reason = refusal("server-port-in-use", List.of("server", "--port", server.port()));
+    assertThat(reason).contains(server.port()).containsIgnoringCase("in use");
+  }
+
+  @Test
+  void refusesAnUnknownDirectiveWithFileAndLine() throws IOException {
+    Path directory = TestDirectory.of("server-unknown-directive");
+    Path file = directory.resolve("redis.conf");
+    Files.writeString(file, "# comment\nport " + Servers.ports(1) + "\nno-such-directive yes\n");
+    assertThat(refusal("server-unknown-directive-log", List.of("server", file.toString())))
+        .contains("redis.conf")
+        .contains("3")
+        .contains("no-such-directive");
+  }
+
+  /** What a process prints that must not start. */
+  private static String refusal(String name, List<String> arguments) {
+    Path log = TestDirectory.of(name).resolve("server.log");
+    ProcessId process = Launcher.ofCheckout().start(log, arguments);
+    try {
+      assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive()))
+          .as("refuses to start")
+          .isTrue();
+    } finally {
+      process.signal("KILL");
+    }
+    return Launcher.endOf(log);
+  }
+}

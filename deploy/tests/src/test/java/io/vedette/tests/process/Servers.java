@@ -1,0 +1,144 @@
+package io.vedette.tests.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.FreePorts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/** What tests ask of single servers, Vedette's or Redis's, and what they wait for there. */
+public final class Servers {
+  /**
+   * When a test gives up. It says nothing of how long something takes: every wait ends when its
+   * condition holds, and a machine that has much else to do may need ten times as long as an idle
+   * one.
+   */
+  public static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
+
+  /** The same for a socket's reads. */
+  public static final int TIMEOUT_MS = (int) WAIT_TIMEOUT.toMillis();
+
+  /** How often a port may be somebody else's by the time that a process binds it. */
+  private static final int PORTS_TRIED = 3;
+
+  private static final FreePorts PORTS = FreePorts.search();
+
+  private Servers() {}
+
+  /**
+   * The first of so many free ports in a row, which nobody else of these tests gets: who has asked
+   * for them may not listen there yet.
+   */
+  public static int ports(int count) {
+    synchronized (PORTS) {
+      return PORTS.block(count);
+    }
+  }
+
+  /** Starts something on a free port, and on another one if that was taken meanwhile. */
+  static <T> T onFreePort(IntFunction<T> start) {
+    for (int tried = 1; ; tried++) {
+      try {
+        return start.apply(ports(1));
+      } catch (AssertionError | ClusterException e) {
+        if (tried == PORTS_TRIED || !String.valueOf(e.getMessage()).contains("in use")) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  static RespClient connect(Address at) throws IOException {
+    return RespClient.connect(at, TIMEOUT_MS);
+  }
+
+  /** One command on a connection of its own. */
+  static Reply call(Address at, String... command) throws IOException {
+    try (RespClient client = connect(at)) {
+      return client.call(command);
+    }
+  }
+
+  /** The fields of a section of INFO. */
+  static Map<String, String> info(RespClient client, String section) throws IOException {
+    Map<String, String> fields = new HashMap<>();
+    for (String line : client.call("INFO", section).text().split("\r\n")) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        fields.put(line.substring(0, colon), line.substring(colon + 1));
+      }
+    }
+    return fields;
+  }
+
+  static Map<String, String> info(Address at, String section) throws IOException {
+    try (RespClient client = connect(at)) {
+      return info(client, section);
+    }
+  }
+
+  /** One field; empty if it is not there. */
+  static String info(RespClient client, String section, String field) throws IOException {
+    return info(client, section).getOrDefault(field, "");
+  }
+
+  /** Redis's own digest of all that a server holds. */
+  static String digest(RespClient client) throws IOException {
+    String digest = client.call("DEBUG", "DIGEST").text();
+    assertThat(digest).matches("[0-9a-f]{40}");
+    return digest;
+  }
+
+  static String digest(Address at) throws IOException {
+    try (RespClient client = connect(at)) {
+      return digest(client);
+    }
+  }
+
+  /** Waits until both hold the same, and something. */
+  static void awaitEqual(Address master, Address replica) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(digest(replica)).isNotEqualTo("0".repeat(40)).isEqualTo(digest(master)));
+  }
+
+  /** Has a server follow another one, and waits until it does. */
+  static void follow(Address replica, Address master) throws IOException {
+    assertThat(call(replica, "REPLICAOF", master.host(), Integer.toString(master.port())))
+        .isEqualTo(new Reply.Text("OK"));
+    awaitLink(replica);
+  }
+
+  /** Waits until a replica is in sync with its master. */
+  static void awaitLink(Address replica) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .ignoreExceptions()
+        .until(() -> "up".equals(info(replica, "replication").get("master_link_status")));
+  }
+
+  /** Rewrites the append-only file. One that waits for a fresh file's base is scheduled. */
+  static void rewrite(RespClient client) throws IOException {
+    assertThat(client.call("BGREWRITEAOF").text()).contains("file rewriting ");
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(
+            () -> {
+              Map<String, String> info = info(client, "persistence");
+              return info.get("aof_rewrite_in_progress").equals("0")
+                  && info.get("aof_rewrite_scheduled").equals("0");
+            });
+    assertThat(info(client, "persistence", "aof_last_bgrewrite_status")).isEqualTo("ok");
+  }
+}

@@ -1,0 +1,105 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** Writes one new key after another on a thread of its own, and remembers what was acknowledged. */
+final class SteadyWriter {
+  private final Address at;
+  private final String name;
+  private final long intervalNanos;
+  private final Thread thread = new Thread(this::run, "steady-writer");
+  private final List<String> acknowledged = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
+  private volatile int count;
+  private volatile boolean wasRefused;
+  private volatile boolean stopped;
+  private long longestNanos;
+
+  private SteadyWriter(Address at, String name, long intervalNanos) {
+    this.at = at;
+    this.name = name;
+    this.intervalNanos = intervalNanos;
+  }
+
+  static SteadyWriter start(Address at) {
+    return start(at, "steady", 0);
+  }
+
+  /**
+   * One of several, each with a name.
+   *
+   * @param intervalNanos least time from one write to the next
+   */
+  static SteadyWriter start(Address at, String name, long intervalNanos) {
+    SteadyWriter writer = new SteadyWriter(at, name, intervalNanos);
+    writer.thread.start();
+    return writer;
+  }
+
+  /** Waits for so many further acknowledged writes. */
+  void awaitMore(int writes) {
+    int until = count + writes;
+    assertThat(Await.until(WAIT_TIMEOUT, () -> count >= until || !thread.isAlive())).isTrue();
+  }
+
+  /** Waits until it was answered an error. */
+  void awaitRefusal() {
+    assertThat(Await.until(WAIT_TIMEOUT, () -> wasRefused || !thread.isAlive())).isTrue();
+  }
+
+  /** Ends it; the results may be read then. */
+  void stop() throws InterruptedException {
+    stopped = true;
+    thread.join(TIMEOUT_MS);
+    assertThat(thread.isAlive()).isFalse();
+  }
+
+  /** Keys that were acknowledged; each has its own name as value. */
+  List<String> acknowledged() {
+    return acknowledged;
+  }
+
+  List<String> errors() {
+    return errors;
+  }
+
+  /** The longest time from asking for a write to its acknowledgement. */
+  long longestMs() {
+    return longestNanos / 1_000_000;
+  }
+
+  private void run() {
+    try (RespClient client = RespClient.connect(at, TIMEOUT_MS)) {
+      while (!stopped) {
+        String key = name + ":" + acknowledged.size();
+        long started = System.nanoTime();
+        Reply reply = client.call("SET", key, key);
+        longestNanos = Math.max(longestNanos, System.nanoTime() - started);
+        if (reply.is("OK")) {
+          acknowledged.add(key);
+          count = acknowledged.size();
+        } else {
+          errors.add(reply.text());
+          wasRefused = true;
+        }
+        long left = intervalNanos - (System.nanoTime() - started);
+        if (left > 0) {
+          LockSupport.parkNanos(left);
+        }
+      }
+    } catch (IOException e) {
+      errors.add(e.toString());
+    }
+  }
+}

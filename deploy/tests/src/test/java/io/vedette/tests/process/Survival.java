@@ -1,0 +1,166 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.Reply;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.tests.process.CountingWriter.Acknowledged;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Strikes a server under load at random moments, again and again, and looks at what is there after
+ * each restart: an exact prefix of the stream of commands, with all that the policy promises.
+ */
+final class Survival {
+  private static final String DISK = "disk";
+  private static final int WRITERS = 4;
+  private static final int MAX_TRANSACTIONS = 1500;
+  private static final Duration MAX_PER_RUN = Duration.ofSeconds(90);
+  private static final Duration EVERYSEC_LOSS = Duration.ofSeconds(2);
+
+  /** A server is struck when its oldest write of the run is so old, so that much was promised. */
+  private static final Duration EVERYSEC_AGE = Duration.ofMillis(2500);
+
+  /** What ends a server. */
+  @FunctionalInterface
+  interface Blow {
+    void strike(TestServer server) throws Exception;
+  }
+
+  private final Path directory;
+  private final String policy;
+  private final Random random;
+  private TestServer server;
+
+  /**
+   * @param directory of the server's files
+   * @param policy {@code appendfsync}, or {@code disk}: that confirms writes, whatever the other
+   *     says
+   * @param seed chooses the moments
+   */
+  Survival(Path directory, String policy, long seed) {
+    this.directory = directory;
+    this.policy = policy;
+    this.random = new Random(seed);
+  }
+
+  /** Strikes so many times. */
+  void prove(int runs, Blow injector) {
+    assertTimeoutPreemptively(MAX_PER_RUN.multipliedBy(runs), () -> strike(runs, injector));
+  }
+
+  private void strike(int runs, Blow injector) throws Exception {
+    boolean confirms = policy.equals(DISK);
+    String[] directives = {
+      "--appendonly",
+      "yes",
+      "--appendfsync",
+      confirms ? "everysec" : policy,
+      "--confirm-writes",
+      confirms ? DISK : "no",
+      "--save",
+      ""
+    };
+    server = TestServer.startIn(directory, directives);
+    try {
+      long survived = 0;
+      for (int run = 0; run < runs; run++) {
+        List<CountingWriter> writers = load();
+        long struckAt = System.nanoTime();
+        injector.strike(server);
+        for (CountingWriter writer : writers) {
+          writer.awaitEnd();
+        }
+        server = TestServer.startIn(directory, directives);
+        long promised = losesNothing() ? struckAt : struckAt - EVERYSEC_LOSS.toNanos();
+        try (RespClient client = server.connect()) {
+          long before = survived;
+          survived = check(client, writers, promised);
+          assertThat(survived).as("what survived once stays").isGreaterThanOrEqualTo(before);
+        }
+      }
+    } finally {
+      server.close();
+    }
+  }
+
+  private boolean losesNothing() {
+    return policy.equals("always") || policy.equals(DISK);
+  }
+
+  /** Every other time while a rewrite may be running. */
+  private List<CountingWriter> load() throws Exception {
+    AtomicInteger count = new AtomicInteger();
+    List<CountingWriter> writers = new ArrayList<>();
+    for (int i = 0; i < WRITERS; i++) {
+      writers.add(CountingWriter.start("w" + i, server.address(), count));
+    }
+    int rewriteAt = random.nextInt(MAX_TRANSACTIONS);
+    int strikeAfter = 1 + random.nextInt(MAX_TRANSACTIONS / 4);
+    long ageNanos = losesNothing() ? 0 : EVERYSEC_AGE.toNanos();
+    assertThat(
+            Await.until(
+                WAIT_TIMEOUT,
+                () -> count.get() >= rewriteAt && oldestAgeNanos(writers.getFirst()) >= ageNanos))
+        .isTrue();
+    int strikeAt = count.get() + strikeAfter;
+    if (random.nextBoolean()) {
+      try (RespClient client = server.connect()) {
+        client.call("BGREWRITEAOF");
+      }
+    }
+    assertThat(Await.until(WAIT_TIMEOUT, () -> count.get() >= strikeAt)).isTrue();
+    return writers;
+  }
+
+  /** Age of a writer's first acknowledgement; -1 as long as it has none. */
+  private static long oldestAgeNanos(CountingWriter writer) {
+    List<Acknowledged> acknowledged = writer.acknowledged();
+    return acknowledged.isEmpty() ? -1 : System.nanoTime() - acknowledged.getFirst().atNanos();
+  }
+
+  /** Returns how many transactions survived, of all runs. */
+  private static long check(RespClient client, List<CountingWriter> writers, long promisedUntil)
+      throws Exception {
+    long survived = number(client, "all");
+    long sum = 0;
+    long promised = 0;
+    for (CountingWriter writer : writers) {
+      long own = number(client, "own:" + writer.name());
+      sum += own;
+      for (Acknowledged one : writer.acknowledged()) {
+        assertThat(one.number() <= own)
+            .as("place %d of %d: number %d of %d", one.place(), survived, one.number(), own)
+            .isEqualTo(one.place() <= survived);
+        if (one.atNanos() < promisedUntil) {
+          assertThat(one.place()).as("was promised").isLessThanOrEqualTo(survived);
+          promised++;
+        }
+        String key = CountingWriter.key(writer.name(), one.number());
+        assertThat(client.call("EXISTS", key))
+            .isEqualTo(new Reply.Number(one.number() <= own ? 1 : 0));
+      }
+      if (own > 0) {
+        String last = client.call("GET", CountingWriter.key(writer.name(), own)).text();
+        assertThat(last).startsWith(own + "p").hasSize(Long.toString(own).length() + 300);
+      }
+      String next = CountingWriter.key(writer.name(), own + 1);
+      assertThat(client.call("EXISTS", next)).isEqualTo(new Reply.Number(0));
+    }
+    assertThat(sum).as("transactions are whole").isEqualTo(survived);
+    assertThat(promised).as("promised transactions").isPositive();
+    return survived;
+  }
+
+  private static long number(RespClient client, String key) throws Exception {
+    return Long.parseLong("0" + client.call("GET", key).text());
+  }
+}

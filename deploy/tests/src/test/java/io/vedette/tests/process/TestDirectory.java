@@ -1,0 +1,25 @@
+package io.vedette.tests.process;
+
+import io.vedette.cluster.Directories;
+import io.vedette.cluster.process.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Where a process test keeps files; what the last run left is cleared, what this one writes stays.
+ */
+public final class TestDirectory {
+  private TestDirectory() {}
+
+  public static Path of(String name) {
+    Path directory = Launcher.checkout().resolve("deploy/target/process-tests").resolve(name);
+    try {
+      Directories.delete(directory);
+      return Files.createDirectories(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

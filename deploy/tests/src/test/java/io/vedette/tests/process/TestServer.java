@@ -1,0 +1,162 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.TIMEOUT_MS;
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.cluster.client.Address;
+import io.vedette.cluster.client.Await;
+import io.vedette.cluster.client.RespClient;
+import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One {@code vedette server} process, started as a user starts it. */
+public final class TestServer implements AutoCloseable {
+  private final Address address;
+  private final ProcessId process;
+  private final Path log;
+  private final List<String> arguments;
+  private final Launcher launcher;
+
+  private TestServer(
+      Address address, ProcessId process, Path log, List<String> arguments, Launcher launcher) {
+    this.launcher = launcher;
+    this.address = address;
+    this.process = process;
+    this.log = log;
+    this.arguments = arguments;
+  }
+
+  /** Starts it on a free port and waits for its first PONG. */
+  public static TestServer start(String name, String... directives) {
+    // With both compilers, as for users: long runs of commands shall meet the code that those get.
+    Launcher launcher = Launcher.ofCheckout().withJvmOptions("-XX:TieredStopAtLevel=4");
+    return startIn(launcher, TestDirectory.of(name), directives);
+  }
+
+  /** The same in a folder that may hold data already. */
+  static TestServer startIn(Path directory, String... directives) {
+    return startIn(Launcher.ofCheckout(), directory, directives);
+  }
+
+  /** The same with a launcher of the test's own. */
+  static TestServer startIn(Launcher launcher, Path directory, String... directives) {
+    return Servers.onFreePort(port -> startOn(port, launcher, directory, directives));
+  }
+
+  private static TestServer startOn(
+      int port, Launcher launcher, Path directory, String... directives) {
+    List<String> arguments = new ArrayList<>();
+    arguments.add("server");
+    arguments.addAll(
+        List.of(
+            "--port",
+            Integer.toString(port),
+            "--bind",
+            "127.0.0.1",
+            "--dir",
+            directory.toString()));
+    arguments.addAll(List.of(directives));
+    return start(launcher, Address.local(port), directory.resolve("server.log"), arguments);
+  }
+
+  /** Starts it with a configuration file, which must say this port, and logs beside the file. */
+  static TestServer startWith(Path configuration, int port, String... directives) {
+    List<String> arguments = new ArrayList<>(List.of("server", configuration.toString()));
+    arguments.addAll(List.of(directives));
+    return start(
+        Launcher.ofCheckout(),
+        Address.local(port),
+        configuration.resolveSibling("server.log"),
+        arguments);
+  }
+
+  private static TestServer start(
+      Launcher launcher, Address address, Path log, List<String> arguments) {
+    ProcessId process = launcher.start(log, arguments);
+    TestServer server = new TestServer(address, process, log, arguments, launcher);
+    boolean ready =
+        Await.until(WAIT_TIMEOUT, () -> Await.answersPing(server.address) || !process.isAlive());
+    if (!ready || !process.isAlive()) {
+      server.close();
+      throw new AssertionError("no server: " + Launcher.endOf(log));
+    }
+    return server;
+  }
+
+  public Address address() {
+    return address;
+  }
+
+  String port() {
+    return Integer.toString(address.port());
+  }
+
+  ProcessId process() {
+    return process;
+  }
+
+  /** The end of what it printed. */
+  String log() {
+    return Launcher.endOf(log);
+  }
+
+  RespClient connect() throws IOException {
+    return RespClient.connect(address, TIMEOUT_MS);
+  }
+
+  /** Kills it if it still runs, and starts it again on the same port and files. */
+  TestServer again() {
+    kill();
+    return start(launcher, address, log, arguments);
+  }
+
+  /** Where its files are. */
+  Path directory() {
+    return log.getParent();
+  }
+
+  /** Ends it with SIGTERM, which it must obey. */
+  void terminate() {
+    end("TERM");
+  }
+
+  /** Ends it at once, as {@code kill -9} does, and waits until it is gone. */
+  void kill() {
+    end("KILL");
+  }
+
+  private void end(String signal) {
+    process.signal(signal);
+    awaitEnd("leaves on SIG" + signal);
+  }
+
+  /** Waits until its process is gone, and with it all that it still had to write. */
+  void awaitEnd(String why) {
+    assertThat(Await.until(WAIT_TIMEOUT, () -> !process.isAlive())).as(why).isTrue();
+  }
+
+  /** Stops it where it is; returns when no thread of it runs any more. */
+  void pause() {
+    process.signal("STOP");
+    assertThat(Await.until(WAIT_TIMEOUT, process::isHalted)).as("stops").isTrue();
+  }
+
+  void resume() {
+    process.signal("CONT");
+  }
+
+  /** Waits until it has logged this: a reply may come before the line that tells of it. */
+  void awaitLog(String text) {
+    assertThat(Await.until(WAIT_TIMEOUT, () -> log().contains(text))).as(text).isTrue();
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

@@ -1,0 +1,91 @@
+package io.vedette.tests.process;
+
+import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import io.vedette.cluster.local.ClusterStateFile.Running;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What the processes of a cluster tell those who watch them. */
+final class WatchedCluster {
+  private static final Path FILES = Path.of("monitoring");
+  private static final Pattern METRIC = Pattern.compile("\\b(redis|vedette|jvm|process)_\\w+");
+
+  private WatchedCluster() {}
+
+  /**
+   * Every metric that the rules and the dashboard name must be there, and every process ready. A
+   * page leaves out what a node has not answered within a moment; the next one has it.
+   */
+  static void awaitWhatTheFilesName(List<Running> processes) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(() -> assertTellsWhatTheFilesName(processes));
+  }
+
+  private static void assertTellsWhatTheFilesName(List<Running> processes)
+      throws IOException, InterruptedException {
+    StringBuilder told = new StringBuilder();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      for (Running process : processes) {
+        String at = "http://127.0.0.1:" + process.member().httpPort();
+        assertThat(ask(client, at + "/health")).startsWith("200");
+        assertThat(ask(client, at + "/ready")).as(process.member().name()).isEqualTo("200 ready\n");
+        told.append(ask(client, at + "/metrics"));
+        assertThat(ask(client, at + "/cluster.json"))
+            .as("the page of " + process.member().name())
+            .startsWith("200")
+            .contains("\"at\":\"" + process.member().name() + "\"")
+            .contains("\"residentBytes\":", "\"reads\":[");
+        assertThat(ask(client, at + "/slow.json")).startsWith("200");
+      }
+    }
+    Set<String> named = metrics(Files.readString(FILES.resolve("alerts.yml")));
+    String dashboard = Files.readString(FILES.resolve("dashboard.json"));
+    ConfigFactory.parseString(
+        dashboard, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
+    named.addAll(metrics(dashboard));
+    assertThat(named).hasSizeGreaterThan(20);
+    assertThat(metrics(told.toString())).containsAll(named);
+  }
+
+  /** The page of a process tells people of it. */
+  static void awaitTrouble(Running process, String trouble) {
+    String page = "http://127.0.0.1:" + process.member().httpPort() + "/cluster.json";
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      await().atMost(WAIT_TIMEOUT).until(() -> ask(client, page).contains(trouble));
+    }
+  }
+
+  private static Set<String> metrics(String text) {
+    return METRIC
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static String ask(HttpClient client, String uri)
+      throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(uri)).timeout(WAIT_TIMEOUT).build();
+    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+    return answer.statusCode() + " " + answer.body();
+  }
+}

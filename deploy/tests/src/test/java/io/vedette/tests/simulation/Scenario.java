@@ -1,0 +1,87 @@
+package io.vedette.tests.simulation;
+
+import io.vedette.tests.simulation.server.SimClusterLayout;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The configuration and the sequence of faults that a seed selects.
+ *
+ * @param policy the value of {@code confirm-writes}
+ * @param appendFsync the value of {@code appendfsync}, or {@code off} for {@code appendonly no}
+ */
+record Scenario(
+    String policy,
+    String appendFsync,
+    int nodes,
+    int shards,
+    int maxNetworkLatencyUs,
+    int maxDiskLatencyUs,
+    List<SimFault> faults) {
+  private static final int FAULTS_PER_RUN = 4;
+  private static final String OFF = "off";
+
+  /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
+  static Scenario draw(Scheduler scheduler) {
+    List<SimFault> mix =
+        new ArrayList<>(
+            choices("sim.faults", Stream.of(SimFault.values()).map(SimFault::name).toList())
+                .stream()
+                .map(SimFault::valueOf)
+                .toList());
+    String policy =
+        scheduler.pick(choices("sim.policies", List.of("no", "majority", "majority-disk")));
+    boolean needsDisk = policy.equals("majority-disk") || mix.equals(List.of(SimFault.POWER_LOSS));
+    String appendFsync =
+        needsDisk || scheduler.random().nextBoolean()
+            ? scheduler.pick(List.of("no", "everysec", "always"))
+            : OFF;
+    // These faults threaten atomicity most, so they are drawn more often.
+    Stream.of(SimFault.LOST_TAIL, SimFault.POWER_LOSS, SimFault.RESHARD, SimFault.RESHARD)
+        .filter(List.copyOf(mix)::contains)
+        .forEach(mix::add);
+    if (appendFsync.equals(OFF)) {
+      mix.removeIf(fault -> fault == SimFault.POWER_LOSS);
+    }
+    return new Scenario(
+        policy,
+        appendFsync,
+        scheduler.pick(List.of(3, 3, 4)),
+        scheduler.pick(List.of(2, 3, 3)),
+        scheduler.pick(List.of(200, 1_000, 4_000)),
+        scheduler.pick(List.of(500, 3_000, 10_000)),
+        Stream.generate(() -> scheduler.pick(mix)).limit(FAULTS_PER_RUN).toList());
+  }
+
+  private static List<String> choices(String property, List<String> all) {
+    String given = System.getProperty(property, "");
+    return given.isEmpty() ? all : List.of(given.split(","));
+  }
+
+  boolean isAppendOnly() {
+    return !appendFsync.equals(OFF);
+  }
+
+  /** Whether acknowledged writes survive a failover. */
+  boolean confirmsWrites() {
+    return !policy.equals("no");
+  }
+
+  /** Whether acknowledged writes survive a power loss of all nodes. */
+  boolean confirmsOnDisk() {
+    return policy.equals("majority-disk");
+  }
+
+  SimClusterLayout layout() {
+    List<String> directives = new ArrayList<>();
+    directives.addAll(List.of("confirm-writes", policy));
+    directives.addAll(List.of("appendonly", isAppendOnly() ? "yes" : "no"));
+    directives.addAll(List.of("appendfsync", isAppendOnly() ? appendFsync : "no"));
+    directives.addAll(List.of("protected-mode", "no"));
+    // Both features start actors, which the simulation does not have.
+    directives.addAll(List.of("save", "", "lost-writes-max-bytes", "0"));
+    return new SimClusterLayout(nodes, shards, directives, maxDiskLatencyUs);
+  }
+}

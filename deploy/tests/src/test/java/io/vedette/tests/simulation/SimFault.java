@@ -1,0 +1,33 @@
+package io.vedette.tests.simulation;
+
+/** The faults that a simulation injects. {@code -Dsim.faults=CRASH,RESHARD} restricts the mix. */
+enum SimFault {
+  /** No fault: only the workload runs. */
+  NONE,
+  /** A node is killed or loses power, and restarts before or after the failover. */
+  CRASH,
+  /** A master is cut off from its replicas, continues to serve, and then crashes. */
+  LOST_TAIL,
+  /** A planned failover. */
+  HANDOVER,
+  /** All machines, or all but one node, lose power. Requires {@code appendonly}. */
+  POWER_LOSS,
+  /** Some routes are blocked in one or both directions. */
+  PARTITION,
+  /** Connections are reset. */
+  BROKEN_CONNECTIONS,
+  /** Some routes get a high latency. */
+  SLOW_NETWORK,
+  /** A shard is added or removed. The next faults overlap with the migration. */
+  RESHARD,
+  /** A node refuses writes because of {@code min-replicas-to-write}. */
+  REFUSED_WRITES,
+  /** {@code CLIENT PAUSE WRITE} at a master. */
+  PAUSED_SHARD,
+  FROZEN_NODE,
+  FROZEN_PROXY,
+  KILLED_PROXY,
+  KILLED_SENTINEL,
+  /** Wall clocks jump ahead by days: now, and during the restarts of later faults. */
+  CLOCK_JUMP
+}

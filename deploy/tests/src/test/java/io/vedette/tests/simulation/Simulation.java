@@ -1,0 +1,188 @@
+package io.vedette.tests.simulation;
+
+import io.vedette.cluster.client.Reply;
+import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimProxy;
+import io.vedette.tests.simulation.workload.AppendWorkload;
+import io.vedette.tests.simulation.workload.History;
+import io.vedette.tests.simulation.workload.QueueWorkload;
+import io.vedette.tests.simulation.workload.SimClients;
+import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.workload.SimViolation;
+import io.vedette.tests.simulation.workload.SimWorkload;
+import io.vedette.tests.simulation.workload.TransferWorkload;
+import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SimNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One run: starts a cluster, injects faults under load, heals the cluster and checks it. */
+final class Simulation {
+  private static final long TIMEOUT_MS = 30_000;
+  private static final int MIN_CROSS_SHARD_COMMITS = 30;
+  private static final int MAX_STACK_FRAMES = 15;
+
+  /** Longer than the timeout of the blocking commands that lost connections leave behind. */
+  private static final long QUIET_MS = 300;
+
+  /**
+   * The result of a run.
+   *
+   * @param fingerprint equal for two runs of the same seed
+   */
+  record Result(
+      long seed,
+      Scenario scenario,
+      List<String> faults,
+      List<SimViolation> violations,
+      int operations,
+      int crossShardCommits,
+      long durationMs,
+      long fingerprint) {
+    /** Describes the run and how to replay it. */
+    String report() {
+      StringBuilder text = new StringBuilder("Seed " + seed + ": " + scenario);
+      faults.forEach(fault -> text.append("\n  ").append(fault));
+      violations.forEach(violation -> text.append("\n  ").append(violation));
+      text.append("\n  Replay: mvn test -pl deploy/tests -am -Dtest=ClusterSimTest")
+          .append(" -Dsim.seeds=1 -Dvedette.seed=")
+          .append(seed);
+      for (String property : List.of("sim.faults", "sim.policies")) {
+        Optional.ofNullable(System.getProperty(property))
+            .ifPresent(value -> text.append(" -D" + property + "=" + value));
+      }
+      return text.append(" (-Dsim.trace=true prints all traffic)").toString();
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final Scenario scenario;
+  private final SimCluster cluster;
+  private final SimClients clients;
+  private final History history;
+  private final AppendWorkload appends;
+  private final List<SimWorkload> workloads;
+  private final SimFaultInjector faults;
+
+  private Simulation(long seed) {
+    scheduler = new Scheduler(seed);
+    scenario = Scenario.draw(scheduler);
+    SimNetwork network = new SimNetwork(scheduler, scenario.maxNetworkLatencyUs());
+    cluster = new SimCluster(network, scenario.layout());
+    clients = new SimClients(network);
+    history = new History(scheduler, key -> cluster.shardOf(key).name());
+    appends = new AppendWorkload(scheduler, history);
+    workloads =
+        List.of(
+            appends,
+            new QueueWorkload(scheduler, history),
+            TransferWorkload.moves(scheduler, history),
+            TransferWorkload.renames(scheduler, history));
+    AvailabilityProbe probe = new AvailabilityProbe(cluster, clients, appends, history);
+    faults = new SimFaultInjector(scenario, cluster, clients, probe);
+  }
+
+  static Result run(long seed) {
+    Simulation simulation = new Simulation(seed);
+    History history = simulation.history;
+    try {
+      simulation.start();
+      simulation.scenario.faults().forEach(simulation.faults::inject);
+      simulation.finish();
+      simulation.check();
+    } catch (SimulationAborted e) {
+      history.report(e.kind(), e.getMessage());
+    } catch (RuntimeException | AssertionError e) {
+      history.report(
+          SimViolation.Kind.EXCEPTION, simulation.scheduler.nowMs() + " ms: " + describe(e));
+    }
+    return new Result(
+        seed,
+        simulation.scenario,
+        simulation.faults.log(),
+        history.violations(),
+        history.operations().size(),
+        history.crossShardCommits(),
+        simulation.scheduler.nowMs(),
+        simulation.scheduler.fingerprint());
+  }
+
+  private static String describe(Throwable failure) {
+    return failure.getCause() != null
+        ? failure.getMessage() + "\n  caused by " + describe(failure.getCause())
+        : Stream.of(failure.getStackTrace())
+            .limit(MAX_STACK_FRAMES)
+            .map(frame -> "\n    at " + frame)
+            .collect(Collectors.joining("", failure.toString(), ""));
+  }
+
+  private void start() {
+    clients.start();
+    cluster.startAll();
+    awaitStable();
+    writeInitialData();
+    // Half of all operations are appends, because their history is checked most strictly.
+    List<SimWorkload> mix = new ArrayList<>(workloads);
+    mix.addAll(List.of(appends, appends));
+    clients.run(cluster.proxies().stream().map(SimProxy::address).toList(), mix);
+    scheduler.runFor(200);
+  }
+
+  /** The initial data must survive every fault, whatever the policy of the run is. */
+  private void writeInitialData() {
+    List<List<String>> commands = new ArrayList<>();
+    commands.add(
+        List.of("CLIENT", "CONFIRM", scenario.isAppendOnly() ? "majority-disk" : "majority"));
+    workloads.forEach(workload -> commands.addAll(workload.initialData()));
+    SimRespConnection connection =
+        new SimRespConnection(clients, cluster.proxies().getFirst().address());
+    List<Reply> replies = connection.call(commands, TIMEOUT_MS).orElseThrow();
+    connection.close();
+    if (replies.stream().anyMatch(reply -> reply instanceof Reply.Failure)) {
+      throw new SimulationAborted(SimViolation.Kind.UNEXPECTED_REPLY, "initial data: " + replies);
+    }
+  }
+
+  /** Lets the workload continue on the healed cluster, which must commit transactions again. */
+  private void finish() {
+    awaitStable();
+    int wanted = Math.max(MIN_CROSS_SHARD_COMMITS, history.crossShardCommits() + 5);
+    if (!scheduler.runUntil(() -> history.crossShardCommits() >= wanted, TIMEOUT_MS)) {
+      history.report(
+          SimViolation.Kind.NO_PROGRESS, history.crossShardCommits() + " cross-shard commits");
+    }
+    if (!clients.finish(TIMEOUT_MS)) {
+      history.report(
+          SimViolation.Kind.CLIENT_HANGS,
+          history.operations().stream().filter(op -> !op.isComplete()).toList().toString());
+    }
+    scheduler.runFor(QUIET_MS);
+    awaitStable();
+  }
+
+  private void check() {
+    List<String> keys = workloads.stream().flatMap(workload -> workload.keys().stream()).toList();
+    FinalState state = new FinalState(cluster, clients, history, keys);
+    state.checkTablesEmpty();
+    Map<String, List<String>> lists = state.readLists();
+    workloads.forEach(workload -> workload.check(lists, faults.isLossless()));
+    state.checkKeysWritable();
+    state.checkCopies(lists);
+  }
+
+  private void awaitStable() {
+    long sinceMs = scheduler.nowMs();
+    BooleanSupplier isStable =
+        () -> cluster.topology().moves().isEmpty() && cluster.problem(sinceMs).isEmpty();
+    if (!scheduler.runUntil(isStable, TIMEOUT_MS)) {
+      throw new SimulationAborted(
+          SimViolation.Kind.NO_RECOVERY,
+          cluster.problem(sinceMs).orElse("slots still move: " + cluster.topology().moves()));
+    }
+  }
+}

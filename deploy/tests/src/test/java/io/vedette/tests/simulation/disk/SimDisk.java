@@ -1,0 +1,183 @@
+package io.vedette.tests.simulation.disk;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.AccessMode;
+import java.nio.file.CopyOption;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystem;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.spi.FileSystemProvider;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * An in-memory file system on which the real persistence and recovery code runs. A power loss cuts
+ * off data that was not fsynced. Creating, renaming and deleting a file are durable at once.
+ */
+public final class SimDisk extends FileSystemProvider {
+  private final SimFileSystem fileSystem = new SimFileSystem(this);
+  private final Map<Path, SimFile> files = new TreeMap<>();
+
+  /** Returns a top-level directory, which is created if necessary. */
+  public Path directory(String name) {
+    Path path = fileSystem.getPath("/" + name);
+    createDirectory(path);
+    return path;
+  }
+
+  public void losePower(RandomGenerator random) {
+    files.values().forEach(file -> file.losePower(random));
+  }
+
+  private SimFile find(Path path) throws NoSuchFileException {
+    SimFile file = files.get(path);
+    if (file == null) {
+      throw new NoSuchFileException(path.toString());
+    }
+    return file;
+  }
+
+  @Override
+  public FileChannel newFileChannel(
+      Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+      throws IOException {
+    if (options.contains(StandardOpenOption.CREATE)) {
+      files.putIfAbsent(path, new SimFile(false));
+    }
+    SimFile file = find(path);
+    if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+      file.truncate(0);
+    }
+    return new SimFileChannel(file);
+  }
+
+  @Override
+  public SeekableByteChannel newByteChannel(
+      Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
+      throws IOException {
+    return newFileChannel(path, options, attributes);
+  }
+
+  @Override
+  public DirectoryStream<Path> newDirectoryStream(
+      Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
+    find(directory);
+    List<Path> entries = new ArrayList<>();
+    for (Path path : files.keySet()) {
+      if (directory.equals(path.getParent()) && filter.accept(path)) {
+        entries.add(path);
+      }
+    }
+    return new DirectoryStream<>() {
+      @Override
+      public Iterator<Path> iterator() {
+        return entries.iterator();
+      }
+
+      @Override
+      public void close() {
+        // The listing holds no resource.
+      }
+    };
+  }
+
+  @Override
+  public void createDirectory(Path path, FileAttribute<?>... attributes) {
+    files.putIfAbsent(path, new SimFile(true));
+  }
+
+  @Override
+  public void delete(Path path) throws IOException {
+    find(path);
+    files.remove(path);
+  }
+
+  @Override
+  public void move(Path source, Path target, CopyOption... options) throws IOException {
+    files.put(target, find(source));
+    files.remove(source);
+  }
+
+  @Override
+  public void checkAccess(Path path, AccessMode... modes) throws IOException {
+    find(path);
+  }
+
+  @Override
+  public <A extends BasicFileAttributes> A readAttributes(
+      Path path, Class<A> type, LinkOption... options) throws IOException {
+    return type.cast(find(path));
+  }
+
+  @Override
+  public String getScheme() {
+    return "sim";
+  }
+
+  @Override
+  public FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public FileSystem getFileSystem(URI uri) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Path getPath(URI uri) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void copy(Path source, Path target, CopyOption... options) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isSameFile(Path one, Path other) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isHidden(Path path) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public FileStore getFileStore(Path path) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public <V extends FileAttributeView> V getFileAttributeView(
+      Path path, Class<V> type, LinkOption... options) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Map<String, Object> readAttributes(Path path, String attributes, LinkOption... options) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void setAttribute(Path path, String attribute, Object value, LinkOption... options) {
+    throw new UnsupportedOperationException();
+  }
+}

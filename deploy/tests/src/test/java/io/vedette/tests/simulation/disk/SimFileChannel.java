@@ -1,0 +1,110 @@
+package io.vedette.tests.simulation.disk;
+
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
+
+/** An open {@link SimFile}. Supports the operations that persistence and recovery use. */
+final class SimFileChannel extends FileChannel {
+  private final SimFile file;
+  private long position;
+
+  SimFileChannel(SimFile file) {
+    this.file = file;
+  }
+
+  @Override
+  public int read(ByteBuffer target) {
+    int length = file.read(target, position);
+    position += Math.max(0, length);
+    return length;
+  }
+
+  @Override
+  public int read(ByteBuffer target, long at) {
+    return file.read(target, at);
+  }
+
+  @Override
+  public int write(ByteBuffer source) {
+    int length = file.write(source, position);
+    position += length;
+    return length;
+  }
+
+  @Override
+  public int write(ByteBuffer source, long at) {
+    return file.write(source, at);
+  }
+
+  @Override
+  public long position() {
+    return position;
+  }
+
+  @Override
+  public FileChannel position(long at) {
+    position = at;
+    return this;
+  }
+
+  @Override
+  public long size() {
+    return file.size();
+  }
+
+  @Override
+  public FileChannel truncate(long size) {
+    file.truncate(size);
+    position = Math.min(position, size);
+    return this;
+  }
+
+  @Override
+  public void force(boolean metadata) {
+    file.sync();
+  }
+
+  @Override
+  protected void implCloseChannel() {
+    // The channel holds no resource.
+  }
+
+  @Override
+  public long read(ByteBuffer[] targets, int offset, int length) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public long write(ByteBuffer[] sources, int offset, int length) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public long transferTo(long at, long count, WritableByteChannel target) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public long transferFrom(ReadableByteChannel source, long at, long count) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public MappedByteBuffer map(MapMode mode, long at, long size) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public FileLock lock(long at, long size, boolean shared) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public FileLock tryLock(long at, long size, boolean shared) {
+    throw new UnsupportedOperationException();
+  }
+}

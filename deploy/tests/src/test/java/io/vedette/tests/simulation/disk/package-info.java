@@ -1,0 +1,2 @@
+/** An in-memory file system that can lose power. */
+package io.vedette.tests.simulation.disk;

@@ -1,0 +1,60 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.node.subsystem.aof.AofDisk;
+import io.vedette.node.subsystem.aof.AofFilesAccess;
+import io.vedette.node.subsystem.aof.AofTask;
+import io.vedette.node.subsystem.aof.AofTaskResult;
+import java.nio.file.Path;
+
+/** Runs the tasks of the real append-only file on the simulated disk, in order and with latency. */
+final class SimAofDisk implements AofDisk {
+  private static final long WRITE_US = 50;
+
+  private final SimCopy copy;
+  private final AofFilesAccess files;
+  private long busyUntilUs;
+
+  SimAofDisk(SimCopy copy, Path directory) {
+    this.copy = copy;
+    this.files = new AofFilesAccess(directory.resolve("appendonlydir"), "appendonly.aof");
+  }
+
+  @Override
+  public void submit(long chain, AofTask task) {
+    boolean isSynced = !(task instanceof AofTask.Write write) || write.sync();
+    long syncUs = isSynced ? copy.node().fsyncUs() : 0;
+    long nowUs = copy.node().scheduler().nowUs();
+    busyUntilUs = Math.max(busyUntilUs, nowUs) + WRITE_US + syncUs;
+    copy.after(busyUntilUs - nowUs, () -> complete(files.run(chain, task), syncUs));
+  }
+
+  /** Reports the result with the virtual duration of the fsync in place of the measured one. */
+  private void complete(AofTaskResult done, long syncUs) {
+    if (done.failure() != null) {
+      copy.fail("AOF task failed on a healthy disk: " + done.failure());
+    }
+    copy.parts()
+        .appendOnly()
+        .done(
+            new AofTaskResult(
+                done.chain(),
+                done.task(),
+                null,
+                false,
+                syncUs * 1000,
+                done.fileBytes(),
+                done.inForce()));
+  }
+
+  /** The only thread cannot block, so the wait always times out. */
+  @Override
+  public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
+    submit(chain, task);
+    return false;
+  }
+
+  @Override
+  public void wakeAfter(long delayNs) {
+    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.parts().appendOnly().woken());
+  }
+}

@@ -1,0 +1,114 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.HealthReport;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** All processes of one simulated database. */
+public final class SimCluster {
+  private final SimNetwork network;
+  private final List<SimSentinel> sentinels = new ArrayList<>();
+  private final List<SimNode> nodes = new ArrayList<>();
+  private final List<SimProxy> proxies = new ArrayList<>();
+
+  public SimCluster(SimNetwork network, SimClusterLayout layout) {
+    this.network = network;
+    for (int i = 0; i < layout.sentinels().size(); i++) {
+      sentinels.add(new SimSentinel(network, i, layout));
+    }
+    for (int i = 1; i <= layout.nodes(); i++) {
+      nodes.add(new SimNode(network, "node-" + i, layout));
+    }
+    for (int i = 1; i <= SimClusterLayout.PROXIES; i++) {
+      proxies.add(new SimProxy(network, "proxy-" + i, layout));
+    }
+    processes().forEach(network::add);
+  }
+
+  public List<SimSentinel> sentinels() {
+    return sentinels;
+  }
+
+  public List<SimNode> nodes() {
+    return nodes;
+  }
+
+  public List<SimProxy> proxies() {
+    return proxies;
+  }
+
+  public List<SimProcess> processes() {
+    return Stream.of(sentinels, nodes, proxies).<SimProcess>flatMap(List::stream).toList();
+  }
+
+  public SimNode node(String name) {
+    return nodes.stream().filter(node -> node.host().equals(name)).findFirst().orElseThrow();
+  }
+
+  /** Starts every process that is not running. */
+  public void startAll() {
+    processes().stream().filter(process -> !process.isAlive()).forEach(SimProcess::start);
+  }
+
+  /** The newest committed topology. */
+  public Topology topology() {
+    Topology newest = Topology.none();
+    for (SimSentinel sentinel : sentinels) {
+      if (sentinel.topology().version().isNewerThan(newest.version())) {
+        newest = sentinel.topology();
+      }
+    }
+    return newest;
+  }
+
+  /** The shard that currently owns a key. */
+  public Shard shardOf(String key) {
+    int slot = Slots.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+    return topology().shardOfSlot(slot).orElseThrow();
+  }
+
+  /**
+   * Runs until every master accepts writes, every replica is in sync and every proxy knows the
+   * topology. Returns false if the timeout expires first.
+   */
+  public boolean awaitHealthy(long timeoutMs) {
+    long sinceMs = network.scheduler().nowMs();
+    return network.scheduler().runUntil(() -> problem(sinceMs).isEmpty(), timeoutMs);
+  }
+
+  /** Describes why the cluster is not healthy, judged by health reports after the given time. */
+  public Optional<String> problem(long sinceMs) {
+    Topology topology = topology();
+    if (topology.isNone() || !proxies.stream().allMatch(proxy -> proxy.knows(topology))) {
+      return Optional.of("a proxy does not know the current topology");
+    }
+    for (Shard shard : topology.shards()) {
+      for (CopyLocation copy : shard.copies()) {
+        Optional<SimNode.Report> report = node(copy.node()).report(shard.name());
+        if (report.filter(r -> r.atMs() > sinceMs && isHealthy(shard, r.health())).isEmpty()) {
+          return Optional.of(shard.name() + " on " + copy.node() + " is not in sync");
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isHealthy(Shard shard, HealthReport health) {
+    if (health.epoch() != shard.epoch() || !health.progress().intact()) {
+      return false;
+    }
+    return health.node().equals(shard.master())
+        ? health.leaseHeld()
+        : health.role() == CopyRole.REPLICA && health.linkUp();
+  }
+}

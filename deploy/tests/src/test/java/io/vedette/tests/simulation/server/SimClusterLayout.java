@@ -1,0 +1,26 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The size and configuration with which a simulated cluster starts.
+ *
+ * @param directives names and values of the nodes' configuration, alternating
+ * @param maxDiskLatencyUs the longest time that an fsync takes
+ */
+public record SimClusterLayout(
+    int nodes, int shards, List<String> directives, int maxDiskLatencyUs) {
+  static final String DATABASE = "sim";
+  static final int REPLICAS = 2;
+  static final int PROXIES = 2;
+
+  private static final List<Endpoint> SENTINELS =
+      IntStream.rangeClosed(1, 3).mapToObj(i -> new Endpoint("sentinel-" + i, 1)).toList();
+
+  /** The control addresses of the sentinels. */
+  List<Endpoint> sentinels() {
+    return SENTINELS;
+  }
+}

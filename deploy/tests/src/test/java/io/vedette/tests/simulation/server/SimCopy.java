@@ -1,0 +1,210 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.control.message.ToMember;
+import io.vedette.node.copy.CopyAdapters;
+import io.vedette.node.copy.CopyAssembly;
+import io.vedette.node.copy.CopyEnvironment;
+import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.ShardMessageHandler;
+import io.vedette.node.engine.ShardMessageHandlerAccess;
+import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.metrics.JvmProcessInfo;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.replication.MasterConnector;
+import io.vedette.node.subsystem.shutdown.ProcessCommands;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.service.Supervision;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A shard copy with all the real subsystems of a {@link CopyAssembly}. Only the adapters to actors,
+ * sockets and threads are replaced.
+ */
+final class SimCopy implements ShardClock, CopyHost {
+  private static final int TICK_MS = 100;
+
+  /** The event loop polls its sockets before it runs a timer, even one without a delay. */
+  private static final long MIN_TIMER_US = 20;
+
+  private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
+
+  private final SimNode node;
+  private final Endpoint port;
+  private final CopyAssembly parts;
+  private final ShardMessageHandler duties;
+  private boolean isPortOpen;
+
+  SimCopy(SimNode node, Endpoint port, Path directory, CopyMembership membership) {
+    this.node = node;
+    this.port = port;
+    Users users = new Users();
+    ShardCopyContext copy =
+        new ShardCopyContext(
+            new CopySettings(node.config(), this::execute),
+            this,
+            node.scheduler().random().split(),
+            ports(),
+            node.newKeyspace(),
+            new Authenticator(users, new AuthRateLimiter()));
+    MasterConnector masters = (target, listener) -> new SimMasterLink(this, target, listener);
+    CopyEnvironment environment =
+        new CopyEnvironment(
+            new CopyDescriptor(directory, port.port(), true),
+            this,
+            new PortSettings(),
+            null,
+            new UserReplication(users, (_, _) -> {}),
+            node.memory(),
+            FACTS,
+            unsupported(ProcessCommands.Shutdowns.class),
+            Optional.empty(),
+            Optional.of(membership));
+    CopyAdapters adapters =
+        new CopyAdapters(
+            Optional.of(new SimReplicationPort(this, masters)),
+            Optional.of(masters),
+            Optional.of(new SimPeerConnector(this)),
+            Optional.of(new SimSnapshotFiles(this)),
+            Optional.of(new SimAofDisk(this, directory)),
+            Optional.of(new SimLoader(this)));
+    this.parts = new CopyAssembly(copy, environment, adapters);
+    parts.control().slots(new CachedWeight(parts.slots()));
+    this.duties = parts.start();
+    node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
+  }
+
+  private ShardPorts ports() {
+    return new ShardPorts(
+        new ChildrenAdapter(
+            () -> fail("A part starts an actor; the simulation needs a seam there")),
+        loop(),
+        this::tell,
+        client -> tell(new ShardMessage.Input(client)),
+        this::resumeStalled,
+        this::execute,
+        (delayMs, task) -> node.startTimer(delayMs, () -> execute(task)));
+  }
+
+  void resumeStalled() {
+    ShardMessageHandlerAccess.resumeStalled(duties);
+  }
+
+  /** The event loop as parts use it: they schedule tasks and ignore the returned future. */
+  private ScheduledExecutorService loop() {
+    return implement(
+        ScheduledExecutorService.class,
+        (_, method, arguments) -> {
+          if (!method.getName().equals("schedule")) {
+            throw new UnsupportedOperationException(method.toString());
+          }
+          long delayUs = ((TimeUnit) arguments[2]).toMicros((Long) arguments[1]);
+          node.schedule(Math.max(MIN_TIMER_US, delayUs), (Runnable) arguments[0]);
+          return null;
+        });
+  }
+
+  private static <T> T unsupported(Class<T> type) {
+    return implement(
+        type,
+        (_, method, _) -> {
+          throw new UnsupportedOperationException(method.toString());
+        });
+  }
+
+  private static <T> T implement(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(SimCopy.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  SimNode node() {
+    return node;
+  }
+
+  CopyAssembly parts() {
+    return parts;
+  }
+
+  @Override
+  public String toString() {
+    return port.toString();
+  }
+
+  // ---- the mailbox
+
+  void tell(ShardMessage message) {
+    node.execute(() -> ShardMessageHandlerAccess.handle(duties, message));
+  }
+
+  void execute(Runnable task) {
+    tell(new ShardMessage.Task(task));
+  }
+
+  void after(long delayUs, Runnable task) {
+    node.schedule(Math.max(MIN_TIMER_US, delayUs), () -> execute(task));
+  }
+
+  void onControlMessage(ToMember message) {
+    tell(new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message)));
+  }
+
+  // ---- the RESP port
+
+  boolean isPortOpen() {
+    return isPortOpen;
+  }
+
+  void openPort() {
+    isPortOpen = true;
+    node.network().listen(port, socket -> new SimCopyConnection(this, port, socket));
+  }
+
+  void closePort() {
+    isPortOpen = false;
+    node.network().stopListening(port);
+  }
+
+  // ---- what the parts ask of their process
+
+  @Override
+  public long wallMs() {
+    return node.wallMs();
+  }
+
+  @Override
+  public long monotonicNs() {
+    return node.monotonicNs();
+  }
+
+  @Override
+  public void serves() {
+    node.scheduler().trace(() -> port + " has loaded its data");
+  }
+
+  @Override
+  public void fail(String reason) {
+    throw new IllegalStateException("The copy at " + port + " failed: " + reason);
+  }
+
+  @Override
+  public void fail(Throwable cause) {
+    throw new IllegalStateException("The copy at " + port + " failed: " + cause, cause);
+  }
+}

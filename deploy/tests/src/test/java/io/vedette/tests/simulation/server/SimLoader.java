@@ -1,0 +1,58 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.node.subsystem.recovery.DataLoader;
+import io.vedette.node.subsystem.recovery.LoadEvent;
+import io.vedette.node.subsystem.recovery.LoadException;
+import io.vedette.node.subsystem.recovery.LoadObserver;
+import io.vedette.node.subsystem.recovery.LoadRequest;
+import io.vedette.node.subsystem.recovery.LoadingState;
+
+/** Runs the real loader on the simulated disk. The copy answers LOADING in the meantime. */
+final class SimLoader implements LoadingState.Port, LoadObserver {
+  private final SimCopy copy;
+
+  SimLoader(SimCopy copy) {
+    this.copy = copy;
+  }
+
+  @Override
+  public void load(LoadRequest request) {
+    SimNode node = copy.node();
+    LoadRequest seeded =
+        new LoadRequest(
+            request.files(), node::newKeyspace, request.executors(), node::wallMs, () -> 0);
+    copy.after(
+        node.scheduler().random().nextInt(1_000, 100_000),
+        () -> {
+          try {
+            report(new LoadEvent.Done(new DataLoader(seeded, this).load()));
+          } catch (LoadException e) {
+            report(new LoadEvent.Failed(e.getMessage()));
+          }
+        });
+  }
+
+  @Override
+  public void begins(long bytes) {
+    report(new LoadEvent.Begun(bytes));
+  }
+
+  @Override
+  public void loaded(long bytes) {
+    report(new LoadEvent.Progress(bytes, 0));
+  }
+
+  @Override
+  public void writerMemory(long bytes) {
+    // Only INFO shows this number.
+  }
+
+  @Override
+  public void warning(String text) {
+    report(new LoadEvent.Warned(text));
+  }
+
+  private void report(LoadEvent event) {
+    copy.parts().loading().on(event);
+  }
+}

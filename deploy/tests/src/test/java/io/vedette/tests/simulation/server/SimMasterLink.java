@@ -1,0 +1,161 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.subsystem.replication.LinkEvent;
+import io.vedette.node.subsystem.replication.MasterHandshake;
+import io.vedette.node.subsystem.replication.MasterInput;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.MasterTarget;
+import io.vedette.node.subsystem.replication.MasterView;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import io.vedette.store.snapshot.SnapshotLoader;
+import io.vedette.tests.simulation.world.SimSocket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/**
+ * The receiving end of a replication or slot migration connection, with the real handshake and
+ * stream parser. Replaces the {@link MasterLink} actor.
+ */
+final class SimMasterLink
+    implements ChildrenAdapter.Child<MasterLink.Message>, SimSocket.Handler, MasterInput.Listener {
+  private final SimCopy copy;
+  private final MasterTarget target;
+  private final int number;
+  private final Consumer<LinkEvent> listener;
+  private final MasterInput input;
+  private final SimSocket socket;
+  private final Deque<byte[]> unread = new ArrayDeque<>();
+  private boolean isReading = true;
+  private boolean isOver;
+  private long heardMs;
+
+  SimMasterLink(SimCopy copy, MasterTarget target, Consumer<LinkEvent> listener) {
+    this.copy = copy;
+    this.target = target;
+    this.number = target.number();
+    this.listener = listener;
+    MasterHandshake handshake =
+        new MasterHandshake(
+            target.settings(), target.askId(), target.askOffset(), target.takeOver());
+    this.input = new MasterInput(handshake, this::snapshotTarget, CommandBatch::new, this);
+    this.socket = copy.node().network().connect(copy.node(), target.master(), this);
+    this.heardMs = copy.monotonicMs();
+    report(new LinkEvent.Changed(number, MasterView.Link.CONNECTING));
+    checkTimeout();
+  }
+
+  private MasterInput.SnapshotTarget snapshotTarget() {
+    Keyspace keyspace = copy.node().newKeyspace();
+    return new MasterInput.SnapshotTarget(keyspace, new SnapshotLoader(keyspace));
+  }
+
+  private void checkTimeout() {
+    if (isReading && copy.monotonicMs() - heardMs > target.timeoutMs()) {
+      failed("timeout");
+    } else if (!isOver) {
+      copy.node().schedule(1_000_000, this::checkTimeout);
+    }
+  }
+
+  private void report(LinkEvent event) {
+    copy.tell(new ShardMessage.DataTask(0, () -> listener.accept(event)));
+  }
+
+  @Override
+  public void tell(MasterLink.Message message) {
+    copy.node().execute(() -> handle(message));
+  }
+
+  private void handle(MasterLink.Message message) {
+    switch (message) {
+      case MasterLink.Acknowledge ack -> {
+        if (input.isStreaming()) {
+          send(Replconf.acknowledgement(ack.appliedOffset(), ack.fsyncedOffset()));
+        }
+      }
+      case MasterLink.Read read -> {
+        isReading = read.on();
+        drain();
+      }
+      case MasterLink.Stop _ -> {
+        isOver = true;
+        socket.close();
+      }
+      default -> throw new IllegalStateException("Unexpected message: " + message);
+    }
+  }
+
+  private void drain() {
+    while (isReading && !isOver && !unread.isEmpty()) {
+      byte[] bytes = unread.remove();
+      heardMs = copy.monotonicMs();
+      input.onBytes(bytes, 0, bytes.length);
+    }
+  }
+
+  // ---- events of the socket
+
+  @Override
+  public void onOpen() {
+    report(new LinkEvent.Changed(number, MasterView.Link.HANDSHAKE));
+    input.start();
+  }
+
+  @Override
+  public void onBytes(byte[] bytes) {
+    unread.add(bytes);
+    drain();
+  }
+
+  @Override
+  public void onEnd(SimSocket.End end) {
+    failed(end.name());
+  }
+
+  // ---- events of the parser
+
+  @Override
+  public void send(byte[] bytes) {
+    socket.send(bytes);
+  }
+
+  @Override
+  public void resyncBegins() {
+    report(new LinkEvent.Changed(number, MasterView.Link.SYNC));
+  }
+
+  @Override
+  public void receiving(long totalBytes) {
+    report(new LinkEvent.Receiving(number, totalBytes));
+  }
+
+  @Override
+  public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
+    report(new LinkEvent.Loaded(number, identity, data, origin));
+  }
+
+  @Override
+  public void continued(String replicationIdOrNull, LinkEvent.Origin origin) {
+    report(new LinkEvent.Continued(number, replicationIdOrNull, origin));
+  }
+
+  @Override
+  public void stream(CommandBatch batch) {
+    report(new LinkEvent.Stream(number, batch, _ -> {}));
+  }
+
+  @Override
+  public void failed(String reason) {
+    if (!isOver) {
+      isOver = true;
+      socket.close();
+      report(new LinkEvent.Lost(number, reason));
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.ToMember;
+import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.PeerAuthentication;
+import io.vedette.control.wire.SettingsReplicationAccess;
+import io.vedette.node.copy.CopyDirectives;
+import io.vedette.node.process.NodeDirectives;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.HeartbeatResponders;
+import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.keyspace.ValueDirectives;
+import io.vedette.node.subsystem.memory.MemoryShare;
+import io.vedette.node.subsystem.memory.MemorySubsystem;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.tests.simulation.disk.SimDisk;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A node process. Like {@code NodeActor}, it hosts the copies that the topology assigns to it. */
+public final class SimNode extends SimProcess {
+  private static final Directives DIRECTIVES = CopyDirectives.with(NodeDirectives.all());
+  private static final int PORT_BASE = 7000;
+  private static final int ANNOUNCE_MS = 200;
+
+  /** A health report of a copy, and the virtual time at which it was sent. */
+  record Report(HealthReport health, long atMs) {}
+
+  private final SimClusterLayout layout;
+  private final SimDisk disk = new SimDisk();
+  private final Map<String, SimCopy> copies = new TreeMap<>();
+  private final Map<String, Report> reports = new HashMap<>();
+  private ConfigSet config;
+  private MemoryShare memory;
+  private HeartbeatResponders outbox;
+  private Topology topology;
+
+  SimNode(SimNetwork network, String name, SimClusterLayout layout) {
+    super(network, name);
+    this.layout = layout;
+  }
+
+  /** The latest health report of this node's copy of a shard. */
+  Optional<Report> report(String shard) {
+    return isAlive() ? Optional.ofNullable(reports.get(shard)) : Optional.empty();
+  }
+
+  ConfigSet config() {
+    return config;
+  }
+
+  MemoryShare memory() {
+    return memory;
+  }
+
+  /** Draws the duration of one fsync. */
+  long fsyncUs() {
+    return scheduler.random().nextInt(100, layout.maxDiskLatencyUs());
+  }
+
+  /** Creates an empty key space whose hash seed comes from the simulation's seed. */
+  Keyspace newKeyspace() {
+    Keyspace keyspace = new Keyspace(16, scheduler.random().split(), (_, _) -> {});
+    ValueDirectives.take(config, keyspace.limits());
+    return keyspace;
+  }
+
+  @Override
+  protected void onStart() {
+    copies.clear();
+    reports.clear();
+    topology = Topology.none();
+    memory = MemorySubsystem.ofGuest();
+    outbox = new HeartbeatResponders(this::sendToSentinel);
+    config = new ConfigSet(DIRECTIVES);
+    try {
+      config.change(layout.directives(), true);
+    } catch (InvalidValueException e) {
+      throw new IllegalArgumentException(e);
+    }
+    announce();
+    every(ANNOUNCE_MS, this::announce);
+  }
+
+  @Override
+  protected void onPowerLoss() {
+    disk.losePower(scheduler.random());
+  }
+
+  @Override
+  protected void onControlMessage(ControlMessage message) {
+    switch (message) {
+      case HealthCheck check -> {
+        outbox.onCheck(check, monotonicMs());
+        forward(check.shard(), check);
+      }
+      case Fence fence -> forward(fence.shard(), fence);
+      case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
+      case TopologyUpdate update -> onTopology(update);
+      default -> throw new IllegalStateException("Unexpected control message: " + message);
+    }
+  }
+
+  private void forward(String shard, ToMember message) {
+    SimCopy copy = copies.get(shard);
+    if (copy != null) {
+      copy.onControlMessage(message);
+    }
+  }
+
+  private void onTopology(TopologyUpdate update) {
+    if (!update.topology().version().isNewerThan(topology.version())) {
+      return;
+    }
+    topology = update.topology();
+    Set<String> assigned = new HashSet<>();
+    for (Shard shard : topology.shardsOn(host())) {
+      assigned.add(shard.name());
+      SimCopy copy = copies.computeIfAbsent(shard.name(), _ -> startCopy(shard));
+      copy.onControlMessage(update);
+      copy.openPort();
+    }
+    copies.forEach(
+        (shard, copy) -> {
+          if (!assigned.contains(shard) && copy.isPortOpen()) {
+            copy.onControlMessage(update);
+            copy.closePort();
+          }
+        });
+    announce();
+  }
+
+  private SimCopy startCopy(Shard shard) {
+    CopyMembership membership =
+        new CopyMembership(
+            shard.name(),
+            new NodeIdentity(
+                controlAddress(),
+                SimClusterLayout.DATABASE,
+                host(),
+                incarnation(),
+                host(),
+                PORT_BASE),
+            layout.sentinels().size(),
+            outbox,
+            (_, _) -> {},
+            SettingsReplicationAccess.unconnected(),
+            openAdmission());
+    Endpoint port = shard.copy(host()).orElseThrow().endpoint();
+    return new SimCopy(this, port, disk.directory(shard.name()), membership);
+  }
+
+  private static PeerAuthentication openAdmission() {
+    try {
+      return PeerAuthentication.of(
+          "", ControlDirectives.Openness.YES, SimClusterLayout.DATABASE, List.of());
+    } catch (ConfigException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private void sendToSentinel(Endpoint sentinel, ToSentinel message) {
+    if (message instanceof HealthReport health) {
+      reports.put(health.shard(), new Report(health, scheduler.nowMs()));
+    }
+    network.send(this, sentinel, message);
+  }
+
+  private void announce() {
+    Announce announce =
+        new Announce(
+                controlAddress(),
+                SimClusterLayout.DATABASE,
+                Role.NODE,
+                host(),
+                incarnation(),
+                host(),
+                PORT_BASE,
+                1,
+                topology.version())
+            .withMovesSlots()
+            .withDropsCopies();
+    layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
+  }
+}

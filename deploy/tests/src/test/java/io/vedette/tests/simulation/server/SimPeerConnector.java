@@ -1,0 +1,60 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.node.subsystem.transaction.PeerConnector;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.tests.simulation.world.SimSocket;
+
+/** Carries a master's transaction messages to the RESP ports of other masters. */
+final class SimPeerConnector implements PeerConnector {
+  private final SimCopy copy;
+
+  SimPeerConnector(SimCopy copy) {
+    this.copy = copy;
+  }
+
+  @Override
+  public Connection connect(Endpoint to, Listener listener) {
+    return new PeerConnection(to, listener);
+  }
+
+  private final class PeerConnection implements Connection, SimSocket.Handler {
+    private final Listener listener;
+    private final SimSocket socket;
+    private boolean isClosed;
+
+    PeerConnection(Endpoint to, Listener listener) {
+      this.listener = listener;
+      this.socket = copy.node().network().connect(copy.node(), to, this);
+    }
+
+    @Override
+    public void send(byte[] bytes) {
+      socket.send(bytes);
+    }
+
+    @Override
+    public long unsentBytes() {
+      return 0;
+    }
+
+    /** As with Netty, the listener is also notified of a close that it requested. */
+    @Override
+    public void close() {
+      if (!isClosed) {
+        isClosed = true;
+        socket.close();
+        copy.node().execute(listener::onClosed);
+      }
+    }
+
+    @Override
+    public void onBytes(byte[] bytes) {
+      listener.onReceived(bytes);
+    }
+
+    @Override
+    public void onEnd(SimSocket.End end) {
+      close();
+    }
+  }
+}

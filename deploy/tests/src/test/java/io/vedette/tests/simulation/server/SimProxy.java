@@ -1,0 +1,205 @@
+package io.vedette.tests.simulation.server;
+
+import io.vedette.control.message.Announce;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.proxy.ProxyAccess;
+import io.vedette.node.proxy.ProxyConfig;
+import io.vedette.node.proxy.client.ClientOutput;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SiblingLoop;
+import io.vedette.node.proxy.upstream.FailoverBufferLimit;
+import io.vedette.node.proxy.upstream.SocketOwner;
+import io.vedette.node.proxy.upstream.UpstreamHeartbeat;
+import io.vedette.node.proxy.upstream.UpstreamSocket;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.tests.simulation.world.SimNetwork;
+import io.vedette.tests.simulation.world.SimProcess;
+import io.vedette.transport.CpuList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A proxy process with one event loop: the real {@link ProxyCore} and command routing. */
+public final class SimProxy extends SimProcess implements ProxyCore.Shell {
+  private static final int PORT = 6379;
+  private static final int ANNOUNCE_MS = 200;
+  private static final long TICK_US = 5_000;
+  private static final long MAX_PROBE_PAUSE_MS = 1_000;
+  private static final long PARK_TIMEOUT_MS = 3_000;
+  private static final long PARK_MAX_BYTES = 1 << 20;
+
+  private final SimClusterLayout layout;
+  private final Set<ProxySession> sessions = new LinkedHashSet<>();
+  private ProxyCore core;
+  private ProxyAccess routing;
+  private Topology topology;
+  private boolean isFlushScheduled;
+  private boolean isTickScheduled;
+
+  SimProxy(SimNetwork network, String name, SimClusterLayout layout) {
+    super(network, name);
+    this.layout = layout;
+  }
+
+  /** The address for clients. */
+  public Endpoint address() {
+    return new Endpoint(host(), PORT);
+  }
+
+  /** Whether the proxy runs and routes by this topology. */
+  boolean knows(Topology current) {
+    return isAlive() && topology.version().equals(current.version());
+  }
+
+  ProxySession openSession(ClientOutput output, String clientAddress) {
+    ProxySession session = routing.open(output, clientAddress, this::execute);
+    sessions.add(session);
+    return session;
+  }
+
+  void closeSession(ProxySession session) {
+    if (sessions.remove(session)) {
+      routing.close(session);
+    }
+  }
+
+  @Override
+  protected void onStart() {
+    ProxyConfig config =
+        new ProxyConfig(
+            host(),
+            SimClusterLayout.DATABASE,
+            List.of(host()),
+            host(),
+            PORT,
+            controlAddress(),
+            layout.sentinels(),
+            "",
+            () -> "",
+            _ -> false,
+            16,
+            10_000,
+            0,
+            511,
+            PARK_TIMEOUT_MS,
+            PARK_MAX_BYTES,
+            true,
+            1,
+            CpuList.ANY);
+    sessions.clear();
+    topology = Topology.none();
+    isFlushScheduled = false;
+    isTickScheduled = false;
+    core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
+    core.clock(monotonicNs());
+    String runId = ReplicationHistory.newId(scheduler.random());
+    routing = new ProxyAccess(config, core, runId, this::execute);
+    network.listen(address(), socket -> new SimProxyConnection(this, socket));
+    announce();
+    every(ANNOUNCE_MS, this::announce);
+    probeAfter(UpstreamHeartbeat.AFTER_MS);
+  }
+
+  @Override
+  protected void beforeTask() {
+    core.clock(monotonicNs());
+  }
+
+  @Override
+  protected void onControlMessage(ControlMessage message) {
+    if (message instanceof TopologyUpdate update
+        && update.topology().version().isNewerThan(topology.version())) {
+      topology = update.topology();
+      core.onTopology(topology);
+      announce();
+    }
+  }
+
+  private void announce() {
+    Announce announce =
+        new Announce(
+                controlAddress(),
+                SimClusterLayout.DATABASE,
+                Role.PROXY,
+                host(),
+                incarnation(),
+                host(),
+                PORT,
+                1,
+                topology.version())
+            .withMovesSlots();
+    layout.sentinels().forEach(sentinel -> network.send(this, sentinel, announce));
+  }
+
+  private void probeAfter(long pauseMs) {
+    startTimer(Math.clamp(pauseMs, 1, MAX_PROBE_PAUSE_MS), () -> probeAfter(core.probe()));
+  }
+
+  // ---- the event loop as the core uses it
+
+  @Override
+  public UpstreamSocket connect(SocketOwner execContext) {
+    return new SimUpstreamConnection(this, execContext);
+  }
+
+  @Override
+  public void scheduleFlush() {
+    if (!isFlushScheduled) {
+      isFlushScheduled = true;
+      execute(
+          () -> {
+            isFlushScheduled = false;
+            core.flush();
+          });
+    }
+  }
+
+  @Override
+  public void scheduleTick() {
+    if (!isTickScheduled) {
+      isTickScheduled = true;
+      schedule(
+          TICK_US,
+          () -> {
+            isTickScheduled = false;
+            core.tick();
+          });
+    }
+  }
+
+  @Override
+  public Runnable after(long delayMs, Runnable task) {
+    return startTimer(delayMs, task);
+  }
+
+  @Override
+  public Iterable<ProxySession> sessions() {
+    return List.copyOf(sessions);
+  }
+
+  @Override
+  public List<SiblingLoop> neighbours() {
+    return List.of();
+  }
+
+  @Override
+  public void afterInput(Consumer<ProxyCore> task) {
+    execute(() -> task.accept(core));
+  }
+
+  @Override
+  public long wallMicros() {
+    return wallMs() * 1000;
+  }
+
+  @Override
+  public int randomBelow(int bound) {
+    return scheduler.random().nextInt(bound);
+  }
+}

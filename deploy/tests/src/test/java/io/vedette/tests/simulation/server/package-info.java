@@ -1,0 +1,2 @@
+/** The real sentinel, node and proxy cores, wired to the simulated network and disks. */
+package io.vedette.tests.simulation.server;

@@ -1,0 +1,85 @@
+package io.vedette.tests.simulation.workload;
+
+import io.vedette.cluster.client.Reply;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Sends the clients' operations, records their results and collects the violations of a run. */
+public final class History {
+  private final Scheduler scheduler;
+  private final Function<String, String> shardOfKey;
+  private final List<SimOperation> operations = new ArrayList<>();
+  private final Map<SimViolation.Kind, SimViolation> violations = new LinkedHashMap<>();
+  private int crossShardCommits;
+
+  public History(Scheduler scheduler, Function<String, String> shardOfKey) {
+    this.scheduler = scheduler;
+    this.shardOfKey = shardOfKey;
+  }
+
+  /**
+   * Sends a pipeline whose last reply decides the outcome.
+   *
+   * @param writtenKeys the keys that the operation changes if it is executed
+   */
+  SimOperation send(
+      SimRespConnection connection,
+      List<List<String>> commands,
+      List<String> writtenKeys,
+      Consumer<SimOperation> callback) {
+    SimOperation operation = new SimOperation(describe(commands), scheduler.nowUs());
+    operations.add(operation);
+    connection.send(
+        commands,
+        replies -> {
+          Reply reply = replies.getLast();
+          Optional<SimOutcome> outcome = SimOutcome.of(reply);
+          operation.complete(scheduler.nowUs(), outcome.orElse(SimOutcome.UNKNOWN), reply);
+          if (outcome.isEmpty()) {
+            report(SimViolation.Kind.UNEXPECTED_REPLY, operation + " got " + reply);
+          } else if (outcome.get() == SimOutcome.EXECUTED
+              && writtenKeys.stream().map(shardOfKey).distinct().count() > 1) {
+            crossShardCommits++;
+          }
+          callback.accept(operation);
+        });
+    return operation;
+  }
+
+  private static String describe(List<List<String>> commands) {
+    StringJoiner text = new StringJoiner("; ");
+    for (List<String> command : commands) {
+      boolean isScript = command.getFirst().equals("EVAL");
+      text.add(
+          isScript
+              ? "EVAL script " + String.join(" ", command.subList(2, command.size()))
+              : String.join(" ", command));
+    }
+    return text.toString();
+  }
+
+  /** Records a violation. Only the first of each kind is kept, because one fault causes many. */
+  public void report(SimViolation.Kind kind, String detail) {
+    violations.putIfAbsent(kind, new SimViolation(kind, detail));
+  }
+
+  public List<SimViolation> violations() {
+    return List.copyOf(violations.values());
+  }
+
+  public List<SimOperation> operations() {
+    return operations;
+  }
+
+  /** How many acknowledged operations wrote to more than one shard. */
+  public int crossShardCommits() {
+    return crossShardCommits;
+  }
+}

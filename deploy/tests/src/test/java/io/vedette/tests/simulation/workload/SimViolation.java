@@ -1,0 +1,30 @@
+package io.vedette.tests.simulation.workload;
+
+/** A broken guarantee, with the evidence. */
+public record SimViolation(Kind kind, String detail) {
+  /** The guarantees that the simulation checks. */
+  public enum Kind {
+    TORN_TRANSACTION,
+    LOST_WRITE,
+    REJECTED_WRITE_APPLIED,
+    DUPLICATED_WRITE,
+    LOST_JOB,
+    DUPLICATED_JOB,
+    NOT_SERIALIZABLE,
+    UNEXPECTED_REPLY,
+    UNRELATED_KEY_STALLED,
+    KEY_STAYS_LOCKED,
+    CLIENT_HANGS,
+    TABLES_NOT_EMPTY,
+    REPLICA_DIFFERS,
+    STRAY_KEYS,
+    NO_RECOVERY,
+    NO_PROGRESS,
+    EXCEPTION
+  }
+
+  @Override
+  public String toString() {
+    return kind + ": " + detail;
+  }
+}

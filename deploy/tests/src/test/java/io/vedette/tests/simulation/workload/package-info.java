@@ -1,0 +1,2 @@
+/** The clients of the simulation, their history and its checkers. */
+package io.vedette.tests.simulation.workload;

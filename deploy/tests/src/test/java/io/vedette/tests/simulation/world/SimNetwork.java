@@ -1,0 +1,165 @@
+package io.vedette.tests.simulation.world;
+
+import io.vedette.control.message.ControlMessage;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The network between the simulated machines. It carries byte streams, which survive a partition as
+ * TCP connections do, and control messages, which a partition drops.
+ */
+public final class SimNetwork {
+  private static final long CONNECT_TIMEOUT_US = 1_000_000;
+  private static final int MIN_LATENCY_US = 50;
+
+  /** One direction between two machines. */
+  static final class Route {
+    private boolean isBlocked;
+    private long extraLatencyUs;
+    private long lastMessageDueUs;
+  }
+
+  private record Ends(String from, String to) {}
+
+  private final Scheduler scheduler;
+  private final int maxLatencyUs;
+  private final Map<String, SimProcess> processes = new HashMap<>();
+  private final Map<Ends, Route> routes = new HashMap<>();
+  private final Map<Endpoint, Function<SimSocket, SimSocket.Handler>> listeners = new HashMap<>();
+  private final Set<SimSocket> open = new LinkedHashSet<>();
+  private final Set<SimSocket> stalled = new LinkedHashSet<>();
+  private int connections;
+
+  public SimNetwork(Scheduler scheduler, int maxLatencyUs) {
+    this.scheduler = scheduler;
+    this.maxLatencyUs = maxLatencyUs;
+  }
+
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  /** Makes a process reachable under its host name. */
+  public void add(SimProcess process) {
+    processes.put(process.host(), process);
+  }
+
+  // ---- traffic
+
+  /** Opens a port. The acceptor returns the handler of each new connection. */
+  public void listen(Endpoint port, Function<SimSocket, SimSocket.Handler> acceptor) {
+    listeners.put(port, acceptor);
+  }
+
+  /** Closes a port. Its established connections stay open. */
+  public void stopListening(Endpoint port) {
+    listeners.remove(port);
+  }
+
+  /** Starts to connect. Bytes that are sent before the connection is open are queued. */
+  public SimSocket connect(SimProcess from, Endpoint to, SimSocket.Handler handler) {
+    SimSocket socket =
+        SimSocket.connect(from, processes.get(to.host()), to, ++connections, handler);
+    scheduler.after(CONNECT_TIMEOUT_US, socket::failIfConnecting);
+    return socket;
+  }
+
+  /** Sends a control message. Messages on one route keep their order. */
+  public void send(SimProcess from, Endpoint to, ControlMessage message) {
+    SimProcess target = processes.get(to.host());
+    Route route = route(from, target);
+    route.lastMessageDueUs = Math.max(route.lastMessageDueUs, scheduler.nowUs() + latencyUs(route));
+    long receiver = target.incarnation();
+    scheduler.after(
+        route.lastMessageDueUs - scheduler.nowUs(),
+        () -> {
+          if (!route.isBlocked && target.incarnation() == receiver) {
+            target.dispatch(() -> target.onControlMessage(message));
+          }
+        });
+  }
+
+  // ---- faults
+
+  /** Blocks one direction between two machines. */
+  public void block(SimProcess from, SimProcess to) {
+    route(from, to).isBlocked = true;
+  }
+
+  /** Adds latency to one direction between two machines. */
+  public void delay(SimProcess from, SimProcess to, long extraMs) {
+    route(from, to).extraLatencyUs = extraMs * 1000;
+  }
+
+  /** Removes all partitions and all added latency. */
+  public void heal() {
+    for (Route route : routes.values()) {
+      route.isBlocked = false;
+      route.extraLatencyUs = 0;
+    }
+    retransmit();
+  }
+
+  /** Resets the selected connections at both ends. Bytes in flight are lost. */
+  public void reset(Predicate<SimSocket> selected) {
+    for (SimSocket socket : List.copyOf(open)) {
+      if (selected.test(socket)) {
+        socket.resetBothEnds();
+      }
+    }
+  }
+
+  // ---- for sockets and processes
+
+  Route route(SimProcess from, SimProcess to) {
+    return routes.computeIfAbsent(new Ends(from.host(), to.host()), _ -> new Route());
+  }
+
+  long latencyUs(Route route) {
+    return route.extraLatencyUs + scheduler.random().nextInt(MIN_LATENCY_US, maxLatencyUs);
+  }
+
+  boolean isBlocked(Route route) {
+    return route.isBlocked;
+  }
+
+  Optional<Function<SimSocket, SimSocket.Handler>> listener(Endpoint port) {
+    return Optional.ofNullable(listeners.get(port));
+  }
+
+  void register(SimSocket socket) {
+    open.add(socket);
+  }
+
+  void unregister(SimSocket socket) {
+    open.remove(socket);
+  }
+
+  void markStalled(SimSocket socket) {
+    stalled.add(socket);
+  }
+
+  /** Retries the sockets whose peer was unreachable. */
+  void retransmit() {
+    for (SimSocket socket : stalled) {
+      scheduler.after(scheduler.random().nextInt(20_000), socket::deliver);
+    }
+    stalled.clear();
+  }
+
+  void closeAll(SimProcess process) {
+    listeners.keySet().removeIf(port -> port.host().equals(process.host()));
+    for (SimSocket socket : List.copyOf(open)) {
+      if (socket.owner() == process) {
+        socket.abort();
+      }
+    }
+  }
+}

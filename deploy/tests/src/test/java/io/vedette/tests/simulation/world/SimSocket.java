@@ -1,0 +1,254 @@
+package io.vedette.tests.simulation.world;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.function.Function;
+
+/** One end of a simulated TCP connection. Its buffers are unbounded. */
+public final class SimSocket {
+  /** One write in so many arrives in two parts. */
+  private static final int WRITES_PER_SPLIT = 20;
+
+  /** Why a connection ended. */
+  public enum End {
+    REFUSED,
+    TIMED_OUT,
+    CLOSED,
+    RESET
+  }
+
+  /** Receives the events of a socket on its owner's thread. None follows a local close. */
+  public interface Handler {
+    default void onOpen() {}
+
+    void onBytes(byte[] bytes);
+
+    void onEnd(End end);
+  }
+
+  private enum Kind {
+    CONNECT,
+    ACCEPT,
+    REFUSE,
+    DATA,
+    CLOSE,
+    RESET
+  }
+
+  private enum State {
+    CONNECTING,
+    OPEN,
+    CLOSED
+  }
+
+  private record Segment(long dueUs, Kind kind, byte[] bytes) {}
+
+  private final SimProcess owner;
+  private final SimNetwork network;
+  private final Scheduler scheduler;
+  private final SimNetwork.Route route;
+  private final Endpoint port;
+  private final int number;
+  private final Deque<Segment> inFlight = new ArrayDeque<>();
+  private SimSocket peer;
+  private Handler handler;
+  private State state = State.CONNECTING;
+  private boolean isClosedByOwner;
+  private boolean isDeliveryPending;
+
+  private SimSocket(SimProcess owner, SimProcess remote, Endpoint port, int number) {
+    this.owner = owner;
+    this.network = owner.network();
+    this.scheduler = owner.scheduler();
+    this.route = network.route(owner, remote);
+    this.port = port;
+    this.number = number;
+  }
+
+  static SimSocket connect(
+      SimProcess from, SimProcess to, Endpoint port, int number, Handler handler) {
+    SimSocket client = new SimSocket(from, to, port, number);
+    client.peer = new SimSocket(to, from, port, number);
+    client.peer.peer = client;
+    client.handler = handler;
+    client.network.register(client);
+    client.enqueue(Kind.CONNECT, null);
+    return client;
+  }
+
+  public SimProcess owner() {
+    return owner;
+  }
+
+  public SimProcess remote() {
+    return peer.owner;
+  }
+
+  /** Identifies the connection within the simulation. */
+  public int number() {
+    return number;
+  }
+
+  public void send(byte[] bytes) {
+    send(bytes, 0, bytes.length);
+  }
+
+  /** Sends a copy of the bytes. */
+  public void send(byte[] bytes, int offset, int length) {
+    if (state == State.CLOSED || length == 0) {
+      return;
+    }
+    int end = offset + length;
+    int split = offset;
+    if (length > 1 && scheduler.random().nextInt(WRITES_PER_SPLIT) == 0) {
+      split += scheduler.random().nextInt(1, length);
+      enqueue(Kind.DATA, Arrays.copyOfRange(bytes, offset, split));
+    }
+    enqueue(Kind.DATA, Arrays.copyOfRange(bytes, split, end));
+  }
+
+  /** Closes the connection after the bytes that were sent. */
+  public void close() {
+    isClosedByOwner = true;
+    if (state != State.CLOSED) {
+      markClosed();
+      enqueue(Kind.CLOSE, null);
+    }
+  }
+
+  /** Closes the connection at once and discards the bytes in flight. */
+  public void abort() {
+    isClosedByOwner = true;
+    if (state != State.CLOSED) {
+      markClosed();
+      inFlight.clear();
+      enqueue(Kind.RESET, null);
+    }
+  }
+
+  void resetBothEnds() {
+    if (state == State.OPEN) {
+      inFlight.clear();
+      peer.inFlight.clear();
+      end(End.RESET);
+      peer.end(End.RESET);
+    }
+  }
+
+  void failIfConnecting() {
+    if (state == State.CONNECTING) {
+      inFlight.clear();
+      enqueue(Kind.RESET, null);
+      end(End.TIMED_OUT);
+    }
+  }
+
+  private void enqueue(Kind kind, byte[] bytes) {
+    inFlight.add(new Segment(scheduler.nowUs() + network.latencyUs(route), kind, bytes));
+    if (!isDeliveryPending) {
+      scheduleDelivery();
+    }
+  }
+
+  private void scheduleDelivery() {
+    isDeliveryPending = !inFlight.isEmpty();
+    if (isDeliveryPending) {
+      scheduler.after(inFlight.element().dueUs - scheduler.nowUs(), this::deliver);
+    }
+  }
+
+  /** Hands the due segments to the peer. Consecutive data segments arrive as one read. */
+  void deliver() {
+    if (network.isBlocked(route) || !owner.hasPower() || !peer.owner.hasPower()) {
+      network.markStalled(this);
+      return;
+    }
+    while (isDue()) {
+      Segment segment = inFlight.remove();
+      byte[] bytes = segment.bytes;
+      while (segment.kind == Kind.DATA && isDue() && inFlight.element().kind == Kind.DATA) {
+        byte[] more = inFlight.remove().bytes;
+        bytes = Arrays.copyOf(bytes, bytes.length + more.length);
+        System.arraycopy(more, 0, bytes, bytes.length - more.length, more.length);
+      }
+      peer.receive(segment.kind, bytes);
+    }
+    scheduleDelivery();
+  }
+
+  private boolean isDue() {
+    return !inFlight.isEmpty() && inFlight.element().dueUs <= scheduler.nowUs();
+  }
+
+  private void receive(Kind kind, byte[] bytes) {
+    if (state == State.CLOSED) {
+      return;
+    }
+    scheduler.trace(() -> describe(kind, bytes));
+    switch (kind) {
+      case CONNECT -> network.listener(port).ifPresentOrElse(this::accept, this::refuse);
+      case ACCEPT -> {
+        state = State.OPEN;
+        notifyOwner(() -> handler.onOpen());
+      }
+      case DATA -> notifyOwner(() -> handler.onBytes(bytes));
+      case REFUSE -> end(End.REFUSED);
+      case CLOSE -> end(End.CLOSED);
+      case RESET -> end(End.RESET);
+    }
+  }
+
+  /** The kernel accepts a connection even while the process is frozen. */
+  private void accept(Function<SimSocket, Handler> acceptor) {
+    state = State.OPEN;
+    network.register(this);
+    enqueue(Kind.ACCEPT, null);
+    notifyOwner(() -> handler = acceptor.apply(this));
+  }
+
+  private void refuse() {
+    markClosed();
+    enqueue(Kind.REFUSE, null);
+  }
+
+  private void end(End end) {
+    if (state != State.CLOSED) {
+      markClosed();
+      notifyOwner(
+          () -> {
+            // The server side has no handler if the request to connect never arrived.
+            if (handler != null) {
+              handler.onEnd(end);
+            }
+          });
+    }
+  }
+
+  private void markClosed() {
+    state = State.CLOSED;
+    network.unregister(this);
+  }
+
+  private void notifyOwner(Runnable event) {
+    owner.execute(
+        () -> {
+          if (!isClosedByOwner) {
+            event.run();
+          }
+        });
+  }
+
+  private String describe(Kind kind, byte[] bytes) {
+    String content =
+        bytes == null
+            ? kind.name()
+            : new String(bytes, StandardCharsets.ISO_8859_1)
+                .replaceAll("\\$\\d+\r\n", "")
+                .replace("\r\n", " ")
+                .replaceAll("[^ -~]", ".");
+    return peer.owner.host() + " > " + owner.host() + " #" + number + " (" + port + ") " + content;
+  }
+}

@@ -1,0 +1,2 @@
+/** Virtual time, processes and the network of the simulation. */
+package io.vedette.tests.simulation.world;

@@ -1,2 +1,0 @@
-/** ACL: the users of a copy, their rules, and what they were refused. */
-package io.vedette.node.part.access;

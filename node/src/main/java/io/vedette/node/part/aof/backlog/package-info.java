@@ -1,2 +1,0 @@
-/** Reads the append-only file for replicas that lack more than the memory holds. */
-package io.vedette.node.part.aof.backlog;

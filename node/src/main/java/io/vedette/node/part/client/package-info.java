@@ -1,2 +1,0 @@
-/** Connections of clients: their directives, CLIENT, PING, SELECT and the like. */
-package io.vedette.node.part.client;

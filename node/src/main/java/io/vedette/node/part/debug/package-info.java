@@ -1,2 +1,0 @@
-/** DEBUG, and the reloads that it asks for. */
-package io.vedette.node.part.debug;

@@ -1,2 +1,0 @@
-/** Faults that a process meets because a drill asks for them. */
-package io.vedette.node.part.drill;

@@ -1,2 +1,0 @@
-/** Keys and values as a copy is told to keep them. */
-package io.vedette.node.part.keyspace;

@@ -1,2 +1,0 @@
-/** How a copy makes ready for the end of its process. */
-package io.vedette.node.part.shutdown;

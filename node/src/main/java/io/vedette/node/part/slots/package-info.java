@@ -1,2 +1,0 @@
-/** Slots that move between shards: what is hidden, copied, given away, deleted. */
-package io.vedette.node.part.slots;

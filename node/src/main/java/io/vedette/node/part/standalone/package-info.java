@@ -1,2 +1,0 @@
-/** What a server without a cluster decides by its own configuration. */
-package io.vedette.node.part.standalone;

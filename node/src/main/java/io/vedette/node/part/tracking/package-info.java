@@ -1,5 +1,0 @@
-/**
- * Client-side caching: who has read which keys, and is told when they change. {@link
- * io.vedette.node.part.tracking.CacheInvalidation} hears of reads and changes, and tells.
- */
-package io.vedette.node.part.tracking;

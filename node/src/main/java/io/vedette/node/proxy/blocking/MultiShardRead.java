@@ -1,0 +1,232 @@
+package io.vedette.node.proxy.blocking;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a reader does that waits for streams of several shards. It waits at each of them; once one
+ * has something it ends the waiting at the others, and gets what all have given by then. So nothing
+ * is delivered to a group's consumer that he does not see.
+ *
+ * <pre>
+ *   begin ──▶ each shard gives, or waits ──one gives, time is up, unblocked──▶ the others are told
+ *                                                                              to answer ──▶ end
+ * </pre>
+ *
+ * <p>A shard that owes an answer is waited for {@link #WAIT_TIMEOUT_MS} at most. Pure.
+ */
+final class MultiShardRead {
+  static final long WAIT_TIMEOUT_MS = 200;
+
+  /** After how long a shard is asked again that could not say anything; twice as long each time. */
+  static final long FIRST_PAUSE_MS = 10;
+
+  static final long LONGEST_PAUSE_MS = 1000;
+
+  /** The shards, the client, and time. Streams are given by their place in the command, from 0. */
+  interface World {
+    /** Which shard has a stream now. */
+    int shardOf(int stream);
+
+    /**
+     * Has a shard read some streams, or wait for them. What comes of it goes to the part.
+     *
+     * @return what has it answer if it waits
+     */
+    Runnable read(int shard, int[] streams, Part part);
+
+    /** Whether the client's connection is closed. */
+    boolean isClientGone();
+
+    /** From now on the client is seen to wait; it may be sent away for that. */
+    void waits();
+
+    /**
+     * The end.
+     *
+     * @param why it waits no more
+     * @param parts that have something: entries, or else an error
+     */
+    void end(End why, List<Part> parts);
+
+    /** Does something later; returns what calls that off. */
+    Runnable after(long delayMs, Runnable task);
+  }
+
+  /** Why it ends. */
+  enum End {
+    ANSWERED,
+    TIMEOUT,
+    UNBLOCKED,
+    CLIENT_GONE
+  }
+
+  /** One shard's part of the reading. */
+  final class Part {
+    final int[] streams;
+
+    /** What it gave; null: nothing yet. */
+    byte[] entries;
+
+    /** Why it gives nothing; null unless there is an error. */
+    byte[] error;
+
+    private Runnable answerNow = () -> {};
+    private boolean isWaiting;
+    private boolean isOver;
+
+    private Part(int[] streams) {
+      this.streams = streams;
+    }
+
+    /** There is nothing yet. */
+    void waits() {
+      isWaiting = true;
+      if (end != null) {
+        answerNow.run();
+      }
+      decide();
+    }
+
+    void gives(byte[] reply) {
+      entries = reply;
+      isOver = true;
+      decide();
+    }
+
+    void fails(byte[] reply) {
+      error = reply;
+      isOver = true;
+      decide();
+    }
+
+    /** It was told to answer, and had nothing. */
+    void givesNothing() {
+      if (end == null) {
+        markLost();
+      } else {
+        isOver = true;
+        decide();
+      }
+    }
+
+    /** The shard has another master, or has these streams no more. */
+    void markLost() {
+      isOver = true;
+      if (end == null) {
+        parts.remove(this);
+        lost++;
+        world.after(
+            pauseMs,
+            () -> {
+              lost--;
+              if (end == null) {
+                read(streams);
+              }
+            });
+        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+      }
+      decide();
+    }
+  }
+
+  private final World world;
+  private final List<Part> parts = new ArrayList<>();
+
+  /** Parts that will be read again. */
+  private int lost;
+
+  private long pauseMs = FIRST_PAUSE_MS;
+  private Runnable disarm = () -> {};
+  private Runnable hurry;
+  private boolean isSeenToWait;
+
+  /** Null while it goes on. */
+  private End end;
+
+  private boolean isDone;
+
+  MultiShardRead(World world) {
+    this.world = world;
+  }
+
+  /** Begins with so many streams, to end after so long; 0: never. */
+  void begin(int streams, long timeoutMs) {
+    if (timeoutMs > 0) {
+      disarm = world.after(timeoutMs, () -> end(End.TIMEOUT));
+    }
+    int[] all = new int[streams];
+    Arrays.setAll(all, stream -> stream);
+    read(all);
+  }
+
+  private void read(int[] streams) {
+    SortedMap<Integer, List<Integer>> byShard = new TreeMap<>();
+    for (int stream : streams) {
+      byShard.computeIfAbsent(world.shardOf(stream), _ -> new ArrayList<>()).add(stream);
+    }
+    List<Part> begun = new ArrayList<>();
+    byShard.forEach(
+        (_, its) -> begun.add(new Part(its.stream().mapToInt(Integer::intValue).toArray())));
+    parts.addAll(begun);
+    List<Integer> shards = List.copyOf(byShard.keySet());
+    for (int i = 0; i < begun.size(); i++) {
+      Part part = begun.get(i);
+      part.answerNow = world.read(shards.get(i), part.streams, part);
+    }
+    decide();
+  }
+
+  private void decide() {
+    if (isDone) {
+      return;
+    }
+    boolean someGave = parts.stream().anyMatch(part -> part.entries != null || part.error != null);
+    boolean allSaid = parts.stream().allMatch(part -> part.isOver || part.isWaiting);
+    if (end == null && someGave) {
+      if (allSaid) {
+        end(End.ANSWERED);
+      } else if (hurry == null) {
+        hurry = world.after(WAIT_TIMEOUT_MS, () -> end(End.ANSWERED));
+      }
+    } else if (end != null && parts.stream().allMatch(part -> part.isOver)) {
+      finish();
+    } else if (end == null && allSaid && lost == 0 && !isSeenToWait) {
+      if (world.isClientGone()) {
+        end(End.CLIENT_GONE);
+      } else {
+        isSeenToWait = true;
+        world.waits();
+      }
+    }
+  }
+
+  /** It is to wait no longer; what shards give just now counts. */
+  void end(End why) {
+    if (end != null) {
+      return;
+    }
+    end = why;
+    if (hurry != null) {
+      hurry.run();
+    }
+    hurry = world.after(WAIT_TIMEOUT_MS, this::finish);
+    List.copyOf(parts).stream()
+        .filter(part -> part.isWaiting && !part.isOver)
+        .forEach(part -> part.answerNow.run());
+    decide();
+  }
+
+  private void finish() {
+    if (!isDone) {
+      isDone = true;
+      disarm.run();
+      hurry.run();
+      world.end(
+          end, parts.stream().filter(part -> part.entries != null || part.error != null).toList());
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.vedette.node.proxy.blocking;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.CommandError;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Begins the commands of an event loop that may wait for keys of several shards. */
+public final class MultiShardWaits {
+  private final ProxyCore core;
+  private final Set<ShardState> silent = new HashSet<>();
+
+  public MultiShardWaits(ProxyCore core) {
+    this.core = core;
+  }
+
+  /**
+   * Begins a command.
+   *
+   * @return false if earlier ones of the client must be answered first, which it might overtake
+   */
+  public boolean begin(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (session.hasUnanswered()) {
+      return false;
+    }
+    try {
+      Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
+      PendingCommand place = session.begin(Kind.BLOCKING, 0);
+      place.waitId = core.nextWaitId();
+      waiting.accept(place);
+    } catch (CommandError e) {
+      session.error(e.getMessage());
+    }
+    return true;
+  }
+
+  /** What begins the waiting, once the command has its place. */
+  private Consumer<PendingCommand> waiting(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    long nowMs = core.wallMicros() / 1000;
+    if (StreamRead.is(spec)) {
+      StreamRead read = StreamRead.parse(batch, command, spec, nowMs);
+      return place -> new ReadRequester(core, session, place, read, spec.isWrite()).begin();
+    }
+    PopCommand pop = PopCommand.parse(batch, command, spec, nowMs);
+    return place -> new PopRequester(core, session, place, pop, silent).begin();
+  }
+
+  /**
+   * Goes on with a command that waited at one shard, which has not all of its keys any more.
+   *
+   * @param stray has the command's place; the lane keeps it no more then
+   * @return false if it is only a part of one
+   */
+  public boolean goOn(
+      PendingCommand stray,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec,
+      UpstreamConnection from) {
+    if (!(stray.client instanceof ProxySession session)) {
+      return false;
+    }
+    Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
+    from.release(stray);
+    waiting.accept(stray);
+    return true;
+  }
+}

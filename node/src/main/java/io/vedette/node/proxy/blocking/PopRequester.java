@@ -1,0 +1,214 @@
+package io.vedette.node.proxy.blocking;
+
+import io.vedette.node.proxy.blocking.MultiShardPop.End;
+import io.vedette.node.proxy.blocking.MultiShardPop.Look;
+import io.vedette.node.proxy.client.CommandErrors;
+import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.ShardState;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamWaits;
+import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientUnblocker;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Speaks to shards and client for one {@link MultiShardPop}. */
+final class PopRequester extends VirtualClient implements MultiShardPop.World {
+  private static final byte[] MULTI = CommandText.of("MULTI");
+  private static final byte[] EXEC = CommandText.of("EXEC");
+
+  /** What a shard answers before the reply to EXEC. */
+  private static final int QUEUED_REPLIES = 2;
+
+  private static final byte[] CROSS_SLOT =
+      ("-" + CommandErrors.CROSS_SLOT + "\r\n").getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] AGAIN =
+      ("-" + ProxyCommands.AGAIN).getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] NOT_UNDERSTOOD = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);
+
+  private final PopCommand command;
+
+  /** The loop's, see {@link #isSilent}. */
+  private final Set<ShardState> silent;
+
+  private final MultiShardPop pop;
+
+  /** By the ids of their waits: those that shards have not answered. */
+  private final Map<Long, Look> asked = new HashMap<>();
+
+  /**
+   * @param place of the command in the order of its client's
+   */
+  PopRequester(
+      ProxyCore core,
+      ProxySession session,
+      PendingCommand place,
+      PopCommand command,
+      Set<ShardState> silent) {
+    super(core, session, place);
+    this.command = command;
+    this.silent = silent;
+    this.pop = new MultiShardPop(this, command.keys());
+  }
+
+  void begin() {
+    session.mayWaitAt(this);
+    pop.begin(command.timeoutMs());
+  }
+
+  // ---- to the shards
+
+  @Override
+  public int shardOf(int key) {
+    return shardOf(command.key(key));
+  }
+
+  @Override
+  public Runnable look(int shard, int[] keys, Look look) {
+    UpstreamConnection upstream = upstream(shard);
+    long id = core.nextWaitId();
+    asked.put(id, look);
+    PendingCommand part = part(Kind.WAIT);
+    part.waitId = id;
+    part.gather = (_, bytes, from, to) -> onLook(id, upstream.shard(), bytes, from, to);
+    ReplyBuffer request = core.request();
+    request.clear();
+    command.writeLook(request, id, keys);
+    upstream.add(part, null, request.bytes(), 0, request.size());
+    return () ->
+        upstream.addInternal(
+            Kind.UNBLOCK,
+            CommandText.of(
+                ProxyCommands.VEDETTE,
+                ProxyCommands.UNBLOCK,
+                Long.toString(id),
+                ClientUnblocker.TIMEOUT));
+  }
+
+  @Override
+  public void take(int shard, int[] keys, Runnable endOffer) {
+    PendingCommand part = part(Kind.WRITE);
+    if (command.moves()) {
+      part.whole = place;
+      part.gather =
+          (_, bytes, from, to) -> {
+            endOffer.run();
+            onMove(bytes, from, to);
+          };
+      core.across().run(session, part, new CrossShardCommands(command.whole(), true));
+      return;
+    }
+    part.blockReplies = QUEUED_REPLIES;
+    part.gather = (_, bytes, from, to) -> onTake(bytes, from, to);
+    ReplyBuffer request = core.request();
+    request.clear();
+    request.raw(MULTI);
+    command.write(request, keys);
+    request.raw(EXEC);
+    upstream(shard).add(part, session.preface(), request.bytes(), 0, request.size());
+    endOffer.run();
+  }
+
+  @Override
+  public boolean isSilent(int shard) {
+    return silent.contains(core.shard(shard));
+  }
+
+  @Override
+  public void silent(int shard) {
+    // There may be fewer shards than when it was asked.
+    if (shard < core.routing().shards()) {
+      silent.add(core.shard(shard));
+    }
+  }
+
+  // ---- from the shards
+
+  private void onLook(long id, ShardState shard, byte[] bytes, int from, int to) {
+    Look look = asked.remove(id);
+    if (bytes[from] == ':' && ReplyBytes.numberOf(bytes, from) > 0) {
+      silent.remove(shard);
+      look.offers((int) ReplyBytes.numberOf(bytes, from) - 1);
+    } else if (bytes[from] != '-' || TransientErrors.are(bytes, from, to, false)) {
+      look.lost();
+    } else if (!look.isOver()) {
+      boolean isOfEarlierRelease = ReplyBytes.startsWith(NOT_UNDERSTOOD, bytes, from, to);
+      byte[] error = isOfEarlierRelease ? CROSS_SLOT : Arrays.copyOfRange(bytes, from, to);
+      answer(error, 0, error.length);
+    }
+  }
+
+  private void onTake(byte[] bytes, int from, int to) {
+    int reply = from;
+    if (bytes[from] == '*') {
+      reply = ReplyBytes.afterLine(bytes, from);
+      if (ReplyBytes.isNullArray(bytes, reply)) {
+        pop.tookNothing();
+        return;
+      }
+    } else if (TransientErrors.are(bytes, from, to, false)) {
+      pop.couldNotTake();
+      return;
+    }
+    answer(bytes, reply, to);
+  }
+
+  /** Both keys were at one place for that, where nothing waits. */
+  private void onMove(byte[] bytes, int from, int to) {
+    if (bytes[from] == '_' || bytes[from] == '$' && bytes[from + 1] == '-') {
+      pop.tookNothing();
+    } else if (ReplyBytes.startsWith(AGAIN, bytes, from, to)) {
+      pop.couldNotTake();
+    } else {
+      answer(bytes, from, to);
+    }
+  }
+
+  @Override
+  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+    silent.remove(((UpstreamConnection) at).shard());
+    asked.get(wait.waitId).begins();
+  }
+
+  // ---- to the client
+
+  /** An element, or an error, is the client's answer. */
+  private void answer(byte[] bytes, int from, int to) {
+    pop.answered();
+    core.answer(place, bytes, from, to);
+  }
+
+  @Override
+  public void end(End how) {
+    waitsNoMore();
+    switch (how) {
+      case TIMEOUT -> core.answer(place, core.nullArray(session.protocol()));
+      case UNBLOCKED -> core.fail(place, ClientUnblocker.UNBLOCKED);
+      case CLIENT_GONE -> core.answer(place, UpstreamWaits.NONE);
+      case ANSWERED -> {}
+    }
+  }
+
+  @Override
+  public void interruptWait(long id, boolean byError) {
+    pop.end(byError ? End.UNBLOCKED : End.TIMEOUT);
+  }
+
+  @Override
+  public void clientLeft() {
+    pop.end(End.CLIENT_GONE);
+  }
+}

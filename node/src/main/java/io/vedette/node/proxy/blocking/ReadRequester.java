@@ -1,0 +1,114 @@
+package io.vedette.node.proxy.blocking;
+
+import io.vedette.node.proxy.blocking.MultiShardRead.End;
+import io.vedette.node.proxy.blocking.MultiShardRead.Part;
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.UpstreamWaits;
+import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientUnblocker;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Speaks to shards and client for one {@link MultiShardRead}. */
+final class ReadRequester extends VirtualClient implements MultiShardRead.World {
+  private final StreamRead command;
+  private final boolean isOfGroup;
+  private final MultiShardRead read = new MultiShardRead(this);
+
+  /** By the ids of their waits: those that shards have not answered. */
+  private final Map<Long, Part> asked = new HashMap<>();
+
+  /**
+   * @param isOfGroup whether what is read counts as delivered
+   */
+  ReadRequester(
+      ProxyCore core,
+      ProxySession session,
+      PendingCommand place,
+      StreamRead command,
+      boolean isOfGroup) {
+    super(core, session, place);
+    this.command = command;
+    this.isOfGroup = isOfGroup;
+  }
+
+  void begin() {
+    session.mayWaitAt(this);
+    read.begin(command.options().streams(), command.options().timeoutMs());
+  }
+
+  @Override
+  public int shardOf(int stream) {
+    return shardOf(command.key(stream));
+  }
+
+  @Override
+  public Runnable read(int shard, int[] streams, Part of) {
+    UpstreamConnection upstream = upstream(shard);
+    long id = core.nextWaitId();
+    asked.put(id, of);
+    PendingCommand part = part(isOfGroup ? Kind.BLOCKING : Kind.BLOCKING_READ);
+    part.waitId = id;
+    part.blockReplies = 1;
+    part.gather = (_, bytes, from, to) -> onReply(id, bytes, from, to);
+    ReplyBuffer request = core.request();
+    request.clear();
+    request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
+    command.write(request, streams);
+    upstream.add(part, session.preface(), request.bytes(), 0, request.size());
+    return () -> upstream.interruptWait(id, false);
+  }
+
+  private void onReply(long id, byte[] bytes, int from, int to) {
+    Part of = asked.remove(id);
+    if (ReplyBytes.isNullArray(bytes, from)) {
+      of.givesNothing();
+    } else if (bytes[from] != '-') {
+      of.gives(Arrays.copyOfRange(bytes, from, to));
+    } else if (TransientErrors.are(bytes, from, to, isOfGroup)) {
+      of.markLost();
+    } else {
+      of.fails(Arrays.copyOfRange(bytes, from, to));
+    }
+  }
+
+  @Override
+  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+    asked.get(wait.waitId).waits();
+  }
+
+  @Override
+  public void end(End why, List<Part> parts) {
+    waitsNoMore();
+    List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
+    if (!full.isEmpty()) {
+      ReplyBuffer merged = command.merge(full, session.protocol());
+      core.answer(place, merged.bytes(), 0, merged.size());
+    } else if (!parts.isEmpty()) {
+      core.answer(place, parts.getFirst().error);
+    } else if (why == End.UNBLOCKED) {
+      core.fail(place, ClientUnblocker.UNBLOCKED);
+    } else {
+      core.answer(place, core.nullArray(session.protocol()));
+    }
+  }
+
+  @Override
+  public void interruptWait(long id, boolean byError) {
+    read.end(byError ? End.UNBLOCKED : End.TIMEOUT);
+  }
+
+  @Override
+  public void clientLeft() {
+    read.end(End.CLIENT_GONE);
+  }
+}

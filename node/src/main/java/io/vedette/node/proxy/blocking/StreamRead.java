@@ -1,0 +1,111 @@
+package io.vedette.node.proxy.blocking;
+
+import io.vedette.node.proxy.upstream.ReplyBytes;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.type.stream.ReadOptions;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A reader of streams that may wait, cut into its words, of which each shard gets its own streams.
+ *
+ * @param words of the command
+ * @param options what comes before the streams
+ */
+record StreamRead(byte[][] words, ReadOptions options) {
+  private static final byte[] FOR_EVER = {'0'};
+
+  /** Whether a command is one of these. */
+  static boolean is(CommandSpec spec) {
+    return spec.name().equals("xread") || spec.name().equals("xreadgroup");
+  }
+
+  /**
+   * Reads a command as the shards do, who must find nothing wrong with it later.
+   *
+   * @param nowMs Unix milliseconds
+   * @throws CommandError what is wrong, in Redis's words
+   */
+  static StreamRead parse(CommandBatch batch, int command, CommandSpec spec, long nowMs) {
+    Execution arguments = new Execution(null, null, new ReplyBuffer(), _ -> {});
+    arguments.begin(batch, command, spec, null, nowMs);
+    byte[][] words = new byte[batch.argumentCount(command)][];
+    for (int i = 0; i < words.length; i++) {
+      words[i] = batch.copy(command, i, Integer.MAX_VALUE);
+    }
+    return new StreamRead(words, ReadOptions.of(arguments, spec.isWrite()));
+  }
+
+  byte[] key(int stream) {
+    return words[options.firstKey() + stream];
+  }
+
+  /** Writes the command for these streams alone, to wait until it is told to end. */
+  void write(ReplyBuffer out, int[] which) {
+    out.array(options.firstKey() + 2 * which.length);
+    for (int i = 0; i < options.firstKey(); i++) {
+      out.bulk(i == options.timeoutWord() ? FOR_EVER : words[i]);
+    }
+    for (int stream : which) {
+      out.bulk(key(stream));
+    }
+    for (int stream : which) {
+      out.bulk(words[options.id(stream)]);
+    }
+  }
+
+  /** One reply of those of several shards, the streams in the order of the command. */
+  ReplyBuffer merge(List<MultiShardRead.Part> parts, int protocol) {
+    byte[][] found = new byte[options.streams()][];
+    int count = 0;
+    for (MultiShardRead.Part part : parts) {
+      byte[] reply = part.entries;
+      long streams = ReplyBytes.numberOf(reply, 0);
+      int at = ReplyBytes.afterLine(reply, 0);
+      int next = 0;
+      for (long i = 0; i < streams; i++) {
+        int name = protocol == 3 ? at : ReplyBytes.afterLine(reply, at);
+        while (!isNamed(part.streams[next], reply, name)) {
+          next++;
+        }
+        int end = endOf(reply, protocol == 3 ? endOf(reply, at) : at);
+        found[part.streams[next++]] = Arrays.copyOfRange(reply, at, end);
+        count++;
+        at = end;
+      }
+    }
+    ReplyBuffer merged = new ReplyBuffer();
+    merged.protocol(protocol);
+    if (protocol == 3) {
+      merged.map(count);
+    } else {
+      merged.array(count);
+    }
+    for (byte[] stream : found) {
+      if (stream != null) {
+        merged.raw(stream);
+      }
+    }
+    return merged;
+  }
+
+  private boolean isNamed(int stream, byte[] reply, int name) {
+    int from = ReplyBytes.afterLine(reply, name);
+    int length = (int) ReplyBytes.numberOf(reply, name);
+    return Arrays.equals(key(stream), 0, key(stream).length, reply, from, from + length);
+  }
+
+  private static int endOf(byte[] reply, int from) {
+    try {
+      return new ReplyScanner().scan(reply, from, reply.length);
+    } catch (ProtocolException e) {
+      throw new IllegalStateException("cannot parse a complete reply", e);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.vedette.node.proxy.blocking;
+
+import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.upstream.PendingCommand;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.node.proxy.upstream.Requester;
+import io.vedette.node.proxy.upstream.UnconfirmedWrites;
+import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.WaitLocation;
+import io.vedette.offheap.PagedBytes;
+import java.util.List;
+
+/**
+ * Stands for a client towards the lanes while one of its commands waits at several shards, since
+ * what ends one of its waits there does not end the command. Each of its requests has a collector.
+ */
+abstract class VirtualClient implements Requester, WaitLocation {
+  final ProxyCore core;
+  final ProxySession session;
+
+  /** Of the command in the order of its client's. */
+  final PendingCommand place;
+
+  private boolean isSeenToWait;
+
+  VirtualClient(ProxyCore core, ProxySession session, PendingCommand place) {
+    this.core = core;
+    this.session = session;
+    this.place = place;
+  }
+
+  /** Which shard has a key now. */
+  final int shardOf(byte[] key) {
+    return core.routing().shardOf(key, 0, key.length);
+  }
+
+  final UpstreamConnection upstream(int shard) {
+    return session.sharedUpstream(core.shard(shard));
+  }
+
+  final PendingCommand part(Kind kind) {
+    PendingCommand part = core.pool().take(this, kind);
+    part.db = place.db;
+    return part;
+  }
+
+  /** From now on the client is seen to wait; it may be sent away for that. */
+  public final void waits() {
+    isSeenToWait = true;
+    session.beginsToWait(place, this);
+  }
+
+  /** The command waits no longer. */
+  final void waitsNoMore() {
+    if (isSeenToWait) {
+      session.waitEnded(place);
+    }
+  }
+
+  /** Whether the client's connection is closed. */
+  public final boolean isClientGone() {
+    return session.info().isGone();
+  }
+
+  @Override
+  public final boolean hasAbandoned(PendingCommand pending) {
+    return session.hasLeft() && pending.isWrite();
+  }
+
+  /** Does something later; returns what calls that off. */
+  public final Runnable after(long delayMs, Runnable task) {
+    return core.after(delayMs, task);
+  }
+
+  @Override
+  public final void endWait(long id) {
+    // What is there at once is still taken; the session leaves as soon as this is to wait.
+  }
+
+  @Override
+  public final void waitEnded(PendingCommand wait) {
+    // Its answer says how.
+  }
+
+  @Override
+  public final int protocol() {
+    return session.protocol();
+  }
+
+  @Override
+  public final UnconfirmedWrites written() {
+    return session.written();
+  }
+
+  @Override
+  public final byte[] preface() {
+    return null;
+  }
+
+  @Override
+  public final void lacks(List<byte[]> keys) {
+    throw new IllegalStateException("an internal client does not call scripts");
+  }
+
+  @Override
+  public final void waitForAnswers() {
+    session.waitForAnswers();
+  }
+
+  @Override
+  public final void mayWaitAt(WaitLocation at) {
+    throw new IllegalStateException("an internal client does not send the blocking command itself");
+  }
+
+  @Override
+  public final void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+
+  @Override
+  public final void onReply(PendingCommand pending, PagedBytes reply) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+}

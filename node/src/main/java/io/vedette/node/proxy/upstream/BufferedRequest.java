@@ -1,0 +1,44 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandBatch;
+import java.util.Arrays;
+
+/** The commands of a request that a lane keeps, taken apart again. */
+public final class BufferedRequest {
+  private static final byte[] LEFT_OUT = {};
+
+  private BufferedRequest() {}
+
+  /**
+   * Takes whole commands apart.
+   *
+   * @param gap where a long value was taken out from between the bytes, which then counts as an
+   *     empty one; negative if none was
+   */
+  public static CommandBatch parse(byte[] bytes, int from, int to, int gap) {
+    CommandBatch commands = new CommandBatch();
+    int at = from;
+    while (at < to) {
+      int arguments = (int) ReplyBytes.numberOf(bytes, at);
+      at = afterLine(bytes, at);
+      for (int i = 0; i < arguments; i++) {
+        int length = (int) ReplyBytes.numberOf(bytes, at);
+        at = afterLine(bytes, at);
+        boolean isLeftOut = at == gap;
+        commands.add(isLeftOut ? LEFT_OUT : Arrays.copyOfRange(bytes, at, at + length));
+        at += (isLeftOut ? 0 : length) + 2;
+      }
+      commands.complete();
+    }
+    return commands;
+  }
+
+  /** As {@link io.vedette.protocol.resp.RequestParser} ends a line, whatever follows the CR. */
+  private static int afterLine(byte[] bytes, int from) {
+    int end = from;
+    while (bytes[end] != '\r') {
+      end++;
+    }
+    return end + 2;
+  }
+}

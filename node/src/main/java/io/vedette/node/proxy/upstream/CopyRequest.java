@@ -1,0 +1,116 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * One request to one copy, master or replica, over a connection of its own. Pure; confined to its
+ * event loop.
+ */
+final class CopyRequest implements SocketOwner {
+  /** How long a copy may take, connecting included. */
+  static final long TIMEOUT_MS = 5000;
+
+  private final UpstreamContext core;
+  private final ShardState shard;
+  private final ShardTarget target;
+  private final int protocol;
+  private final byte[] request;
+  private final long askedAtMs;
+
+  /** Gets the reply, or an error in its place; null once it has. */
+  private Consumer<byte[]> requester;
+
+  private UpstreamSocket socket;
+
+  CopyRequest(
+      UpstreamContext core,
+      ShardState shard,
+      Endpoint copy,
+      int protocol,
+      byte[] request,
+      Consumer<byte[]> requester) {
+    this.core = core;
+    this.shard = shard;
+    this.protocol = protocol;
+    this.target = new ShardTarget(shard.name(), copy, 0, 0);
+    this.request = request;
+    this.requester = requester;
+    this.askedAtMs = core.nowMs();
+  }
+
+  void ask() {
+    socket = core.connect(this);
+    core.scheduleTick();
+  }
+
+  @Override
+  public ShardState shard() {
+    return shard;
+  }
+
+  @Override
+  public ShardTarget target() {
+    return target;
+  }
+
+  @Override
+  public boolean wantsMaster() {
+    return false;
+  }
+
+  @Override
+  public int protocol() {
+    return protocol;
+  }
+
+  @Override
+  public void onReady(UpstreamSocket which) {
+    which.write(request, 0, request.length);
+    which.flush();
+  }
+
+  @Override
+  public boolean onReply(byte[] bytes, int from, int to) {
+    answer(Arrays.copyOfRange(bytes, from, to));
+    return true;
+  }
+
+  @Override
+  public void onConnectFailed(UpstreamSocket which) {
+    fail("cannot connect");
+  }
+
+  @Override
+  public void onSocketLost(UpstreamSocket which) {
+    fail("the connection was lost");
+  }
+
+  @Override
+  public void onProgress() {
+    // One reply is all that is awaited.
+  }
+
+  /** Time passed; answers whether it waits on. */
+  boolean tick() {
+    if (requester != null && core.nowMs() - askedAtMs > TIMEOUT_MS) {
+      fail("no reply within " + TIMEOUT_MS + " ms");
+    }
+    return requester != null;
+  }
+
+  private void fail(String reason) {
+    answer((ShardState.UNREACHED + reason + "\r\n").getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private void answer(byte[] reply) {
+    Consumer<byte[]> waiting = requester;
+    requester = null;
+    if (waiting != null) {
+      socket.close();
+      waiting.accept(reply);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.offheap.PagedBytes;
+import java.util.List;
+
+/**
+ * Sends requests of the proxy's own, each of which has a collector for its reply.
+ *
+ * @param protocol the RESP version of the replies
+ * @param written where its writes are noted for WAIT
+ */
+public record InternalRequester(int protocol, UnconfirmedWrites written) implements Requester {
+  @Override
+  public byte[] preface() {
+    return null;
+  }
+
+  @Override
+  public void lacks(List<byte[]> keys) {
+    throw new IllegalStateException("internal requests do not call scripts");
+  }
+
+  @Override
+  public void waitForAnswers() {
+    // The client on whose behalf it asks is already waiting.
+  }
+
+  @Override
+  public void mayWaitAt(WaitLocation place) {
+    throw new IllegalStateException("internal requests do not block on keys");
+  }
+
+  @Override
+  public void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+
+  @Override
+  public void onReply(PendingCommand pending, PagedBytes reply) {
+    throw new IllegalStateException("every internal request must have a reply collector");
+  }
+
+  @Override
+  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+    // The collector gets the result.
+  }
+
+  @Override
+  public void waitEnded(PendingCommand wait) {
+    // The collector gets the result.
+  }
+}

@@ -1,0 +1,91 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A command that a shard refused because a cross-shard transaction locks its keys. It waits in the
+ * proxy, with what its client pipelined behind it, while the lane serves other clients.
+ */
+final class LockedCommand {
+  private static final String ABANDONED =
+      "UNBLOCKED The client disconnected while the keys were locked: the command was not"
+          + " executed.";
+
+  private final UpstreamContext core;
+  private final UpstreamConnection upstream;
+  private final PendingCommand refused;
+  private final List<PendingCommand> behind = new ArrayList<>();
+  private final Consumer<List<PendingCommand>> resend;
+  private final long reservation;
+
+  /**
+   * Takes a refused command.
+   *
+   * @param resend puts commands back on their way, in order
+   */
+  LockedCommand(
+      UpstreamContext core,
+      UpstreamConnection upstream,
+      PendingCommand refused,
+      Consumer<List<PendingCommand>> resend) {
+    this.core = core;
+    this.upstream = upstream;
+    this.refused = refused;
+    this.resend = resend;
+    this.reservation = core.nextWaitId();
+  }
+
+  /** Returns the list for the client's later commands. */
+  List<PendingCommand> behind() {
+    return behind;
+  }
+
+  /** Asks the shard to report when the keys are free, and to keep them free for the command. */
+  void reserve() {
+    RespArrayBuilder words =
+        new RespArrayBuilder().add(ProxyCommands.VEDETTE).add(ProxyCommands.RESERVE);
+    words.add(reservation).add(Math.max(1, remainingMs()));
+    refused.lockedKeys.forEach(words::add);
+    refused.lockedKeys = null;
+    PendingCommand wait =
+        core.pool()
+            .take(new InternalRequester(upstream.protocol(), new UnconfirmedWrites()), Kind.WAIT);
+    wait.waitId = reservation;
+    wait.db = refused.db;
+    wait.gather = (_, bytes, from, _) -> resume(bytes[from] == ':' && bytes[from + 1] == '1');
+    byte[] request = words.toBytes();
+    upstream.add(wait, null, request, 0, request.length);
+  }
+
+  private long remainingMs() {
+    return refused.sinceMs + core.parking().timeoutMs() - core.nowMs();
+  }
+
+  /** Without a reservation, as after a failover, the command is sent again all the same. */
+  private void resume(boolean isReserved) {
+    if (isReserved || remainingMs() > 0) {
+      behind.addFirst(refused);
+    } else {
+      upstream.release(refused);
+      core.fail(
+          refused,
+          UpstreamErrors.lockedTooLong(upstream.shard().name(), core.parking().timeoutMs()));
+    }
+    List<PendingCommand> abandoned =
+        behind.stream().filter(each -> each.client.hasAbandoned(each)).toList();
+    behind.removeAll(abandoned);
+    for (PendingCommand pop : abandoned) {
+      upstream.release(pop);
+      core.fail(pop, ABANDONED);
+    }
+    resend.accept(behind);
+    if (isReserved) {
+      upstream.addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.RELEASE, reservation));
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Commands that wait at a lane while their keys have gone to another shard, or turned out to be at
+ * several, since scripts need more than they declare. They follow them as soon as nothing is in
+ * flight: before that, one that is refused yet would come behind later ones. Meanwhile their
+ * clients begin nothing new, which might overtake them on the way to the new owner.
+ */
+final class MisroutedCommands {
+  private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private final UpstreamContext core;
+  private final UpstreamConnection upstream;
+  private List<PendingCommand> taken = List.of();
+  private boolean expected;
+  private boolean left;
+
+  /** Whether commands were refused for their keys, so that the lane can go on at once. */
+  private boolean isMasterHealthy;
+
+  MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
+    this.core = core;
+    this.upstream = upstream;
+  }
+
+  static void holdClient(PendingCommand pending) {
+    if (!pending.isOwn()) {
+      pending.client.waitForAnswers();
+    }
+  }
+
+  /** Slots have left the shard. */
+  void expect() {
+    expected = true;
+    left = true;
+  }
+
+  /** Scripts in a command need more keys than they declare, of other shards. */
+  void lacks(PendingCommand pending, List<byte[]> keys) {
+    if (isOfWatch(pending)) {
+      pending.client.lacks(keys);
+    } else {
+      pending.lacked = keys;
+      holdClient(pending);
+      expected = true;
+    }
+    isMasterHealthy = true;
+  }
+
+  /** A transaction locks keys of a command, which then waits as a {@link LockedCommand}. */
+  void locked(PendingCommand pending, List<byte[]> keys) {
+    pending.lockedKeys = keys;
+    holdClient(pending);
+    expected = true;
+    isMasterHealthy = true;
+  }
+
+  /** Whether there are commands of either kind. */
+  boolean areFromHealthyMaster() {
+    return isMasterHealthy;
+  }
+
+  /**
+   * Takes all of a lane's commands, none of which is in flight, if there may be strays among them;
+   * {@link #send} follows.
+   *
+   * @return those that the lane has left
+   */
+  PendingQueue takeOut(PendingQueue queue) {
+    isMasterHealthy = false;
+    if (!expected) {
+      return queue;
+    }
+    expected = false;
+    List<PendingCommand> all = new ArrayList<>(taken);
+    while (queue.size() > 0) {
+      all.add(queue.removeFirst());
+    }
+    taken = all;
+    return queue;
+  }
+
+  private static boolean isOfWatch(PendingCommand pending) {
+    return pending.kind == Kind.WATCH
+        || pending.kind == Kind.WATCHED_EXEC
+        || pending.kind == Kind.WATCHED_READS;
+  }
+
+  /**
+   * Sends the strays on, and gives the others back to the lane. All go in their order, since a
+   * command that is cut may leave a part here. Keys that are watched where they are no more make
+   * their transaction void, and what clients keep of such keys would not be told of any more.
+   */
+  void send() {
+    if (left) {
+      left = false;
+      upstream.invalidateClientCaches();
+    }
+    List<PendingCommand> all = taken;
+    taken = List.of();
+    send(all);
+  }
+
+  private void send(List<PendingCommand> all) {
+    Map<Requester, List<PendingCommand>> behind = new IdentityHashMap<>();
+    List<LockedCommand> locked = new ArrayList<>();
+    List<PendingCommand> lacking = new ArrayList<>();
+    for (PendingCommand pending : all) {
+      List<PendingCommand> waiting = pending.isOwn() ? null : behind.get(pending.client);
+      boolean isVoid = isOfWatch(pending) && upstream.watchBroken();
+      if (waiting != null) {
+        waiting.add(pending);
+      } else if (pending.lockedKeys != null) {
+        locked.add(new LockedCommand(core, upstream, pending, this::send));
+        behind.put(pending.client, locked.getLast().behind());
+      } else if (pending.lacked != null) {
+        List<PendingCommand> later = new ArrayList<>();
+        behind.put(pending.client, later);
+        pending.behind = () -> send(later);
+        lacking.add(pending);
+      } else if (pending.isOwn() || !isVoid && core.isAtHome(upstream, pending.commands())) {
+        upstream.requeue(pending);
+      } else if (pending.kind == Kind.WAIT) {
+        upstream.release(pending);
+        core.answer(pending, UpstreamWaits.NONE);
+      } else if (isOfWatch(pending)) {
+        upstream.breakWatch();
+        upstream.release(pending);
+        core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(upstream.protocol()));
+      } else {
+        core.sendHome(upstream, pending);
+      }
+    }
+    // These can fail at once, so the lists of what waits behind them must be complete first.
+    lacking.forEach(pending -> core.sendHome(upstream, pending));
+    locked.forEach(LockedCommand::reserve);
+  }
+}

@@ -1,0 +1,49 @@
+package io.vedette.node.proxy.upstream;
+
+/** A command that waits for keys, with all that is needed to have it wait elsewhere. */
+final class MovableWait {
+  /** What the shard was asked, with what comes before it. */
+  final byte[] request;
+
+  final int blockReplies;
+  private final long sinceMs;
+
+  /** Whether the shard was told to end it, since another one has its keys. */
+  private boolean leaves;
+
+  /** Whether its client is to be answered, and whether by an error. */
+  private boolean ends;
+
+  private boolean endsByError;
+
+  MovableWait(byte[] request, int blockReplies, long nowMs) {
+    this.request = request;
+    this.blockReplies = blockReplies;
+    this.sinceMs = nowMs;
+  }
+
+  /** Its keys are elsewhere. */
+  void leaves() {
+    leaves = true;
+  }
+
+  /** CLIENT UNBLOCK, which must hold wherever it waits. */
+  void end(boolean byError) {
+    ends = true;
+    endsByError = byError;
+  }
+
+  /** Whether a reply is not the command's, but says that it is to wait somewhere else. */
+  boolean isToGoOn(byte[] bytes, int from, int to) {
+    if (to <= from || bytes[from] != '-') {
+      return false;
+    }
+    return UpstreamErrors.isRefusal(bytes, from, to)
+        || leaves && !(ends && endsByError) && UpstreamErrors.isUnblocked(bytes, from, to);
+  }
+
+  /** The request for where it waits on. */
+  byte[] rest(long nowMs) {
+    return RemainingTimeout.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
+  }
+}

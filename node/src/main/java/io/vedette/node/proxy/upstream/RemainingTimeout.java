@@ -1,0 +1,74 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** How long a command may still wait for keys that has waited for them at another shard. */
+final class RemainingTimeout {
+  private static final long MIN_MS = 1;
+
+  private RemainingTimeout() {}
+
+  /**
+   * The request with what is left of its last command's time.
+   *
+   * @param waitedMs what it has waited; {@link Long#MAX_VALUE} if its time is up
+   */
+  static byte[] in(byte[] request, long waitedMs) {
+    CommandBatch commands = BufferedRequest.parse(request, 0, request.length, -1);
+    int last = commands.size() - 1;
+    int timeout = timeoutOf(commands, last);
+    ReplyBuffer out = new ReplyBuffer();
+    for (int i = 0; i <= last; i++) {
+      int arguments = commands.argumentCount(i);
+      out.array(arguments);
+      for (int j = 0; j < arguments; j++) {
+        if (i == last && j == timeout) {
+          out.bulk(left(text(commands, i, j), isInMillis(commands, last), waitedMs));
+        } else {
+          out.bulk(commands, i, j);
+        }
+      }
+    }
+    return out.toByteArray();
+  }
+
+  private static String left(String timeout, boolean isInMillis, long waitedMs) {
+    double allMs = Double.parseDouble(timeout) * (isInMillis ? 1 : 1000);
+    if (allMs == 0 && waitedMs < Long.MAX_VALUE) {
+      return timeout;
+    }
+    long leftMs = (long) Math.max(MIN_MS, allMs - waitedMs);
+    return isInMillis
+        ? Long.toString(leftMs)
+        : String.format(Locale.ROOT, "%d.%03d", leftMs / 1000, leftMs % 1000);
+  }
+
+  private static String text(CommandBatch commands, int command, int argument) {
+    byte[] bytes = commands.copy(command, argument, Integer.MAX_VALUE);
+    return new String(bytes, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+  }
+
+  /** Whether it reads streams; all others give seconds. */
+  private static boolean isInMillis(CommandBatch commands, int command) {
+    return text(commands, command, 0).startsWith("X");
+  }
+
+  private static int timeoutOf(CommandBatch commands, int command) {
+    String name = text(commands, command, 0);
+    if (name.endsWith("MPOP")) {
+      return 1;
+    }
+    int at = commands.argumentCount(command) - 1;
+    if (isInMillis(commands, command)) {
+      for (int i = 1; i < at; i++) {
+        if (text(commands, command, i).equals("BLOCK")) {
+          return i + 1;
+        }
+      }
+    }
+    return at;
+  }
+}

@@ -1,0 +1,40 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.Decimal;
+import java.util.Arrays;
+
+/** Where the elements of a shard's complete reply lie. */
+public final class ReplyBytes {
+  private ReplyBytes() {}
+
+  /** Whether what lies there begins with these bytes. */
+  public static boolean startsWith(byte[] head, byte[] bytes, int from, int to) {
+    return to - from >= head.length
+        && Arrays.equals(head, 0, head.length, bytes, from, from + head.length);
+  }
+
+  /** Whether a reply is a null in place of an array, in either version of the protocol. */
+  public static boolean isNullArray(byte[] bytes, int from) {
+    return bytes[from] == '_' || bytes[from] == '*' && bytes[from + 1] == '-';
+  }
+
+  /** The number in an integer reply or in an aggregate's head, and where its line ends. */
+  public static long numberOf(byte[] bytes, int from) {
+    int end = from + 1;
+    while (bytes[end] != '\r') {
+      end++;
+    }
+    return Decimal.isLong(bytes, from + 1, end - from - 1)
+        ? Decimal.parse(bytes, from + 1, end - from - 1)
+        : 0;
+  }
+
+  /** Index after the line that starts at {@code from}. */
+  public static int afterLine(byte[] bytes, int from) {
+    int end = from;
+    while (bytes[end] != '\n') {
+      end++;
+    }
+    return end + 1;
+  }
+}

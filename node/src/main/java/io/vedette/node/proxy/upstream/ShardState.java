@@ -1,0 +1,310 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** What one event loop knows of one shard: its master, and the lanes towards it. */
+public final class ShardState {
+  /** Most lanes that clients with watched keys may hold at a time, per shard and event loop. */
+  static final int MAX_WATCH_LANES = 256;
+
+  static final int MAX_IDLE_WATCH_LANES = 16;
+
+  /** How an answer begins that did not come from the copy. */
+  public static final String UNREACHED = "-UNREACHED ";
+
+  private final UpstreamContext core;
+  private final String name;
+  private final int index;
+  private final UpstreamConnection[] usual = new UpstreamConnection[2];
+
+  /** Those, and what clients with policies of their own have needed so far: twelve at most. */
+  private UpstreamConnection[] shared;
+
+  private final ArrayDeque<UpstreamConnection> idleWatchUpstreams = new ArrayDeque<>();
+  private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
+  private final SubscriptionConnection subscriptions;
+  private final List<CopyRequest> questions = new ArrayList<>();
+  private ShardTarget target;
+
+  /** What confirms the writes of some users, as its master has said. */
+  private Map<String, ConfirmPolicy> users = Map.of();
+
+  /**
+   * Counts masters, and connections that they ended: a write of an earlier generation cannot be
+   * confirmed any more.
+   */
+  long generation = 1;
+
+  public ShardState(UpstreamContext core, String name, int index) {
+    this.core = core;
+    this.name = name;
+    this.index = index;
+    usual[0] = new UpstreamConnection(core, this, 2, null);
+    usual[1] = new UpstreamConnection(core, this, 3, null);
+    shared = usual;
+    subscriptions = new SubscriptionConnection(core, this);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Its place in the topology. */
+  public int index() {
+    return index;
+  }
+
+  /** Where its master is; null while unknown. */
+  public ShardTarget target() {
+    return target;
+  }
+
+  public void target(ShardTarget now) {
+    if (now.equals(target)) {
+      return;
+    }
+    boolean isReappointed = now.isProcessOf(target);
+    target = now;
+    if (isReappointed) {
+      onNewEpoch();
+      return;
+    }
+    generation++;
+    for (UpstreamConnection upstream : shared) {
+      upstream.onMasterChanged();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onMasterChanged();
+    }
+    subscriptions.onTarget();
+  }
+
+  /** The master keeps what it knows of its connections, and what they have written to it. */
+  private void onNewEpoch() {
+    for (UpstreamConnection upstream : shared) {
+      upstream.onNewEpoch();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.onNewEpoch();
+    }
+    subscriptions.onNewEpoch();
+  }
+
+  /** Slots have gone from here to other shards, and what waits for their keys is to follow them. */
+  public void onSlotsLeft() {
+    while (!idleWatchUpstreams.isEmpty()) {
+      dropWatchUpstream(idleWatchUpstreams.poll());
+    }
+    for (UpstreamConnection upstream : shared) {
+      upstream.onSlotsLeft();
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.breakWatch();
+      upstream.onSlotsLeft();
+    }
+  }
+
+  /** The lane that all clients of a RESP version share, except for those with policies. */
+  public UpstreamConnection upstream(int protocol) {
+    return usual[protocol - 2];
+  }
+
+  /**
+   * The lane that clients of a RESP version and a policy share: replies that wait for more than
+   * others hold up only each other there.
+   *
+   * @param policy null for clients without one of their own
+   */
+  public UpstreamConnection upstream(int protocol, ConfirmPolicy policy) {
+    if (policy == null) {
+      return usual[protocol - 2];
+    }
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        return upstream;
+      }
+    }
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    shared = Arrays.copyOf(shared, shared.length + 1);
+    shared[shared.length - 1] = upstream;
+    return upstream;
+  }
+
+  /** Its master says what confirms the writes of some users. */
+  void users(Map<String, ConfirmPolicy> now) {
+    if (!now.equals(users)) {
+      users = now;
+      core.policiesChanged();
+    }
+  }
+
+  /** What confirms a user's writes; null: what confirms all others'. */
+  public ConfirmPolicy policyOf(String user) {
+    return users.get(user);
+  }
+
+  /** Whether any user has a policy. */
+  public boolean hasPolicies() {
+    return !users.isEmpty();
+  }
+
+  /** The lane over which all clients hear messages. */
+  public SubscriptionConnection subscriptions() {
+    return subscriptions;
+  }
+
+  /**
+   * A lane for one client that watches keys; null when too many have one.
+   *
+   * @param policy as for {@link #upstream(int, ConfirmPolicy)}
+   */
+  public UpstreamConnection takeWatchUpstream(int protocol, ConfirmPolicy policy) {
+    for (UpstreamConnection upstream : idleWatchUpstreams) {
+      if (upstream.protocol() == protocol && upstream.policy() == policy) {
+        idleWatchUpstreams.remove(upstream);
+        return upstream;
+      }
+    }
+    if (watchUpstreams.size() >= MAX_WATCH_LANES) {
+      return null;
+    }
+    UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
+    watchUpstreams.add(upstream);
+    return upstream;
+  }
+
+  /** The client watches nothing any more and all of its commands on this lane are answered. */
+  public void giveWatchUpstream(UpstreamConnection upstream) {
+    boolean isClean = !upstream.watchBroken();
+    upstream.resetWatch();
+    if (isClean && idleWatchUpstreams.size() < MAX_IDLE_WATCH_LANES) {
+      idleWatchUpstreams.add(upstream);
+    } else {
+      dropWatchUpstream(upstream);
+    }
+  }
+
+  /** The client left while it watched: only closing the connection makes the shard forget. */
+  public void dropWatchUpstream(UpstreamConnection upstream) {
+    watchUpstreams.remove(upstream);
+    upstream.close(UpstreamErrors.parkedTooLong(name, 0));
+  }
+
+  /** Commands in flight or parked, over all lanes. */
+  int load() {
+    int load = 0;
+    for (UpstreamConnection upstream : shared) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
+    }
+    for (UpstreamConnection upstream : watchUpstreams) {
+      load += upstream.inFlightCount() + upstream.unsentCount();
+    }
+    return load;
+  }
+
+  /** Whether commands wait because no master takes them. */
+  public boolean awaitsMaster() {
+    for (UpstreamConnection upstream : shared) {
+      if (upstream.isWaitingForMaster()) {
+        return true;
+      }
+    }
+    return !watchUpstreams.isEmpty()
+        && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
+  }
+
+  /** Says something on every connection that there is. */
+  public void tell(byte[] request) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.addInternalIfConnected(request);
+    }
+    for (UpstreamConnection upstream : watchUpstreams) {
+      upstream.addInternalIfConnected(request);
+    }
+  }
+
+  /** A client is gone, and waits for nothing any more. */
+  public void forgetWaits(Requester gone) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.cancelWaits(gone);
+    }
+  }
+
+  /** Connects before anybody asks for it; answers whether the connections stand. */
+  public boolean connect() {
+    boolean all = true;
+    for (UpstreamConnection upstream : usual) {
+      all &= upstream.connect();
+    }
+    return all;
+  }
+
+  /** Asks idle connections for a sign of life; returns after how long to call again. */
+  public long probe() {
+    long pauseMs = Long.MAX_VALUE;
+    for (UpstreamConnection upstream : shared) {
+      pauseMs = Math.min(pauseMs, upstream.probe());
+    }
+    return pauseMs;
+  }
+
+  /**
+   * Asks one copy of the shard, be it a replica, over a connection of its own.
+   *
+   * @param protocol of the reply, 2 or 3
+   * @param requester gets the reply, or {@link #UNREACHED} and why there is none
+   */
+  public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
+    CopyRequest question = new CopyRequest(core, this, copy, protocol, request, requester);
+    questions.add(question);
+    question.ask();
+  }
+
+  /** Time passed; answers whether it wants to be told again. */
+  public boolean tick() {
+    boolean again = subscriptions.tick();
+    if (!questions.isEmpty()) {
+      questions.removeAll(List.copyOf(questions).stream().filter(each -> !each.tick()).toList());
+      again |= !questions.isEmpty();
+    }
+    for (UpstreamConnection upstream : shared) {
+      again |= tick(upstream);
+    }
+    if (!watchUpstreams.isEmpty()) {
+      for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+        again |= tick(upstream);
+      }
+    }
+    return again;
+  }
+
+  private static boolean tick(UpstreamConnection upstream) {
+    if (upstream.needsTick()) {
+      upstream.tick();
+    }
+    return upstream.needsTick();
+  }
+
+  /**
+   * The shard is not in the topology any more. What is in flight may be answered yet; call {@link
+   * #tick} until that is over.
+   */
+  public void retire(String error) {
+    for (UpstreamConnection upstream : shared) {
+      upstream.retire(error);
+    }
+    for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
+      upstream.retire(error);
+    }
+    subscriptions.close();
+  }
+}

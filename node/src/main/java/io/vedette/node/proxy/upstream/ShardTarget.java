@@ -1,0 +1,18 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.topology.Endpoint;
+
+/**
+ * Where the master of a shard is.
+ *
+ * @param shard the shard's name
+ * @param endpoint its RESP port
+ * @param epoch the epoch in which it was appointed
+ * @param incarnation of the process that was appointed
+ */
+public record ShardTarget(String shard, Endpoint endpoint, long epoch, long incarnation) {
+  /** Whether it is the same process, be it appointed anew. */
+  boolean isProcessOf(ShardTarget other) {
+    return other != null && endpoint.equals(other.endpoint) && incarnation == other.incarnation;
+  }
+}

@@ -1,0 +1,741 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.UndeclaredKeysError;
+
+/**
+ * An ordered pipeline of commands from one proxy event loop to the master of one shard. It outlives
+ * its sockets: it reconnects after a failure and follows the shard to a new master. {@link
+ * UpstreamState} describes the lifecycle. The class does no I/O itself and is confined to its event
+ * loop.
+ *
+ * <p>Commands are sent in batches, at the end of a loop iteration or when the previous batch is
+ * answered. While the master is unavailable they are parked, that is, queued within the size and
+ * time limits of {@link FailoverBufferLimit}. Queued commands whose slots have moved are rerouted
+ * by {@link MisroutedCommands}.
+ *
+ * <p>When the socket is lost, unsent commands, refused commands and reads in flight are retried.
+ * Writes in flight have an unknown outcome and fail as soon as a master is known again; see {@link
+ * InFlightCommands}.
+ *
+ * <p>Answering a command runs client code, which may add commands or {@link #close} this
+ * connection. A method that has answered a command must therefore read the state again before it
+ * makes a transition.
+ */
+public final class UpstreamConnection implements SocketOwner, WaitLocation {
+  /** How long the master may be silent with commands in flight before sending is suspended. */
+  static final long STALL_MS = 200;
+
+  /** How long a replaced master has to answer the commands in flight. */
+  static final long DRAIN_TIMEOUT_MS = 200;
+
+  /** Timeout for connecting and completing the handshake. */
+  public static final long CONNECT_TIMEOUT_MS = 1000;
+
+  private final UpstreamContext core;
+  private final ShardState shard;
+  private final int protocol;
+
+  /** The write confirmation policy, or null for the default policy of the shard. */
+  private final ConfirmPolicy policy;
+
+  private final ConfirmPolicyExchange greeting;
+  private final ResendBuffer sendLog = new ResendBuffer();
+  private final UpstreamWaits waits;
+  private final InFlightCommands recovery;
+  private final UpstreamBufferQuota parking;
+  private final MisroutedCommands misrouted;
+
+  /** The commands that await a reply, followed by the unsent commands. */
+  private PendingQueue queue = new PendingQueue();
+
+  /** The number of commands at the head of {@link #queue} that have been sent. */
+  private int sentCount;
+
+  /** Changed only by {@link #transitionTo}. */
+  private UpstreamState state = UpstreamState.DISCONNECTED;
+
+  private long stateSinceMs;
+
+  /** Null exactly when the state is {@link UpstreamState#DISCONNECTED}. */
+  private UpstreamSocket socket;
+
+  /** The master and epoch of the last handshake, or null before the first one. */
+  private ShardTarget handshakeTarget;
+
+  private final ReconnectBackoff retry = new ReconnectBackoff();
+
+  /** The database selected on the socket. */
+  private int db;
+
+  private long lastProgressMs;
+  private long lastUsedMs;
+
+  /** Whether the next batch must be sent without waiting for the replies to the previous one. */
+  private boolean hasUrgentRequest;
+
+  /**
+   * The error for unsent commands once the shard has been removed; null until then. It is not a
+   * state, because the connection still drains and disconnects as usual.
+   */
+  private String shardRemovedError;
+
+  /** Whether a flush is scheduled. Maintained by the {@link UpstreamContext}. */
+  public boolean dirty;
+
+  /** Whether the master may be tracking keys on this connection for client-side caching. */
+  private boolean hasTrackedKeys;
+
+  /** Whether the master has accepted a WATCH from the client that holds this connection. */
+  private boolean watchAcknowledged;
+
+  private boolean watchBroken;
+
+  UpstreamConnection(UpstreamContext core, ShardState shard, int protocol, ConfirmPolicy policy) {
+    this.core = core;
+    this.shard = shard;
+    this.protocol = protocol;
+    this.policy = policy;
+    this.greeting = new ConfirmPolicyExchange(shard, policy);
+    this.waits = new UpstreamWaits(core, this);
+    this.recovery = new InFlightCommands(core, this, sendLog);
+    this.parking = new UpstreamBufferQuota(core.parking());
+    this.misrouted = new MisroutedCommands(core, this);
+  }
+
+  @Override
+  public ShardState shard() {
+    return shard;
+  }
+
+  @Override
+  public boolean sharesSockets() {
+    return true;
+  }
+
+  @Override
+  public int protocol() {
+    return protocol;
+  }
+
+  /** Returns the write confirmation policy, or null for the default policy of the shard. */
+  public ConfirmPolicy policy() {
+    return policy;
+  }
+
+  @Override
+  public int greet(ReplyBuffer out) {
+    return greeting.write(out);
+  }
+
+  @Override
+  public boolean onGreeted(byte[] bytes, int from, int to) {
+    return greeting.onReply(bytes, from, to);
+  }
+
+  /**
+   * Changes the state. It runs no callbacks.
+   *
+   * @throws IllegalStateException if {@link UpstreamState} does not allow the transition
+   */
+  private void transitionTo(UpstreamState next) {
+    if (!state.canTransitionTo(next)) {
+      throw new IllegalStateException(
+          "illegal transition of the connection to " + shard.name() + ": " + state + " -> " + next);
+    }
+    state = next;
+    stateSinceMs = core.nowMs();
+    if (next == UpstreamState.DISCONNECTED) {
+      socket = null;
+    }
+  }
+
+  /** Returns whether commands are waiting because no master accepts them. */
+  boolean isWaitingForMaster() {
+    return !state.hasValidHandshake() && needsTick();
+  }
+
+  /** Returns the number of commands sent and not yet answered, including blocked commands. */
+  public int inFlightCount() {
+    return sentCount + waits.size();
+  }
+
+  /** Returns the number of commands waiting to be sent. */
+  public int unsentCount() {
+    return queue.size() - sentCount;
+  }
+
+  private boolean isParking() {
+    return state != UpstreamState.READY;
+  }
+
+  /**
+   * Queues a client's command, or fails it if it must be parked and the parking limit is reached.
+   */
+  public void add(PendingCommand pending, byte[] bytes, int offset, int length) {
+    add(pending, pending.client.preface(), bytes, offset, length);
+  }
+
+  /**
+   * Queues a client's command with an explicit preface.
+   *
+   * @param preface the key tracking request to send directly before the command, or null
+   */
+  public void add(PendingCommand pending, byte[] preface, byte[] bytes, int offset, int length) {
+    int totalBytes = preface == null ? length : preface.length + length;
+    if (isParking() && !parking.tryEnter(totalBytes + pending.longBytes)) {
+      core.fail(pending, UpstreamErrors.parkingFull(shard.name(), core.parking().bytes()));
+      return;
+    }
+    if (pending.isWrite()) {
+      pending.client.written().add(shard);
+    }
+    if (preface == null) {
+      sendLog.store(pending, bytes, offset, length);
+    } else {
+      sendLog.store(pending, preface, bytes, offset, length);
+      hasTrackedKeys = true;
+    }
+    lastUsedMs = core.nowMs();
+    pending.sinceMs = lastUsedMs;
+    queue.addLast(pending);
+    core.dirty(this);
+  }
+
+  /** Moves a command that was taken out of this queue to another connection. */
+  public void transfer(PendingCommand pending, UpstreamConnection to) {
+    sendLog.move(pending, to.sendLog);
+    to.acceptTransfer(pending, hasTrackedKeys);
+  }
+
+  private void acceptTransfer(PendingCommand pending, boolean isTracked) {
+    if (pending.isWrite()) {
+      pending.client.written().add(shard);
+    }
+    if (pending.mayWaitForKeys()) {
+      pending.client.mayWaitAt(this);
+    }
+    hasTrackedKeys |= isTracked;
+    requeue(pending);
+  }
+
+  /** Queues a command that was accepted earlier. The parking size limit does not apply. */
+  void requeue(PendingCommand pending) {
+    if (isParking()) {
+      parking.enter(pending.requestBytes());
+    }
+    queue.addLast(pending);
+    core.dirty(this);
+  }
+
+  /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
+  void retryBlockedCommand(PendingCommand blocked, byte[] request, int blockReplies) {
+    PendingCommand resent = core.pool().take(blocked.client, blocked.kind);
+    resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
+    resent.whole = blocked;
+    resent.waitId = blocked.waitId;
+    resent.db = blocked.db;
+    resent.sinceMs = core.nowMs();
+    sendLog.store(resent, request, 0, request.length);
+    resent.blockReplies = blockReplies;
+    if (core.isAtHome(this, resent.commands())) {
+      requeue(resent);
+    } else {
+      core.sendHome(this, resent);
+    }
+  }
+
+  /** Frees the stored request of a command that will not be sent from this connection again. */
+  public void release(PendingCommand pending) {
+    sendLog.release(pending);
+  }
+
+  /**
+   * Sends queued commands if the state allows it, or starts a handshake. Writes with an unknown
+   * outcome also trigger a reconnect, because their errors are held until a master is known.
+   */
+  public void flush() {
+    if (queue.size() == sentCount && (state != UpstreamState.DISCONNECTED || recovery.isEmpty())) {
+      return;
+    }
+    if (state.needsHandshake() && sentCount == 0) {
+      connectIfDue();
+    } else if (state.hasValidHandshake()) {
+      if (sentCount == 0) {
+        lastProgressMs = core.nowMs();
+      }
+      if (core.nowMs() - lastProgressMs > STALL_MS) {
+        stall();
+      } else if (hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount())) {
+        sendAll();
+        parking.clear();
+      }
+    }
+    if (queue.size() > sentCount) {
+      core.scheduleTick();
+    }
+  }
+
+  private void sendAll() {
+    db = UpstreamWriter.write(queue, sentCount, db, socket, shard);
+    sentCount = queue.size();
+    hasUrgentRequest = false;
+    socket.flush();
+  }
+
+  /**
+   * Sends a heartbeat if the connection is idle; see {@link UpstreamHeartbeat}.
+   *
+   * @return the delay in milliseconds until the next call
+   */
+  long probe() {
+    long pauseMs = UpstreamHeartbeat.pauseMs(core.nowMs() - lastUsedMs);
+    long silentMs = core.nowMs() - lastProgressMs;
+    if (state.hasValidHandshake() && queue.size() == 0 && silentMs >= pauseMs) {
+      addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
+    }
+    return pauseMs;
+  }
+
+  /** Connects ahead of the first command. Returns whether the handshake has been accepted. */
+  boolean connect() {
+    if (state.needsHandshake() && queue.size() == 0) {
+      addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
+    }
+    return state.hasValidHandshake();
+  }
+
+  /** Queues a request from the proxy itself. Its reply is discarded. */
+  public void addInternal(Kind kind, byte[] request) {
+    if (kind == Kind.SCRIPT && isParking() && !parking.tryEnter(request.length)) {
+      return;
+    }
+    PendingCommand internal = core.pool().take(null, kind);
+    sendLog.store(internal, request, 0, request.length);
+    internal.db = db;
+    internal.sinceMs = core.nowMs();
+    queue.addLast(internal);
+    hasUrgentRequest |= kind == Kind.UNBLOCK;
+    core.dirty(this);
+  }
+
+  /** Records that the master will track keys on this connection for client-side caching. */
+  public void markTracking() {
+    hasTrackedKeys = true;
+  }
+
+  /** Queues a request from the proxy itself, or drops it if there is no valid handshake. */
+  public void addInternalIfConnected(byte[] request) {
+    if (state.hasValidHandshake()) {
+      addInternal(Kind.PROBE, request);
+    }
+  }
+
+  @Override
+  public void interruptWait(long id, boolean byError) {
+    waits.interrupt(id, byError);
+  }
+
+  @Override
+  public void endWait(long id) {
+    addInternal(Kind.UNBLOCK, UpstreamWaits.request(ProxyCommands.UNBLOCK, id));
+  }
+
+  /** Cancels the blocked commands of a client that has disconnected. */
+  void cancelWaits(Requester client) {
+    waits.forget(client);
+  }
+
+  private void stall() {
+    if (state == UpstreamState.READY) {
+      transitionTo(UpstreamState.STALLED);
+      recountParking();
+    }
+  }
+
+  @Override
+  public void onProgress() {
+    lastProgressMs = core.nowMs();
+    if (state == UpstreamState.STALLED) {
+      transitionTo(UpstreamState.READY);
+    }
+    if (queue.size() > sentCount) {
+      core.dirty(this);
+    }
+  }
+
+  @Override
+  public boolean onReply(byte[] bytes, int from, int to) {
+    byte type = bytes[from];
+    if (type == '>') {
+      if (!core.tellOfChange(bytes, from, to) && !greeting.onPush(bytes, from, to)) {
+        waits.onPush(bytes, from, to);
+      }
+      return true;
+    }
+    if (sentCount == 0) {
+      return false;
+    }
+    PendingCommand pending = queue.get(0);
+    if (pending.skip > 0) {
+      pending.skip--;
+      pending.refused |= type == '-' && UpstreamErrors.isRefusal(bytes, from, to);
+      return true;
+    }
+    queue.removeFirst();
+    sentCount--;
+    if (type == '-'
+        && (UpstreamErrors.isRefusal(bytes, from, to)
+            || pending.refused && UpstreamErrors.isExecAbort(bytes, from, to))) {
+      onRefused(pending);
+    } else if (type == '-' && UpstreamErrors.isElsewhere(bytes, from, to)) {
+      misrouted.lacks(pending, UndeclaredKeysError.in(bytes, from, to));
+      onRefused(pending);
+    } else if (type == '-' && UpstreamErrors.isLocked(bytes, from, to)) {
+      misrouted.locked(pending, UpstreamErrors.lockedKeys(bytes, from, to));
+      onRefused(pending);
+    } else {
+      deliver(pending, bytes, from, to);
+    }
+    advanceIfAllAnswered();
+    return true;
+  }
+
+  private void onRefused(PendingCommand pending) {
+    recovery.refused(pending);
+    if (state != UpstreamState.REFUSED && state != UpstreamState.DRAINING) {
+      transitionTo(UpstreamState.REFUSED);
+    }
+  }
+
+  /** Continues from REFUSED or DRAINING once no sent command awaits a reply. */
+  private void advanceIfAllAnswered() {
+    if (sentCount == 0 && state == UpstreamState.REFUSED) {
+      requeueRefused();
+    } else if (sentCount == 0 && state == UpstreamState.DRAINING) {
+      abandonSocket();
+    }
+  }
+
+  @Override
+  public boolean onReply(PagedBytes reply) {
+    PendingCommand pending = sentCount == 0 ? null : queue.get(0);
+    if (pending == null || !pending.isPlain()) {
+      return SocketOwner.super.onReply(reply);
+    }
+    queue.removeFirst();
+    sentCount--;
+    sendLog.release(pending);
+    pending.client.onReply(pending, reply);
+    advanceIfAllAnswered();
+    return true;
+  }
+
+  private void deliver(PendingCommand pending, byte[] bytes, int from, int to) {
+    switch (pending.kind) {
+      case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
+        if (waits.begins(pending, bytes[from])) {
+          return;
+        }
+      }
+      case WATCH -> watchAcknowledged |= bytes[from] != '-';
+      case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
+    }
+    sendLog.release(pending);
+    core.answer(pending, bytes, from, to);
+  }
+
+  /**
+   * Puts refused commands back at the head of the queue and schedules a new handshake. The socket
+   * stays open: a master that briefly lost its lease still has the earlier writes, so a later WAIT
+   * can confirm them.
+   */
+  private void requeueRefused() {
+    boolean isMasterHealthy = misrouted.areFromHealthyMaster();
+    queue = misrouted.takeOut(recovery.again(queue));
+    if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
+      retry.refused(core.nowMs());
+    } else {
+      retry.atOnce();
+      core.dirty(this);
+    }
+    recountParking();
+    core.scheduleTick();
+    recovery.answerEnded();
+    misrouted.send();
+  }
+
+  @Override
+  public void onStillRefused(UpstreamSocket which) {
+    if (which != socket || !state.isHandshaking()) {
+      return;
+    }
+    if (!retry.stillRefused(core.nowMs())) {
+      onConnectFailed(which);
+      which.close();
+      return;
+    }
+    requireNewHandshake();
+    if (!shard.target().equals(handshakeTarget)) {
+      retry.atOnce();
+      core.dirty(this);
+    }
+    core.scheduleTick();
+  }
+
+  @Override
+  public void onReady(UpstreamSocket which) {
+    if (which != socket || !state.isHandshaking()) {
+      which.close();
+      return;
+    }
+    if (!shard.target().equals(handshakeTarget)) {
+      requireNewHandshake();
+      retry.atOnce();
+      core.dirty(this);
+      return;
+    }
+    transitionTo(UpstreamState.READY);
+    db = 0;
+    retry.succeeded();
+    lastProgressMs = core.nowMs();
+    recovery.resolveUnknown();
+    core.connected(this);
+    core.dirty(this);
+  }
+
+  /** Ends a handshake that did not make the connection ready. The socket stays open. */
+  private void requireNewHandshake() {
+    transitionTo(state.isEstablished() ? UpstreamState.REFUSED : UpstreamState.CONNECT_RETRY);
+  }
+
+  @Override
+  public void onConnectFailed(UpstreamSocket which) {
+    if (which == socket && state.isHandshaking()) {
+      if (state.isEstablished()) {
+        shard.generation++;
+        onDisconnected();
+      } else {
+        transitionTo(UpstreamState.DISCONNECTED);
+      }
+      if (greeting.refusal() != null) {
+        failAll(greeting.refusal());
+      }
+      retry.failed(core.nowMs());
+      core.scheduleTick();
+    }
+  }
+
+  @Override
+  public void onSocketLost(UpstreamSocket which) {
+    if (which == socket && socket != null) {
+      shard.generation++;
+      onDisconnected();
+      retry.atOnce();
+      core.dirty(this);
+      core.scheduleTick();
+    }
+  }
+
+  /**
+   * Handles a new epoch with the same master. An established socket stays open and repeats the
+   * handshake after the master has answered or refused the commands in flight.
+   */
+  void onNewEpoch() {
+    // The master may learn of the epoch after the proxy does, so restart the backoff.
+    retry.succeeded();
+    switch (state) {
+      case DISCONNECTED, CONNECTING -> abandonSocket();
+      case READY, STALLED -> {
+        transitionTo(UpstreamState.REFUSED);
+        recountParking();
+        advanceIfAllAnswered();
+      }
+      case REFUSED, CONNECT_RETRY -> {
+        retry.atOnce();
+        core.dirty(this);
+      }
+      // onReady detects an outdated handshake, and a draining socket is about to close.
+      case REHANDSHAKING, DRAINING -> {}
+    }
+  }
+
+  /**
+   * Reroutes waiting commands whose slots have moved to another shard. If commands are in flight,
+   * rerouting waits for their replies, to preserve the order of commands.
+   */
+  void onSlotsLeft() {
+    misrouted.expect();
+    waits.onSlotsLeft();
+    recovery.holdClients();
+    for (int i = 0; i < queue.size(); i++) {
+      MisroutedCommands.holdClient(queue.get(i));
+    }
+    if (sentCount == 0) {
+      queue = misrouted.takeOut(queue);
+      recountParking();
+      misrouted.send();
+    } else if (state.hasValidHandshake()) {
+      onNewEpoch();
+    }
+  }
+
+  /** Handles the removal of the shard: drains the socket, then fails the remaining commands. */
+  void retire(String error) {
+    shardRemovedError = error;
+    onMasterChanged();
+  }
+
+  /**
+   * Handles a change of master. If the old master is responsive, the socket drains first, because
+   * after a handover the replies to executed commands may still be in transit.
+   */
+  void onMasterChanged() {
+    boolean responsive =
+        state != UpstreamState.STALLED && core.nowMs() - lastProgressMs <= STALL_MS;
+    if (sentCount > 0 && responsive && state != UpstreamState.DRAINING) {
+      transitionTo(UpstreamState.DRAINING);
+      recountParking();
+      core.scheduleTick();
+    } else {
+      abandonSocket();
+    }
+  }
+
+  /** Closes the socket and schedules an immediate reconnect, unless the shard was removed. */
+  private void abandonSocket() {
+    if (shardRemovedError != null) {
+      close(shardRemovedError);
+      return;
+    }
+    UpstreamSocket old = socket;
+    if (state != UpstreamState.DISCONNECTED) {
+      onDisconnected();
+    }
+    if (old != null) {
+      old.close();
+    }
+    recovery.resolveUnknown();
+    retry.succeeded();
+    retry.atOnce();
+    core.dirty(this);
+    core.scheduleTick();
+  }
+
+  /** Closes the socket and fails all queued commands with the given error. */
+  void close(String error) {
+    UpstreamSocket old = socket;
+    onDisconnected();
+    if (old != null) {
+      old.close();
+    }
+    recovery.resolveUnknown();
+    failAll(error);
+  }
+
+  private void failAll(String error) {
+    while (queue.size() > 0) {
+      fail(queue.removeFirst(), error);
+    }
+    recountParking();
+  }
+
+  /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
+  private void onDisconnected() {
+    queue = misrouted.takeOut(recovery.decide(queue, sentCount));
+    sentCount = 0;
+    boolean wasEstablished = state.isEstablished();
+    transitionTo(UpstreamState.DISCONNECTED);
+    if (wasEstablished) {
+      waits.lost();
+      if (hasTrackedKeys) {
+        hasTrackedKeys = false;
+        core.lost();
+      }
+      watchBroken |= watchAcknowledged;
+    }
+    recountParking();
+    recovery.answerEnded();
+    misrouted.send();
+  }
+
+  /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
+  void tick() {
+    long timeoutMs = core.parking().timeoutMs();
+    if (state.isHandshaking() && core.nowMs() - stateSinceMs > CONNECT_TIMEOUT_MS) {
+      UpstreamSocket old = socket;
+      onConnectFailed(old);
+      old.close();
+    }
+    if (state == UpstreamState.DRAINING && core.nowMs() - stateSinceMs >= DRAIN_TIMEOUT_MS) {
+      abandonSocket();
+    }
+    for (PendingCommand expired = takeExpired(); expired != null; expired = takeExpired()) {
+      fail(expired, UpstreamErrors.parkedTooLong(shard.name(), timeoutMs));
+    }
+    recovery.expireUnknown(timeoutMs);
+    flush();
+  }
+
+  private PendingCommand takeExpired() {
+    return isParking() ? parking.takeExpired(queue, sentCount, core.nowMs()) : null;
+  }
+
+  boolean needsTick() {
+    return queue.size() > sentCount || !recovery.isEmpty() || state == UpstreamState.DRAINING;
+  }
+
+  private void fail(PendingCommand pending, String error) {
+    sendLog.release(pending);
+    core.fail(pending, error);
+  }
+
+  private void connectIfDue() {
+    if (shardRemovedError != null) {
+      close(shardRemovedError);
+    } else if (shard.target() != null && retry.isDue(core.nowMs())) {
+      handshakeTarget = shard.target();
+      if (state == UpstreamState.DISCONNECTED) {
+        socket = core.connect(this);
+      } else {
+        socket.shakeHands();
+      }
+      transitionTo(state.isEstablished() ? UpstreamState.REHANDSHAKING : UpstreamState.CONNECTING);
+    }
+  }
+
+  private void recountParking() {
+    if (isParking()) {
+      parking.recount(queue, sentCount);
+    } else {
+      parking.clear();
+    }
+  }
+
+  /** Invalidates all client-side caches if keys were tracked on this connection. */
+  void invalidateClientCaches() {
+    if (hasTrackedKeys) {
+      core.lost();
+    }
+  }
+
+  /** Returns whether keys watched on this connection may have changed undetected. */
+  public boolean watchBroken() {
+    return watchBroken;
+  }
+
+  /** Records that keys watched on this connection may have moved to another shard. */
+  void breakWatch() {
+    watchBroken = true;
+  }
+
+  /** Clears the WATCH status when the client returns this connection. */
+  void resetWatch() {
+    watchAcknowledged = false;
+    watchBroken = false;
+  }
+}

@@ -1,0 +1,62 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.channel.ChannelKind;
+import io.vedette.store.channel.ChannelName;
+
+/** What the lanes of an event loop share. */
+public interface UpstreamContext {
+  /** Monotonic milliseconds, as of the loop's last input. */
+  long nowMs();
+
+  PendingCommand.Pool pool();
+
+  FailoverBufferLimit parking();
+
+  /** Returns a new id for a request that a push frame answers. */
+  long nextWaitId();
+
+  /** Starts a connection for a lane, which hears of its fate. */
+  UpstreamSocket connect(SocketOwner upstream);
+
+  /** The lane has something to send at the end of the iteration. */
+  void dirty(UpstreamConnection upstream);
+
+  /** Has every {@link SubscriptionConnection} flush at the end of the iteration. */
+  void flushSubscriptions();
+
+  /** Has every lane be told soon that time has passed. */
+  void scheduleTick();
+
+  /** The reply of a command arrived. */
+  void answer(PendingCommand pending, byte[] bytes, int from, int to);
+
+  /** The same for a whole array. */
+  void answer(PendingCommand pending, byte[] reply);
+
+  /** The command is answered by an error of the proxy's own. */
+  void fail(PendingCommand pending, String error);
+
+  byte[] nullArray(int protocol);
+
+  /** Whether the keys of a request that waits at a lane are its shard's. */
+  boolean isAtHome(UpstreamConnection upstream, CommandBatch request);
+
+  /** Sends a command on for which that is not so. */
+  void sendHome(UpstreamConnection upstream, PendingCommand stray);
+
+  /** Some users' writes are confirmed by other policies from now on. */
+  void policiesChanged();
+
+  /** A lane for clients' commands has a new connection. */
+  void connected(UpstreamConnection upstream);
+
+  /** A lane for clients' commands has lost its connection. */
+  void lost();
+
+  /** Takes a push frame about changed keys; false if it is another one. */
+  boolean tellOfChange(byte[] bytes, int from, int to);
+
+  /** A message for the subscribers of a channel or pattern; its first byte may be changed. */
+  void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to);
+}

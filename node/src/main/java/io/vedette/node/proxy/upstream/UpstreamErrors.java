@@ -1,0 +1,112 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.UndeclaredKeysError;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Errors of a shard that concern the proxy, and the proxy's own about a shard. */
+final class UpstreamErrors {
+  private static final byte[][] REFUSALS = {
+    word("READONLY"), word("LOADING"), word("MASTERDOWN"), word(ProxyCommands.STALE_PROXY)
+  };
+  private static final byte[] ELSEWHERE = word("-" + ProxyCommands.ELSEWHERE + " ");
+  private static final byte[] LOCKED = word("-" + ProxyCommands.LOCKED);
+  private static final byte[] BUSY = word("-BUSY ");
+  private static final byte[] UNBLOCKED = word("-UNBLOCKED");
+  private static final byte[] EXEC_ABORT = word("-EXECABORT");
+
+  /** Begins the error of an EXEC that was refused itself; the refusal follows. */
+  private static final byte[] EXEC_REFUSED = word("-EXECABORT Transaction discarded because of: ");
+
+  private UpstreamErrors() {}
+
+  /** Whether the error says that the command was surely not executed, and may be later. */
+  static boolean isRefusal(byte[] bytes, int from, int to) {
+    int code =
+        from + (ReplyBytes.startsWith(EXEC_REFUSED, bytes, from, to) ? EXEC_REFUSED.length : 1);
+    for (byte[] word : REFUSALS) {
+      if (ReplyBytes.startsWith(word, bytes, code, to)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the error says that scripts need keys of other shards; nothing was executed. */
+  static boolean isElsewhere(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(ELSEWHERE, bytes, from, to);
+  }
+
+  /** Whether the error says that a transaction locks the keys; nothing was executed. */
+  static boolean isLocked(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(LOCKED, bytes, from, to);
+  }
+
+  /** Returns the keys in such an error; none if the command needs the whole shard. */
+  static List<byte[]> lockedKeys(byte[] bytes, int from, int to) {
+    return bytes[from + LOCKED.length] == ' ' ? UndeclaredKeysError.in(bytes, from, to) : List.of();
+  }
+
+  /** Whether the error says that a command waits for keys no longer. */
+  static boolean isUnblocked(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(UNBLOCKED, bytes, from, to);
+  }
+
+  /** Whether the error says that a script runs. */
+  static boolean isBusy(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(BUSY, bytes, from, to);
+  }
+
+  static boolean isExecAbort(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(EXEC_ABORT, bytes, from, to);
+  }
+
+  static String unknownFate(String shard) {
+    return "UNKNOWN The master of "
+        + shard
+        + " failed while this write was in flight: it may or may not have been executed.";
+  }
+
+  static String lostWhileWaiting(String shard) {
+    return "UNBLOCKED The connection to the master of "
+        + shard
+        + " was lost while the command was blocked: it may or may not have been executed.";
+  }
+
+  static String parkedTooLong(String shard, long timeoutMs) {
+    return "MASTERDOWN The master of "
+        + shard
+        + " could not be reached for "
+        + timeoutMs
+        + " ms: the command was not executed.";
+  }
+
+  static String lockedTooLong(String shard, long timeoutMs) {
+    return ProxyCommands.AGAIN
+        + " A cross-shard transaction has locked a key on "
+        + shard
+        + " for "
+        + timeoutMs
+        + " ms: the command was not executed.";
+  }
+
+  static String knowsNoPolicies(String shard) {
+    return "NOPERM The master of "
+        + shard
+        + " runs an earlier release, which does not support per-client write confirmation"
+        + " policies: the command was not executed.";
+  }
+
+  static String parkingFull(String shard, long bytes) {
+    return "MASTERDOWN The master of "
+        + shard
+        + " cannot be reached and the queue is full ("
+        + bytes
+        + " bytes of commands): the command was not executed.";
+  }
+
+  private static byte[] word(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+}

@@ -1,0 +1,91 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a proxy says first on a connection to a shard: password, RESP version, and that it speaks to
+ * the master of that shard at that epoch. Every line must be answered without an error.
+ */
+public final class UpstreamHandshake {
+  private final String proxyName;
+  private final Supplier<String> masterAuth;
+  private final boolean toVedette;
+
+  /**
+   * @param proxyName name of this proxy
+   * @param masterAuth password towards the shards; empty for none
+   * @param toVedette whether the shards know {@link ProxyCommands}; a plain Redis does not
+   */
+  public UpstreamHandshake(String proxyName, Supplier<String> masterAuth, boolean toVedette) {
+    this.proxyName = proxyName;
+    this.masterAuth = masterAuth;
+    this.toVedette = toVedette;
+  }
+
+  /** Writes the lines of a new connection to a master and answers their number. */
+  public int write(ReplyBuffer out, ShardTarget target, int protocol) {
+    return login(out, protocol) + introduce(out, target);
+  }
+
+  /** What gives leave to ask for a trunk; empty where the shards know none. */
+  public Optional<byte[]> muxLogin() {
+    String password = masterAuth.get();
+    return toVedette
+        ? Optional.of(password.isEmpty() ? new byte[0] : CommandText.of("AUTH", password))
+        : Optional.empty();
+  }
+
+  /** Writes those of them that any copy accepts. */
+  public int login(ReplyBuffer out, int protocol) {
+    int lines = 0;
+    String password = masterAuth.get();
+    if (!password.isEmpty()) {
+      lines += line(out, "AUTH", password);
+    }
+    // Which a shard answers also while a script keeps it busy.
+    String version = Integer.toString(protocol);
+    return lines + line(out, "HELLO", version, "SETNAME", "proxy:" + proxyName);
+  }
+
+  /**
+   * Writes what a connection that refused commands is asked with, and answers the number of lines.
+   * Which database it has selected is unknown, since a SELECT behind the first of them was refused
+   * as well.
+   */
+  public int writeAgain(ReplyBuffer out, ShardTarget target) {
+    return introduce(out, target) + line(out, "SELECT", "0");
+  }
+
+  /**
+   * Whether a master that knows the connection refuses it for a moment only: it is about to be
+   * appointed anew, has not heard yet that it was, or is at work on something long.
+   */
+  public static boolean mayPass(byte[] bytes, int from, int to) {
+    return UpstreamErrors.isRefusal(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to);
+  }
+
+  private int introduce(ReplyBuffer out, ShardTarget target) {
+    return toVedette
+        ? line(
+            out,
+            ProxyCommands.VEDETTE,
+            ProxyCommands.PROXY,
+            proxyName,
+            target.shard(),
+            Long.toString(target.epoch()))
+        : 0;
+  }
+
+  private static int line(ReplyBuffer out, String... words) {
+    out.array(words.length);
+    for (String word : words) {
+      out.bulk(word.getBytes(StandardCharsets.ISO_8859_1));
+    }
+    return 1;
+  }
+}

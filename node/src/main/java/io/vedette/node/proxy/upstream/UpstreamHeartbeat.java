@@ -1,0 +1,26 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.protocol.resp.CommandText;
+
+/**
+ * The sign of life that a lane asks of an idle connection. A master that fell silent while nobody
+ * talked to it is noticed this way before a write is sent to it, whose fate would then be unknown.
+ */
+public final class UpstreamHeartbeat {
+  /** A connection that answered something within this time needs no probe. */
+  public static final long AFTER_MS = 50;
+
+  private static final long LONGEST_MS = 500;
+
+  /** Who comes rarely meets a silent master as rarely, however seldom it is asked meanwhile. */
+  private static final int PROBES_BETWEEN_COMMANDS = 20;
+
+  static final byte[] PING = CommandText.of("PING");
+
+  private UpstreamHeartbeat() {}
+
+  /** How long a connection may be silent on which nobody has asked anything for so long. */
+  static long pauseMs(long unusedMs) {
+    return Math.clamp(unusedMs / PROBES_BETWEEN_COMMANDS, AFTER_MS, LONGEST_MS);
+  }
+}

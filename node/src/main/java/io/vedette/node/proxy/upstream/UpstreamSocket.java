@@ -1,0 +1,25 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.offheap.PagedBytes;
+
+/** A connection to the master of a shard. */
+public interface UpstreamSocket {
+  /** Takes over a copy of the bytes, to be sent by {@link #flush}. */
+  void write(byte[] bytes, int from, int to);
+
+  /** The same of a long value, which is shared until it has left. */
+  default void write(PagedBytes pages) {
+    byte[] copy = pages.toByteArray();
+    write(copy, 0, copy.length);
+  }
+
+  void flush();
+
+  /**
+   * Asks a shard that refused commands whether it takes them now. If so, database 0 is selected, as
+   * it is on a new connection.
+   */
+  void shakeHands();
+
+  void close();
+}

@@ -1,0 +1,166 @@
+package io.vedette.node.proxy.upstream;
+
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.command.ClientUnblocker;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a shard has taken and not yet ended: {@code VEDETTE WAIT}s and {@code WAITAOF}s, and
+ * commands that wait for keys. Once the connection is lost, none of what the former wait for can be
+ * confirmed any more: they end with 0 replicas. The latter end with an error, since one that took
+ * something may have lost only its reply.
+ */
+public final class UpstreamWaits {
+  /** The reply of a wait that no replica is known to have confirmed. */
+  public static final byte[] NONE = ":0\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] HEAD =
+      (">3\r\n$" + ProxyCommands.WAIT_PUSH.length() + "\r\n" + ProxyCommands.WAIT_PUSH + "\r\n:")
+          .getBytes(StandardCharsets.US_ASCII);
+
+  private final UpstreamContext core;
+  private final UpstreamConnection upstream;
+  private final Map<Long, PendingCommand> begun = new HashMap<>();
+
+  /** Those of them that wait for keys. */
+  private final Map<Long, MovableWait> movable = new HashMap<>();
+
+  UpstreamWaits(UpstreamContext core, UpstreamConnection upstream) {
+    this.core = core;
+    this.upstream = upstream;
+  }
+
+  /** Has the next command wait under an id, or ends that. */
+  public static byte[] request(String subcommand, long id) {
+    return CommandText.of(ProxyCommands.VEDETTE, subcommand, Long.toString(id));
+  }
+
+  /** Has the shard answer a command that waits for keys, which comes back by its push frame. */
+  private static byte[] interruption(long id, boolean byError) {
+    return CommandText.of(
+        ProxyCommands.VEDETTE,
+        ProxyCommands.UNBLOCK,
+        Long.toString(id),
+        byError ? ClientUnblocker.ERROR : ClientUnblocker.TIMEOUT);
+  }
+
+  int size() {
+    return begun.size();
+  }
+
+  /** Takes a wait whose reply says that it has begun; false if that is its result. */
+  boolean begins(PendingCommand wait, byte replyType) {
+    if (replyType != '+') {
+      return false;
+    }
+    begun.put(wait.waitId, wait);
+    if (wait.mayWaitForKeys()) {
+      movable.put(
+          wait.waitId, new MovableWait(wait.requestCopy(), wait.blockReplies, core.nowMs()));
+    }
+    upstream.release(wait);
+    wait.client.beginsToWait(wait, upstream);
+    return true;
+  }
+
+  /** A client is gone: the shard need not keep its waits, which may be without a deadline. */
+  void forget(Requester gone) {
+    if (!begun.isEmpty()) {
+      List<PendingCommand> waits = begun.values().stream().filter(w -> w.client == gone).toList();
+      waits.forEach(this::cancel);
+    }
+  }
+
+  private void cancel(PendingCommand wait) {
+    if (begun.remove(wait.waitId) == null) {
+      return;
+    }
+    movable.remove(wait.waitId);
+    wait.client.waitEnded(wait);
+    upstream.endWait(wait.waitId);
+    core.answer(wait, NONE);
+  }
+
+  /** A command is to wait for keys no longer, unless it has ended. */
+  void interrupt(long id, boolean byError) {
+    MovableWait wait = movable.get(id);
+    if (wait != null) {
+      wait.end(byError);
+      upstream.addInternal(Kind.UNBLOCK, interruption(id, byError));
+    }
+  }
+
+  /** Slots have left the shard: whoever waits for keys there waits on where they are. */
+  void onSlotsLeft() {
+    movable.forEach(
+        (id, wait) -> {
+          byte[] request = wait.request;
+          if (!core.isAtHome(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+            wait.leaves();
+            upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
+          }
+        });
+  }
+
+  /** A push frame; one that is no end of a wait of ours is ignored. */
+  void onPush(byte[] bytes, int from, int to) {
+    for (int i = 0; i < HEAD.length; i++) {
+      if (from + i >= to || bytes[from + i] != HEAD[i]) {
+        return;
+      }
+    }
+    int idFrom = from + HEAD.length;
+    int idTo = lineEnd(bytes, idFrom, to);
+    if (!Decimal.isLong(bytes, idFrom, idTo - idFrom)) {
+      return;
+    }
+    long id = Decimal.parse(bytes, idFrom, idTo - idFrom);
+    PendingCommand wait = begun.remove(id);
+    MovableWait forKeys = movable.remove(id);
+    int countFrom = idTo + 2;
+    if (wait != null) {
+      wait.client.waitEnded(wait);
+    }
+    if (forKeys != null && forKeys.isToGoOn(bytes, countFrom, to)) {
+      upstream.retryBlockedCommand(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
+      return;
+    }
+    boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
+    if (wait != null && (isReply || wait.mayWaitForKeys())) {
+      core.answer(wait, bytes, countFrom, to);
+    } else if (wait != null) {
+      core.answer(wait, NONE);
+    }
+  }
+
+  /** The connection is lost. */
+  void lost() {
+    PendingCommand[] all = begun.values().toArray(PendingCommand[]::new);
+    begun.clear();
+    movable.clear();
+    for (PendingCommand wait : all) {
+      wait.client.waitEnded(wait);
+      if (wait.mayWaitForKeys()) {
+        core.fail(wait, UpstreamErrors.lostWhileWaiting(upstream.shard().name()));
+      } else if (wait.kind == Kind.TRANSACTION) {
+        core.fail(wait, UpstreamErrors.unknownFate(upstream.shard().name()));
+      } else {
+        core.answer(wait, NONE);
+      }
+    }
+  }
+
+  private static int lineEnd(byte[] bytes, int from, int to) {
+    int i = from;
+    while (i < to && bytes[i] != '\r') {
+      i++;
+    }
+    return i;
+  }
+}

@@ -1,0 +1,51 @@
+package io.vedette.node.proxy.upstream;
+
+/** Puts the commands of a lane on its connection. */
+final class UpstreamWriter {
+  private UpstreamWriter() {}
+
+  /**
+   * Writes the commands from an index on, in as few pieces as they lie in, each behind a SELECT
+   * where its database is another.
+   *
+   * @param db the database that the connection has selected
+   * @return the one that it has then
+   */
+  static int write(PendingQueue queue, int sent, int db, UpstreamSocket socket, ShardState shard) {
+    int selected = db;
+    ResendBuffer.Chunk chunk = null;
+    int from = 0;
+    int to = 0;
+    int size = queue.size();
+    for (int i = sent; i < size; i++) {
+      PendingCommand pending = queue.get(i);
+      pending.skip = pending.blockReplies;
+      boolean selects = pending.db != selected;
+      if (selects || pending.chunk != chunk || pending.offset != to) {
+        if (chunk != null) {
+          socket.write(chunk.bytes, from, to);
+        }
+        chunk = pending.chunk;
+        from = pending.offset;
+      }
+      if (selects) {
+        byte[] select = SelectRequest.of(pending.db);
+        socket.write(select, 0, select.length);
+        selected = pending.db;
+        pending.skip++;
+      }
+      if (pending.pages != null) {
+        int at = pending.offset + pending.pagesAt;
+        socket.write(chunk.bytes, from, at);
+        socket.write(pending.pages);
+        from = at;
+      }
+      to = pending.offset + pending.length;
+      if (pending.isWrite()) {
+        pending.client.written().sent(shard);
+      }
+    }
+    socket.write(chunk.bytes, from, to);
+    return selected;
+  }
+}

@@ -1,0 +1,26 @@
+package io.vedette.node.stats;
+
+import io.vedette.protocol.command.CommandSpec;
+import java.util.Locale;
+
+/**
+ * How a command was used.
+ *
+ * @param nanos spent in it
+ * @param rejected calls that were refused before they began
+ * @param failed calls that answered an error
+ */
+public record CommandStats(CommandSpec spec, long calls, long nanos, long rejected, long failed) {
+  /** In INFO's form. */
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
+        calls,
+        nanos / 1000,
+        calls == 0 ? 0 : (double) nanos / 1000 / calls,
+        rejected,
+        failed);
+  }
+}

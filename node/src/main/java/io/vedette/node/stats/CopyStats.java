@@ -1,0 +1,280 @@
+package io.vedette.node.stats;
+
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a copy has done since its start or the last CONFIG RESETSTAT, as INFO reports it. Confined
+ * to the shard's thread.
+ *
+ * <p>Time is taken once a batch, not once a command, since reading the clock would cost a fast
+ * command a noticeable part of its time; the commands of a batch share its time equally.
+ */
+public final class CopyStats {
+  /** Distinct error codes that are counted; further ones are not told apart. */
+  private final DenialLog refusals = new DenialLog();
+
+  private static final int MAX_ERROR_CODES = 128;
+
+  private final long[] calls;
+
+  /** Calls that came from the master. */
+  private final long[] streamed;
+
+  private final long[] nanos;
+  private final long[] rejected;
+  private final long[] failed;
+  private final Map<String, Long> errors = new TreeMap<>();
+  private LatencyHistograms histograms;
+  private int[] inBatch = new int[64];
+  private int batchSize;
+  private long commands;
+  private long connections;
+  private long rejectedConnections;
+  private long errorReplies;
+  private long changes;
+  private final RateMeter commandRate = new RateMeter();
+  private final RateMeter cycleRate = new RateMeter();
+  private final NetworkStats traffic = new NetworkStats();
+  private final RecentStats recent;
+  private long cycles;
+  private long cycleNanos;
+  private long expiryNanos;
+  private long sampledAtMs;
+
+  /** Counts for the commands of a table. */
+  public CopyStats(CommandTable table) {
+    calls = new long[table.size()];
+    streamed = new long[table.size()];
+    nanos = new long[table.size()];
+    rejected = new long[table.size()];
+    failed = new long[table.size()];
+    recent = new RecentStats(table);
+  }
+
+  /** Has the times of commands counted there as well; null: nowhere. */
+  public void histograms(LatencyHistograms now) {
+    histograms = now;
+  }
+
+  /** A command was executed; its time follows with {@link #batchTook}. */
+  public void executed(CommandSpec spec) {
+    calls[spec.id()]++;
+    counted(spec);
+  }
+
+  /** The same of a command that the master sent, which no client here asked for. */
+  public void streamed(CommandSpec spec) {
+    streamed[spec.id()]++;
+    counted(spec);
+  }
+
+  private void counted(CommandSpec spec) {
+    commands++;
+    if (batchSize == inBatch.length) {
+      inBatch = Arrays.copyOf(inBatch, batchSize * 2);
+    }
+    inBatch[batchSize++] = spec.id();
+  }
+
+  /** A command that had to wait was executed, and took so long in all. */
+  public void waited(CommandSpec spec, long elapsedNs) {
+    commands++;
+    calls[spec.id()]++;
+    nanos[spec.id()] += elapsedNs;
+    if (histograms != null) {
+      histograms.add(spec.id(), LatencyHistograms.bucket(elapsedNs), 1);
+    }
+  }
+
+  /** The commands executed since the last call took so long together. */
+  public void batchTook(long elapsedNs) {
+    cycles++;
+    cycleNanos += elapsedNs;
+    if (batchSize > 0) {
+      long share = elapsedNs / batchSize;
+      int bucket = LatencyHistograms.bucket(share);
+      int from = 0;
+      while (from < batchSize) {
+        // A pipeline is mostly of one command: counted once a run of it.
+        int id = inBatch[from];
+        int to = from + 1;
+        while (to < batchSize && inBatch[to] == id) {
+          to++;
+        }
+        nanos[id] += share * (to - from);
+        if (histograms != null) {
+          histograms.add(id, bucket, to - from);
+        }
+        from = to;
+      }
+      batchSize = 0;
+    }
+  }
+
+  /** A command was refused before its execution; null if it is unknown. */
+  public void rejected(CommandSpec spec, String error) {
+    if (spec != null) {
+      rejected[spec.id()]++;
+    }
+    errorReply(error);
+  }
+
+  /** A command that was executed answered an error. */
+  public void failed(CommandSpec spec, String error) {
+    failed[spec.id()]++;
+    errorReply(error);
+  }
+
+  /** The same where the error has been counted before, at a command that this one called. */
+  public void failedAgain(CommandSpec spec) {
+    failed[spec.id()]++;
+  }
+
+  private void errorReply(String error) {
+    errorReplies++;
+    int space = error.indexOf(' ');
+    String code = space < 0 ? error : error.substring(0, space);
+    if (errors.size() < MAX_ERROR_CODES || errors.containsKey(code)) {
+      errors.merge(code, 1L, Long::sum);
+    }
+  }
+
+  /** So many keys were changed. */
+  public void changed(long keys) {
+    changes += keys;
+  }
+
+  public void connected() {
+    connections++;
+  }
+
+  public void connectionRejected() {
+    rejectedConnections++;
+  }
+
+  /** Takes a sample for {@link #commandsPerSecond}; to be called about ten times a second. */
+  public void sample(long monotonicMs) {
+    long elapsedMs = monotonicMs - sampledAtMs;
+    if (elapsedMs > 0) {
+      commandRate.sample(commands, elapsedMs);
+      cycleRate.sample(cycles, elapsedMs);
+      traffic.sample(elapsedMs);
+      recent.sample(monotonicMs, calls, traffic);
+      sampledAtMs = monotonicMs;
+    }
+  }
+
+  /** Mean of the latest samples. */
+  public long commandsPerSecond() {
+    return commandRate.perSecond();
+  }
+
+  /** What the copy's connections carry. */
+  public NetworkStats traffic() {
+    return traffic;
+  }
+
+  /** What clients did in the last minutes. */
+  public RecentStats recent() {
+    return recent;
+  }
+
+  /** A round of deleting expired keys took so long. */
+  public void expiryTook(long elapsedNs) {
+    expiryNanos += elapsedNs;
+  }
+
+  /** What INFO says of the thread's work: a cycle is what one client's turn took. */
+  public void tellWork(StatsSink out) {
+    out.count("total_reads_processed", traffic.reads())
+        .count("total_writes_processed", traffic.writes())
+        .count("eventloop_cycles", cycles)
+        .count("eventloop_duration_sum", cycleNanos / 1000)
+        .count("eventloop_duration_cmd_sum", cycleNanos / 1000)
+        .count("instantaneous_eventloop_cycles_per_sec", cycleRate.perSecond())
+        .count(
+            "instantaneous_eventloop_duration_usec", cycles == 0 ? 0 : cycleNanos / cycles / 1000);
+  }
+
+  /** Time spent on deleting keys whose time had come, in milliseconds. */
+  public long expiryMs() {
+    return expiryNanos / 1_000_000;
+  }
+
+  /** Keys changed; never reset, for the count of changes since a snapshot. */
+  public long changes() {
+    return changes;
+  }
+
+  public long commands() {
+    return commands;
+  }
+
+  public long connections() {
+    return connections;
+  }
+
+  public long rejectedConnections() {
+    return rejectedConnections;
+  }
+
+  public long errorReplies() {
+    return errorReplies;
+  }
+
+  /** What clients' users may not do, and tried. */
+  public DenialLog refusals() {
+    return refusals;
+  }
+
+  /** How often each error code was answered. */
+  public Map<String, Long> errors() {
+    return errors;
+  }
+
+  public long calls(CommandSpec spec) {
+    return calls[spec.id()] + streamed[spec.id()];
+  }
+
+  /** Time spent in the command, in nanoseconds. */
+  public long nanos(CommandSpec spec) {
+    return nanos[spec.id()];
+  }
+
+  public long rejected(CommandSpec spec) {
+    return rejected[spec.id()];
+  }
+
+  public long failed(CommandSpec spec) {
+    return failed[spec.id()];
+  }
+
+  /** Starts all counts again, {@link #changes} excepted. */
+  public void reset() {
+    Arrays.fill(calls, 0);
+    Arrays.fill(streamed, 0);
+    Arrays.fill(nanos, 0);
+    Arrays.fill(rejected, 0);
+    Arrays.fill(failed, 0);
+    commandRate.reset();
+    cycleRate.reset();
+    traffic.reset();
+    recent.countsBeginAgain();
+    cycles = 0;
+    cycleNanos = 0;
+    expiryNanos = 0;
+    errors.clear();
+    if (histograms != null) {
+      histograms.reset();
+    }
+    commands = 0;
+    connections = 0;
+    rejectedConnections = 0;
+    errorReplies = 0;
+  }
+}

@@ -1,0 +1,93 @@
+package io.vedette.node.stats;
+
+import io.vedette.store.command.ClientKind;
+
+/**
+ * Bytes that came and went over the connections of a copy's port. What replicas get is counted
+ * apart. Confined to the copy's event loop.
+ */
+public final class NetworkStats {
+  private static final double KIB = 1024;
+
+  private final RateMeter inputRate = new RateMeter();
+  private final RateMeter outputRate = new RateMeter();
+  private final RateMeter replicaRate = new RateMeter();
+  private final RateMeter masterRate = new RateMeter();
+  private long inputBytes;
+  private long outputBytes;
+  private long replicaBytes;
+  private long masterBytes;
+  private long reads;
+  private long writes;
+
+  /** One read of a client's connection brought so many bytes. */
+  public void received(long bytes) {
+    inputBytes += bytes;
+    reads++;
+  }
+
+  /** So many bytes were written to a connection. */
+  public void sent(ClientKind to, long bytes) {
+    if (to == ClientKind.REPLICA) {
+      replicaBytes += bytes;
+    } else {
+      outputBytes += bytes;
+    }
+    writes++;
+  }
+
+  /** The link to the master brought so many bytes. */
+  public void fromMaster(long bytes) {
+    masterBytes += bytes;
+  }
+
+  void sample(long elapsedMs) {
+    inputRate.sample(inputBytes, elapsedMs);
+    outputRate.sample(outputBytes, elapsedMs);
+    replicaRate.sample(replicaBytes, elapsedMs);
+    masterRate.sample(masterBytes, elapsedMs);
+  }
+
+  /** What INFO's section Stats says of it; as in Redis the totals include replication. */
+  public void tell(StatsSink out) {
+    out.count("total_net_input_bytes", inputBytes + masterBytes)
+        .count("total_net_output_bytes", outputBytes + replicaBytes)
+        .count("total_net_repl_input_bytes", masterBytes)
+        .count("total_net_repl_output_bytes", replicaBytes)
+        .measure("instantaneous_input_kbps", inputRate.perSecond() / KIB, 2)
+        .measure("instantaneous_output_kbps", outputRate.perSecond() / KIB, 2)
+        .measure("instantaneous_input_repl_kbps", masterRate.perSecond() / KIB, 2)
+        .measure("instantaneous_output_repl_kbps", replicaRate.perSecond() / KIB, 2);
+  }
+
+  /** From clients. */
+  long receivedBytes() {
+    return inputBytes;
+  }
+
+  /** To clients. */
+  long sentBytes() {
+    return outputBytes;
+  }
+
+  public long reads() {
+    return reads;
+  }
+
+  public long writes() {
+    return writes;
+  }
+
+  void reset() {
+    inputBytes = 0;
+    outputBytes = 0;
+    replicaBytes = 0;
+    masterBytes = 0;
+    reads = 0;
+    writes = 0;
+    inputRate.reset();
+    outputRate.reset();
+    replicaRate.reset();
+    masterRate.reset();
+  }
+}

@@ -1,0 +1,30 @@
+package io.vedette.node.stats;
+
+import java.util.Arrays;
+
+/** How fast a count grows: the mean of its latest samples. */
+public final class RateMeter {
+  private static final int SAMPLES = 16;
+
+  private final long[] perSecond = new long[SAMPLES];
+  private int next;
+  private long sampled;
+
+  /** The count stands there now, so long after the last sample. */
+  public void sample(long count, long elapsedMs) {
+    perSecond[next] = (count - sampled) * 1000 / elapsedMs;
+    next = (next + 1) % SAMPLES;
+    sampled = count;
+  }
+
+  /** The mean. */
+  public long perSecond() {
+    return Arrays.stream(perSecond).sum() / SAMPLES;
+  }
+
+  /** The count begins at 0 again. */
+  void reset() {
+    Arrays.fill(perSecond, 0);
+    sampled = 0;
+  }
+}

@@ -1,0 +1,91 @@
+package io.vedette.node.stats;
+
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandTable;
+import java.util.Arrays;
+
+/**
+ * What a copy's clients have done in the last minutes, for people who begin to look when something
+ * has happened already. Belongs to the shard's thread.
+ */
+public final class RecentStats {
+  /** Time that a point stands for. */
+  public static final int EVERY_MS = 2_000;
+
+  /** So many are kept: three minutes. */
+  public static final int POINTS = 90;
+
+  /** What is told of each point, a second. */
+  public enum Measure {
+    READS,
+    WRITES,
+    RECEIVED_BYTES,
+    SENT_BYTES
+  }
+
+  private static final int MEASURES = Measure.values().length;
+
+  /** Rings; the point of a time is at the number of its interval, modulo {@link #POINTS}. */
+  private final long[][] perSecond = new long[MEASURES][POINTS];
+
+  private final long[] counted = new long[MEASURES];
+  private final boolean[] reads;
+  private final boolean[] writes;
+  private long latest = -1;
+  private long sampledAtMs;
+
+  RecentStats(CommandTable table) {
+    reads = new boolean[table.size()];
+    writes = new boolean[table.size()];
+    for (int id = 0; id < reads.length; id++) {
+      reads[id] = table.byId(id).has(CommandFlag.READONLY);
+      writes[id] = table.byId(id).isWrite();
+    }
+  }
+
+  /**
+   * Time passed; does something once an interval.
+   *
+   * @param calls of each command so far
+   */
+  void sample(long monotonicMs, long[] calls, NetworkStats traffic) {
+    long interval = monotonicMs / EVERY_MS;
+    if (interval == latest) {
+      return;
+    }
+    long[] now = new long[MEASURES];
+    for (int id = 0; id < calls.length; id++) {
+      now[Measure.READS.ordinal()] += reads[id] ? calls[id] : 0;
+      now[Measure.WRITES.ordinal()] += writes[id] ? calls[id] : 0;
+    }
+    now[Measure.RECEIVED_BYTES.ordinal()] = traffic.receivedBytes();
+    now[Measure.SENT_BYTES.ordinal()] = traffic.sentBytes();
+    if (latest >= 0) {
+      // A thread that stood still has points to make up for.
+      long first = Math.max(latest + 1, interval - POINTS + 1);
+      for (int i = 0; i < MEASURES; i++) {
+        long rate = Math.max(0, now[i] - counted[i]) * 1000 / (monotonicMs - sampledAtMs);
+        for (long point = first; point <= interval; point++) {
+          perSecond[i][(int) (point % POINTS)] = rate;
+        }
+      }
+    }
+    System.arraycopy(now, 0, counted, 0, MEASURES);
+    latest = interval;
+    sampledAtMs = monotonicMs;
+  }
+
+  /** All counts begin at 0 again; what was seen stays. */
+  void countsBeginAgain() {
+    Arrays.fill(counted, 0);
+  }
+
+  /** The points of a measure, the latest last. */
+  public long[] points(Measure measure) {
+    long[] points = new long[POINTS];
+    for (int i = 0; i < POINTS; i++) {
+      points[i] = perSecond[measure.ordinal()][(int) Math.floorMod(latest + 1 + i, (long) POINTS)];
+    }
+    return points;
+  }
+}

@@ -1,0 +1,81 @@
+package io.vedette.node.subsystem.acl;
+
+import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AuthRateLimiter;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The directives about users and their rights. */
+public final class AccessDirectives {
+  /** What new users may do with channels. */
+  public enum PubSubDefault {
+    ALLCHANNELS,
+    RESETCHANNELS
+  }
+
+  private static final long LOG_LENGTH = 128;
+
+  static final Directive<String> ACL_FILE = Directive.text("aclfile", "").immutable();
+  static final Directive<PubSubDefault> PUBSUB_DEFAULT =
+      Directive.choice("acl-pubsub-default", PubSubDefault.RESETCHANNELS);
+  static final Directive<Long> LOG_MAX_LEN =
+      Directive.number("acllog-max-len", LOG_LENGTH, 0, Long.MAX_VALUE);
+
+  /** What lines of the configuration or, later, ACL SETUSER say of users. */
+  static final Directive<List<List<String>>> USERS =
+      Directive.of("user", new UserLinesType(), List.<List<String>>of()).hidden();
+
+  private AccessDirectives() {}
+
+  /**
+   * Refuses users in two places.
+   *
+   * @throws ConfigException if there are some in the configuration and a file for them as well
+   */
+  public static void check(ConfigSet config) throws ConfigException {
+    if (!config.get(USERS).isEmpty() && !config.get(ACL_FILE).isEmpty()) {
+      throw new ConfigException(
+          "'aclfile' cannot be combined with 'user' lines in the configuration; define"
+              + " users in only one of the two");
+    }
+  }
+
+  public static List<Directive<?>> all() {
+    return List.of(LoginDirectives.REQUIREPASS, ACL_FILE, PUBSUB_DEFAULT, LOG_MAX_LEN, USERS);
+  }
+
+  /**
+   * The users as they are when a process starts.
+   *
+   * @throws IOException if {@code aclfile} cannot be read, or a line of it makes no user
+   */
+  public static Users users(ConfigSet config) throws IOException {
+    Users users = new Users();
+    users.allChannelsByDefault(config.get(PUBSUB_DEFAULT) == PubSubDefault.ALLCHANNELS);
+    new Authenticator(users, new AuthRateLimiter())
+        .password(config.get(LoginDirectives.REQUIREPASS));
+    for (List<String> line : config.get(USERS)) {
+      List<String> rules = new ArrayList<>(line);
+      String name = rules.removeFirst();
+      rules.addFirst("reset");
+      try {
+        users.set(name, rules);
+      } catch (AccessRuleException e) {
+        throw new IOException("user " + name + ": " + e.getMessage());
+      }
+    }
+    Optional<UserStore> file = UserFile.of(users, config);
+    if (file.isPresent()) {
+      file.get().load();
+    }
+    return users;
+  }
+}

@@ -1,0 +1,109 @@
+package io.vedette.node.subsystem.acl;
+
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.auth.login.AclReplies;
+import io.vedette.auth.login.Authenticator;
+import io.vedette.auth.login.ClientState;
+import io.vedette.auth.login.Login;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.protocol.command.CommandCategory;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Who may log in, and what users may do. */
+public final class AccessSubsystem implements Subsystem {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(AccessDirectives.all());
+
+  private final ShardCopyContext copy;
+  private final CopySettings settings;
+  private final Users users;
+  private final AccessGuard guard;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param slots a supplier because slot ownership depends on cluster control, which depends on
+   *     this subsystem
+   */
+  public AccessSubsystem(
+      ShardCopyContext copy, PortSettings port, UserReplication shared, Supplier<SlotGuard> slots) {
+    this.copy = copy;
+    this.settings = copy.settings();
+    Authenticator authenticator = copy.authenticator();
+    this.users = authenticator.users();
+    settings.followChanges(
+        LoginDirectives.REQUIREPASS,
+        password -> {
+          authenticator.password(password);
+          if (!settings.get(AccessDirectives.USERS).isEmpty()) {
+            // Their lines win over requirepass at the next start.
+            remember();
+          }
+          shared.changed();
+        });
+    port.passwordRequired = authenticator::isRequired;
+    DenialLog log = copy.stats().refusals();
+    settings.follow(AccessDirectives.LOG_MAX_LEN, log::maxEntries);
+    settings.follow(
+        AccessDirectives.PUBSUB_DEFAULT,
+        value -> users.allChannelsByDefault(value == AccessDirectives.PubSubDefault.ALLCHANNELS));
+    this.guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
+    AclReplies answers =
+        new AclReplies(
+            users,
+            guard,
+            spec -> !spec.isInternal(),
+            () -> {
+              remember();
+              shared.changed();
+            });
+    copy.commands()
+        .later(
+            CommandCategory.ADMIN,
+            all -> AclCommands.register(all, answers, UserFile.of(users, settings.config())))
+        .later(
+            CommandCategory.CONNECTION,
+            all ->
+                LoginCommands.register(
+                    all,
+                    new Login(
+                        authenticator,
+                        guard,
+                        () -> slots.get().mode(),
+                        () -> copy.state().isReplica() ? "replica" : "master")));
+  }
+
+  public AccessGuard guard() {
+    return guard;
+  }
+
+  /** Users were changed elsewhere: some of those who are connected may have to go. */
+  public void closeForbidden() {
+    copy.clients().sessions().stream()
+        .filter(ClientState::isForbidden)
+        .forEach(session -> session.socket().abort());
+  }
+
+  /** Has CONFIG REWRITE write the users as they are now, unless they have a file of their own. */
+  private void remember() {
+    if (settings.get(AccessDirectives.ACL_FILE).isEmpty()) {
+      settings
+          .config()
+          .put(AccessDirectives.USERS, users.lines().stream().map(AccessSubsystem::words).toList());
+    }
+  }
+
+  private static List<String> words(String line) {
+    return List.of(line.split(" ")).subList(1, line.split(" ").length);
+  }
+}

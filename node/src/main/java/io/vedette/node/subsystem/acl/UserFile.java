@@ -1,0 +1,46 @@
+package io.vedette.node.subsystem.acl;
+
+import io.vedette.auth.acl.Users;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.file.SharedFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The file of {@code aclfile}, with a line for each user; only its owner may read it. */
+public record UserFile(Users users, Path path) implements UserStore {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  /** The file that the configuration names, if it does. */
+  public static Optional<UserStore> of(Users users, ConfigSet config) {
+    String name = config.get(AccessDirectives.ACL_FILE);
+    return name.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new UserFile(users, config.get(ServerDirectives.DIR).resolve(name)));
+  }
+
+  @Override
+  public void load() throws IOException {
+    List<String> errors = users.replace(Files.readAllLines(path, StandardCharsets.ISO_8859_1));
+    if (!errors.isEmpty()) {
+      throw new IOException(path + ":" + String.join(". " + path + ":", errors));
+    }
+  }
+
+  @Override
+  public void save() throws IOException {
+    String text = String.join("\n", users.lines()) + "\n";
+    try {
+      SharedFile.write(path, text.getBytes(StandardCharsets.ISO_8859_1), SharedFile.OWNER_ONLY);
+    } catch (IOException e) {
+      LOG.warn("ACL SAVE failed: {}", e.toString());
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.vedette.node.subsystem.aof;
+
+import akka.actor.typed.DispatcherSelector;
+import io.vedette.control.LoopDispatchers;
+import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ShardPorts;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The shard's way to the disk's thread and back. The actor there is started with the first task, so
+ * that a copy without an append-only file has no thread for it.
+ */
+public final class AofAdapter implements AofDisk {
+  private final Path directory;
+  private final String fileName;
+  private final ChildrenAdapter children;
+  private final ScheduledExecutorService loop;
+  private final Consumer<AofTaskResult> answers;
+  private final Runnable wake;
+  private final DiskWait wait = new DiskWait();
+  private ChildrenAdapter.Child<AofActor.Message> disk;
+
+  /**
+   * The disk's end for one folder.
+   *
+   * @param fileName what all file names begin with
+   * @param answers hears, on the shard's thread, what the disk has done
+   * @param wake hears there that time has passed
+   */
+  AofAdapter(
+      Path directory,
+      String fileName,
+      ShardPorts ports,
+      Consumer<AofTaskResult> answers,
+      Runnable wake) {
+    this.directory = directory;
+    this.fileName = fileName;
+    this.children = ports.children();
+    this.loop = ports.loop();
+    this.answers = done -> ports.shard().execute(() -> answers.accept(done));
+    this.wake = () -> ports.shard().execute(wake);
+  }
+
+  @Override
+  public void submit(long chain, AofTask task) {
+    wait.goesOn();
+    disk().tell(new AofActor.Work(chain, task, false));
+  }
+
+  @Override
+  public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
+    wait.begin();
+    disk().tell(new AofActor.Work(chain, task, true));
+    return wait.await(maxNs);
+  }
+
+  private ChildrenAdapter.Child<AofActor.Message> disk() {
+    if (disk == null) {
+      disk =
+          children.spawn(
+              AofActor.create(directory, fileName, answers, wait),
+              "append-only-file",
+              DispatcherSelector.fromConfig(LoopDispatchers.DISK));
+    }
+    return disk;
+  }
+
+  @Override
+  public void wakeAfter(long delayNs) {
+    if (delayNs <= 0) {
+      wake.run();
+    } else {
+      loop.schedule(wake, delayNs, TimeUnit.NANOSECONDS);
+    }
+  }
+}

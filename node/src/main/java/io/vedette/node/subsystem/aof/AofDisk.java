@@ -1,0 +1,24 @@
+package io.vedette.node.subsystem.aof;
+
+/** The disk, as {@link AppendOnlyFile} uses it from the shard's thread; answers come back on it. */
+public interface AofDisk {
+  /**
+   * Has the disk do a task; {@link AppendOnlyFile#done} follows.
+   *
+   * @param chain to be repeated in the answer
+   */
+  void submit(long chain, AofTask task);
+
+  /**
+   * The same, and the shard's thread rests until the disk has done it, no longer than this.
+   *
+   * @return whether it is done; {@link AppendOnlyFile#done} follows in any case
+   */
+  boolean submitAndAwait(long chain, AofTask task, long maxNs);
+
+  /**
+   * Has {@link AppendOnlyFile#woken} called once after about this time; 0: when the commands that
+   * are there already have been executed.
+   */
+  void wakeAfter(long delayNs);
+}

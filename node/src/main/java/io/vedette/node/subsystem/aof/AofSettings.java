@@ -1,0 +1,42 @@
+package io.vedette.node.subsystem.aof;
+
+import java.nio.file.Path;
+
+/**
+ * What an operator may set about the append-only file, with Redis's directive names and defaults.
+ * Changed and read on the shard's thread only; every value takes effect at its next use.
+ */
+public final class AofSettings {
+  /** {@code dir}/{@code appenddirname}; never changes. */
+  public final Path directory;
+
+  /** {@code appendfilename}: what all file names begin with; never changes. */
+  public final String fileName;
+
+  /** {@code appendonly}. */
+  public boolean enabled;
+
+  /** {@code appendfsync}. */
+  public FsyncPolicy policy = FsyncPolicy.EVERYSEC;
+
+  /** Whether the policy is another one for the sake of those who confirm writes. */
+  boolean isForConfirmations;
+
+  /** {@code no-appendfsync-on-rewrite}: the policy rests while a snapshot is written. */
+  public boolean restWhileSaving;
+
+  /** {@code auto-aof-rewrite-percentage}; 0: never by itself. */
+  public int rewritePercentage = 100;
+
+  /** {@code auto-aof-rewrite-min-size}. */
+  public long rewriteMinBytes = 64L << 20;
+
+  /** {@code aof-timestamp-enabled}. */
+  public boolean timestamps;
+
+  /** Settings for files of this name in this folder. */
+  public AofSettings(Path directory, String fileName) {
+    this.directory = directory;
+    this.fileName = fileName;
+  }
+}

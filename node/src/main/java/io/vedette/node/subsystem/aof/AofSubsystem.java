@@ -1,0 +1,245 @@
+package io.vedette.node.subsystem.aof;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.RecoveredAof;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.aof.backlog.AofLocation;
+import io.vedette.node.subsystem.snapshot.FileSnapshots;
+import io.vedette.protocol.aof.AofAnnotation;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The append-only file of a copy. The stream of writes falls from here to the disk's thread, and
+ * what that has done comes back as a message: then replies leave that waited for it.
+ */
+public final class AofSubsystem implements Subsystem, AofContext, AofListener {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(AofDirectives.all(), AofInfo.METRICS);
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final ShardCopyContext copy;
+  private final WriteStream stream;
+  private final FileSnapshots snapshots;
+  private final AofSettings own;
+  private final AppendOnlyFile aof;
+  private FsyncPolicy configured;
+  private boolean confirms;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param files replaces the actor that writes the files, if present
+   */
+  public AofSubsystem(
+      ShardCopyContext copy,
+      CopyDescriptor place,
+      WriteStream stream,
+      FileSnapshots snapshots,
+      Optional<AofDisk> files) {
+    this.copy = copy;
+    this.stream = stream;
+    this.snapshots = snapshots;
+    this.own =
+        new AofSettings(
+            place.directory().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
+            copy.settings().get(AofDirectives.APPENDFILENAME));
+    AofDisk disk = files.orElseGet(this::disk);
+    this.aof =
+        new AppendOnlyFile(
+            own,
+            stream.log(),
+            this,
+            new FileBaseSnapshots(own.directory, stream, snapshots),
+            disk,
+            this);
+    copy.commands().later(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
+    follow(copy.settings());
+  }
+
+  public AppendOnlyFile appendOnly() {
+    return aof;
+  }
+
+  private AofDisk disk() {
+    return new AofAdapter(own.directory, own.fileName, copy.ports(), this::done, this::woken);
+  }
+
+  private void follow(CopySettings settings) {
+    settings.follow(
+        List.of(
+            AofDirectives.NO_APPENDFSYNC_ON_REWRITE,
+            AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE,
+            AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE,
+            AofDirectives.AOF_TIMESTAMP_ENABLED),
+        () -> {
+          own.restWhileSaving = settings.get(AofDirectives.NO_APPENDFSYNC_ON_REWRITE);
+          own.rewritePercentage = settings.get(AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE);
+          own.rewriteMinBytes = settings.get(AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE);
+          own.timestamps = settings.get(AofDirectives.AOF_TIMESTAMP_ENABLED);
+        });
+    settings.follow(
+        AofDirectives.APPENDONLY,
+        value -> {
+          own.enabled = value;
+          aof.settingsChanged();
+        });
+    settings.follow(
+        AofDirectives.APPENDFSYNC,
+        value -> {
+          configured = value;
+          choosePolicy();
+        });
+  }
+
+  /**
+   * Says whether most replies wait for the file whatever {@code appendfsync} says: it is synced as
+   * often then.
+   */
+  public void confirms(boolean now) {
+    confirms = now;
+    choosePolicy();
+  }
+
+  private void choosePolicy() {
+    own.policy = confirms ? FsyncPolicy.ALWAYS : configured;
+    own.isForConfirmations = own.policy != configured;
+    aof.settingsChanged();
+  }
+
+  /** Where the files are that hold the stream; empty while none does. */
+  public Optional<AofLocation> place() {
+    return aof.isInForce()
+        ? Optional.of(new AofLocation(own.directory, own.fileName, true))
+        : Optional.empty();
+  }
+
+  // ---- as part of a copy
+
+  /** What was read is appended to from here on; what cannot be is replaced by a fresh file. */
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
+    if (read != null && read.manifest().lastIncrement().isPresent()) {
+      aof.resume(
+          read.manifest(),
+          read.validBytes(),
+          read.baseBytes(),
+          read.incrementBytes(),
+          read.checksummed());
+    } else {
+      aof.start();
+    }
+  }
+
+  @Override
+  public void tick() {
+    aof.tick();
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return aof::afterBatch;
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.PERSISTENCE) {
+      AofInfo.tell(out, aof, copy.clock().monotonicNs());
+    }
+  }
+
+  // ---- what the disk has done
+
+  private void done(AofTaskResult done) {
+    aof.done(done);
+  }
+
+  private void woken() {
+    aof.woken();
+  }
+
+  @Override
+  public void durable(long offset) {
+    copy.held().durable(offset);
+    diskChanged();
+  }
+
+  @Override
+  public void lost() {
+    copy.held().drop();
+    diskChanged();
+  }
+
+  private void diskChanged() {
+    stream.diskChanged(copy.clock().monotonicMs());
+  }
+
+  @Override
+  public void switchedOff() {
+    stream.diskSwitchedOff();
+  }
+
+  @Override
+  public void note(String text) {
+    LOG.info("{}", text);
+  }
+
+  @Override
+  public void warn(String text) {
+    LOG.warn("{}", text);
+  }
+
+  // ---- what the file asks of the copy
+
+  @Override
+  public AofAnnotation.History history() {
+    ReplicationHistory history = stream.history();
+    SnapshotIdentity at = stream.identity();
+    return new AofAnnotation.History(
+        at.replicationId(),
+        at.offsetBytes(),
+        history.secondId(),
+        history.secondOffset(),
+        at.epoch(),
+        at.database());
+  }
+
+  @Override
+  public void selectAgain() {
+    stream.selectAgain();
+  }
+
+  @Override
+  public boolean isSaving() {
+    return snapshots.isOpen();
+  }
+
+  @Override
+  public int heldReplies() {
+    return copy.held().size();
+  }
+
+  @Override
+  public long nowNs() {
+    return copy.clock().monotonicNs();
+  }
+
+  @Override
+  public long unixSeconds() {
+    return copy.clock().wallMs() / 1000;
+  }
+}

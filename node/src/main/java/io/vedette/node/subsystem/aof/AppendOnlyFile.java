@@ -1,0 +1,304 @@
+package io.vedette.node.subsystem.aof;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.aof.AofManifest;
+
+/**
+ * The append-only file of a copy: writes the replication log to the disk, decides when to fsync,
+ * and knows what is durable. Does no file operation itself: the disk works on another thread, on
+ * one task at a time, so that a slow disk stops no client that only reads for longer than {@link
+ * FsyncWaitPolicy#MAX_NS}.
+ *
+ * <p>Pure apart from its {@link AofDisk}, {@link AofListener} and {@link BaseSnapshots}; confined
+ * to the shard's thread. {@link #afterBatch} is to be called when a message has been handled: never
+ * within a command or a transaction, since blocks end there.
+ */
+public final class AppendOnlyFile implements Durability {
+  private static final long SOON = 0;
+
+  private final AofSettings settings;
+  private final ReplicationLog log;
+  private final AofContext context;
+  private final BaseSnapshots bases;
+  private final AofDisk disk;
+  private final AofListener listener;
+  private final AofLifecycle life;
+  private final AofTaskScheduler tasks;
+  private final AofWriter writer;
+  private final FsyncWaitPolicy resting = new FsyncWaitPolicy();
+  private final GroupCommitWindow gathering = new GroupCommitWindow();
+  private long wakeAtNs = FsyncScheduler.NEVER;
+  private boolean attention;
+
+  /** An append-only file that is off until {@link #start} or {@link #resume}. */
+  public AppendOnlyFile(
+      AofSettings settings,
+      ReplicationLog log,
+      AofContext context,
+      BaseSnapshots bases,
+      AofDisk disk,
+      AofListener listener) {
+    this.settings = settings;
+    this.log = log;
+    this.context = context;
+    this.bases = bases;
+    this.disk = disk;
+    this.listener = listener;
+    this.life = new AofLifecycle(settings, log, context, bases, listener, this::pump);
+    this.tasks = new AofTaskScheduler(life, disk, listener);
+    this.writer = life.writer();
+  }
+
+  // ---- begin
+
+  /**
+   * The copy's data are there, and no append-only file on disk is to be continued: from now on the
+   * setting decides. Whatever the folder holds is replaced as soon as the new file is durable.
+   */
+  public void start() {
+    life.start();
+    attention = true;
+  }
+
+  /**
+   * The copy's data were read from this chain up to the log's present offset: it is continued.
+   *
+   * @param read the manifest
+   * @param validBytes where the last increment ends; what follows was torn
+   * @param baseBytes size of the base
+   * @param incrementBytes size of all increments
+   * @param checksummed whether the last increment carries our checksums; else a new one is begun
+   */
+  public void resume(
+      AofManifest read, long validBytes, long baseBytes, long incrementBytes, boolean checksummed) {
+    attention = true;
+    tasks.submit(life.resume(read, validBytes, baseBytes, incrementBytes, checksummed));
+  }
+
+  // ---- what happens
+
+  /** The shard has handled a message; cheap when nothing was written. */
+  public void afterBatch() {
+    resting.handled();
+    if (writer.grow() && !tasks.isBusy()) {
+      grown();
+    }
+    if (attention) {
+      attention = false;
+      reconcile(context.nowNs());
+      pump();
+    }
+  }
+
+  private void grown() {
+    if (settings.policy == FsyncPolicy.ALWAYS) {
+      if (!gathering.isOn() || gathering.isComplete(context.heldReplies())) {
+        wake(0, SOON);
+      }
+    } else if (writer.pacing().untakenBytes() >= FsyncScheduler.COALESCE_BYTES) {
+      pump();
+    } else if (wakeAtNs == FsyncScheduler.NEVER) {
+      wake(context.nowNs(), FsyncScheduler.COALESCE_NS);
+    }
+  }
+
+  private void wake(long nowNs, long delayNs) {
+    long atNs = delayNs == SOON ? SOON : nowNs + delayNs;
+    if (wakeAtNs > atNs) {
+      wakeAtNs = atNs;
+      disk.wakeAfter(delayNs);
+    }
+  }
+
+  /** A wake-up that was asked for; also whenever the disk may have something to do. */
+  public void woken() {
+    wakeAtNs = FsyncScheduler.NEVER;
+    attention |= !life.isOn();
+    pump();
+  }
+
+  /** Does what time asks for; to be called about ten times a second. */
+  public void tick() {
+    long nowNs = context.nowNs();
+    reconcile(nowNs);
+    pump();
+    life.checkFirstWrites(nowNs);
+    if (writer.checkHolding(isTimed(), nowNs)) {
+      listener.note(
+          "Asynchronous AOF fsync is taking too long (disk is busy?). Writes are delayed.");
+    }
+  }
+
+  private void reconcile(long nowNs) {
+    AofTask first = life.reconcile(tasks.isBusy(), nowNs);
+    if (first != null) {
+      tasks.submit(first);
+    }
+  }
+
+  /** Gives the disk its next task, if it is free and there is one. */
+  private void pump() {
+    if (tasks.isBusy() || !writer.isOpen()) {
+      return;
+    }
+    long nowNs = context.nowNs();
+    if (!writer.pacing().isWanted() && gathering.waits(context.heldReplies(), nowNs)) {
+      wake(nowNs, gathering.againAfterNs(nowNs));
+      return;
+    }
+    boolean timed = isTimed();
+    AofTask task = tasks.next(timed, nowNs);
+    if (task != null) {
+      submit(task);
+      return;
+    }
+    long atNs = writer.nextTimeNs(timed);
+    if (atNs != FsyncScheduler.NEVER) {
+      wake(nowNs, Math.max(1, atNs - nowNs));
+    }
+  }
+
+  private void submit(AofTask task) {
+    boolean syncs = task instanceof AofTask.Write write && write.sync();
+    if (syncs && resting.isWorthwhile(context.heldReplies())) {
+      resting.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
+    } else {
+      tasks.submit(task);
+    }
+  }
+
+  /** The disk has ended a task. */
+  public void done(AofTaskResult done) {
+    attention = true;
+    int writers = context.heldReplies();
+    tasks.done(done);
+    if (settings.policy == FsyncPolicy.ALWAYS && !resting.isEnded()) {
+      gathering.begin(writers, context.heldReplies(), context.nowNs());
+    }
+    if (writer.holdsWrites()) {
+      writer.checkHolding(isTimed(), context.nowNs());
+    }
+    pump();
+  }
+
+  @Override
+  public void historyReplaced() {
+    life.historyReplaced();
+    attention = true;
+  }
+
+  @Override
+  public void historyChanged() {
+    life.historyChanged();
+    attention = true;
+  }
+
+  // ---- what is asked for
+
+  @Override
+  public void requestSync(long offset) {
+    writer.pacing().want(Math.min(offset, log.offset()));
+    if (!tasks.isBusy() && writer.isOpen()) {
+      wake(0, SOON);
+    }
+  }
+
+  /**
+   * BGREWRITEAOF; it begins after the present message, or when no other snapshot is being taken.
+   *
+   * @return whether it begins at once
+   */
+  boolean requestRewrite() {
+    life.rewrite().schedule();
+    attention = true;
+    return !bases.isBusy() && life.isOn() && !life.rewrite().isRunning();
+  }
+
+  /** A setting has a new value. */
+  public void settingsChanged() {
+    attention = true;
+  }
+
+  // ---- what others read
+
+  private boolean isTimed() {
+    return !(settings.restWhileSaving && context.isSaving());
+  }
+
+  /** Whether the files on disk hold the log, up to what is still to be written. */
+  public boolean isInForce() {
+    return life.isOn();
+  }
+
+  @Override
+  public boolean isEnabled() {
+    return settings.enabled;
+  }
+
+  @Override
+  public long durableOffset() {
+    return life.durableOffset();
+  }
+
+  @Override
+  public boolean canSync() {
+    return life.canSync();
+  }
+
+  /** Whether the reply to a write must wait until the write is durable, whoever the client is. */
+  public boolean holdsReplies() {
+    return settings.policy == FsyncPolicy.ALWAYS
+        && !settings.isForConfirmations
+        && settings.enabled
+        && isTimed()
+        && life.holdsReplies();
+  }
+
+  /** Whether the log should grow no further until the disk keeps up. */
+  @Override
+  public boolean holdsWrites() {
+    return writer.holdsWrites();
+  }
+
+  /** Whether clients' writes wait for the disk; while it fails they are refused at once instead. */
+  public boolean holdsClients() {
+    return (writer.holdsWrites() || life.holdsFirstWrites()) && writeRefusal() == null;
+  }
+
+  @Override
+  public String writeRefusal() {
+    return settings.enabled ? life.faults().writeRefusal() : null;
+  }
+
+  @Override
+  public long unwrittenBytes() {
+    return settings.enabled ? writer.pacing().unwrittenBytes() : 0;
+  }
+
+  AofWriter writer() {
+    return writer;
+  }
+
+  AofRewrite rewrite() {
+    return life.rewrite();
+  }
+
+  /** Whether a rewrite will begin as soon as it can: of a file, or of the first that there is. */
+  boolean awaitsRewrite() {
+    return life.rewrite().isScheduled() || life.awaitsFirstBase();
+  }
+
+  AofChain chain() {
+    return life.chain();
+  }
+
+  AofErrorState faults() {
+    return life.faults();
+  }
+
+  /** Whether everything in the log is known to be durable. */
+  boolean isClean() {
+    return life.durableOffset() == log.offset();
+  }
+}

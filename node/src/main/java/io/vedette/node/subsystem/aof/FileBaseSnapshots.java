@@ -1,0 +1,70 @@
+package io.vedette.node.subsystem.aof;
+
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.subsystem.snapshot.FileSnapshots;
+import io.vedette.node.subsystem.snapshot.SnapshotTarget;
+import java.nio.file.Path;
+
+/** Bases as snapshots to files, of which one is taken at a time. Shard's thread only. */
+final class FileBaseSnapshots implements BaseSnapshots {
+  private static final String SUPERSEDED = "superseded";
+
+  private final Path directory;
+  private final WriteStream stream;
+  private final FileSnapshots snapshots;
+
+  /** Which snapshot is meant for us; 0 for none. */
+  private long snapshot;
+
+  private long lastSnapshot;
+
+  FileBaseSnapshots(Path directory, WriteStream stream, FileSnapshots snapshots) {
+    this.directory = directory;
+    this.stream = stream;
+    this.snapshots = snapshots;
+  }
+
+  @Override
+  public boolean begin(String file, BaseSnapshots.Listener listener) {
+    long number = lastSnapshot + 1;
+    boolean begun =
+        snapshots.begin(
+            new SnapshotTarget(directory.resolve(file), true),
+            stream.identity(),
+            new FileSnapshots.Listener() {
+              @Override
+              public void completed(long bytes, long entries) {
+                if (snapshot == number) {
+                  snapshot = 0;
+                  listener.completed(bytes);
+                }
+              }
+
+              @Override
+              public void failed(String reason) {
+                if (snapshot == number) {
+                  snapshot = 0;
+                  listener.failed(reason);
+                }
+              }
+            });
+    if (begun) {
+      lastSnapshot = number;
+      snapshot = number;
+    }
+    return begun;
+  }
+
+  @Override
+  public void cancel() {
+    if (snapshot != 0) {
+      snapshot = 0;
+      snapshots.abort(SUPERSEDED);
+    }
+  }
+
+  @Override
+  public boolean isBusy() {
+    return snapshots.isOpen();
+  }
+}

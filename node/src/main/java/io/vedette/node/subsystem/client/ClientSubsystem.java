@@ -1,0 +1,95 @@
+package io.vedette.node.subsystem.client;
+
+import io.vedette.auth.acl.Users;
+import io.vedette.auth.login.LoginDirectives;
+import io.vedette.node.engine.ClientPause;
+import io.vedette.node.engine.ClientPolicy;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.TransactionCommands;
+import io.vedette.node.engine.blocking.BlockedClients;
+import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.resp.RespLimits;
+import io.vedette.transport.RequestCoalescing;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Connections of clients: how many, how long, and what each may take. */
+public final class ClientSubsystem implements Subsystem {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(ClientDirectives.all(), ClientInfo.METRICS);
+
+  private static final long SECOND_MS = 1000;
+
+  private final ShardCopyContext copy;
+  private final ClientPause pause;
+  private final Supplier<BlockedClients> blocked;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param blocked for INFO; a supplier because the command path is built after the subsystems
+   */
+  public ClientSubsystem(
+      ShardCopyContext copy, PortSettings port, Supplier<BlockedClients> blocked) {
+    this.copy = copy;
+    this.blocked = blocked;
+    port.traffic = copy.stats().traffic();
+    follow(copy.settings(), copy.policy(), port);
+    copy.settings()
+        .follow(
+            ClientDirectives.PROTO_MAX_BULK_LEN,
+            value -> {
+              port.limits = new RespLimits(value.intValue(), Integer.MAX_VALUE);
+              copy.keyspace().maxStringBytes(value);
+            });
+    RequestCoalescing coalescing = RequestCoalescing.of(copy.ports().loop());
+    copy.settings()
+        .follow(
+            ClientDirectives.COALESCE_REQUESTS_US,
+            us -> coalescing.atMost(TimeUnit.MICROSECONDS.toNanos(us)));
+    this.pause = new ClientPause(copy.clock(), copy.ports().resumeAll());
+    ConnectionCommands.register(copy.commands(), copy.authenticator(), copy.clients()::reset);
+    Users users = copy.authenticator().users();
+    copy.commands()
+        .later(CommandCategory.CONNECTION, all -> ClientCommands.register(all, users))
+        .later(CommandCategory.CONNECTION, pause::register)
+        .later(CommandCategory.TRANSACTION, TransactionCommands::register);
+  }
+
+  public ClientPause pause() {
+    return pause;
+  }
+
+  private static void follow(CopySettings settings, ClientPolicy policy, PortSettings port) {
+    settings.follow(
+        List.of(
+            LoginDirectives.MAXCLIENTS,
+            ClientDirectives.TIMEOUT,
+            ClientDirectives.PROTECTED_MODE,
+            ClientDirectives.OUTPUT_LIMITS,
+            ClientDirectives.TCP_KEEPALIVE,
+            ClientDirectives.QUERY_BUFFER_LIMIT),
+        () -> {
+          policy.maxClients = settings.get(LoginDirectives.MAXCLIENTS);
+          policy.timeoutMs = settings.get(ClientDirectives.TIMEOUT) * SECOND_MS;
+          policy.protectedMode = settings.get(ClientDirectives.PROTECTED_MODE);
+          policy.outputLimits = settings.get(ClientDirectives.OUTPUT_LIMITS);
+          port.keepAliveSeconds = settings.get(ClientDirectives.TCP_KEEPALIVE);
+          port.maxQueryBytes = settings.get(ClientDirectives.QUERY_BUFFER_LIMIT);
+        });
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.CLIENTS) {
+      ClientInfo.tell(out, copy, blocked.get());
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.vedette.node.subsystem.cluster;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.DownReports;
+import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Session;
+import io.vedette.transport.tls.TlsDirectives;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** What this copy knows of the others, beside the topology. Shard's thread only. */
+final class ClusterContext implements ClusterReplies.Knowledge {
+  private final ShardCopyContext copy;
+  private final CopyMembership membership;
+  private final Replication replication;
+  private final DownReports reports;
+
+  ClusterContext(
+      ShardCopyContext copy,
+      CopyMembership membership,
+      Replication replication,
+      DownReports reports) {
+    this.copy = copy;
+    this.membership = membership;
+    this.replication = replication;
+    this.reports = reports;
+  }
+
+  @Override
+  public boolean isSelf(ClusterNode node) {
+    return node.shard().name().equals(membership.shard())
+        && node.name().equals(membership.node().name());
+  }
+
+  /** How many sentinels find it down. */
+  int failureReports(ClusterNode node) {
+    return reports.count(node.shard().name(), node.name(), copy.clock().monotonicMs());
+  }
+
+  @Override
+  public boolean isDown(ClusterNode node) {
+    return failureReports(node) > membership.sentinels() / 2;
+  }
+
+  /** A master hears from its replicas how far they are. */
+  @Override
+  public long offset(ClusterNode node) {
+    if (isSelf(node)) {
+      return replication.offset();
+    }
+    return replication.replicas().attached().stream()
+        .filter(replica -> is(replica, node))
+        .mapToLong(ReplicaProgress::appliedOffset)
+        .findAny()
+        .orElse(-1);
+  }
+
+  /** The connections by which this copy follows its master, or is followed. */
+  Map<ClusterNode, Session> links(ClusterMap map) {
+    Map<ClusterNode, Session> links = new LinkedHashMap<>();
+    for (ClusterNode node : map.nodes()) {
+      if (node.isMaster() && node.shard().name().equals(membership.shard()) && !isSelf(node)) {
+        copy.server().sessions().stream()
+            .filter(session -> session.kind() == ClientKind.MASTER)
+            .forEach(session -> links.put(node, session));
+      }
+      for (ReplicaProgress replica : replication.replicas().attached()) {
+        Session session = is(replica, node) ? copy.server().session(replica.sessionId()) : null;
+        if (session != null) {
+          links.put(node, session);
+        }
+      }
+    }
+    return links;
+  }
+
+  private static boolean is(ReplicaProgress replica, ClusterNode node) {
+    return replica.listeningPort() == node.endpoint().port()
+        && replica.host().equals(node.endpoint().host());
+  }
+
+  @Override
+  public boolean isPlain() {
+    return config().get(ServerDirectives.PORT) != 0;
+  }
+
+  @Override
+  public boolean isEncrypted() {
+    return config().get(TlsDirectives.PORT) != 0;
+  }
+
+  private ConfigSet config() {
+    return copy.settings().config();
+  }
+}

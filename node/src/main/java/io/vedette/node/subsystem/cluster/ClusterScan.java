@@ -1,0 +1,114 @@
+package io.vedette.node.subsystem.cluster;
+
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ScanOptions;
+import io.vedette.store.keys.IterationCommands;
+import io.vedette.store.keyspace.Entry;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * CLUSTERSCAN: one scan over all shards, a range of slots after the other. Clients route a cursor
+ * {@code mark-{tag}-position} like a key, and its tag is of the slot where the range begins. The
+ * mark names the table and range that the position belongs to; with another one the range begins
+ * anew, so that failovers and moves of slots repeat keys but lose none.
+ */
+final class ClusterScan {
+  private static final int CURSOR = 1;
+  private static final int ALL_SLOTS = -1;
+  private static final String ORIGIN = "0";
+  private static final Pattern FORM = Pattern.compile("([^-]*)-\\{([^}]*)}-(\\d{1,18})");
+
+  private final Execution x;
+  private final ScanOptions options;
+  private int onlySlot = ALL_SLOTS;
+
+  ClusterScan(Execution x) {
+    this.x = x;
+    this.options = ScanOptions.parseWithType(x, CURSOR + 1, this::takesSlot);
+  }
+
+  private boolean takesSlot(int option) {
+    if (!x.is(option, "SLOT")) {
+      return false;
+    }
+    if (onlySlot != ALL_SLOTS) {
+      throw new CommandError("ERR SLOT option can only be specified once");
+    }
+    String error = "ERR Invalid or out of range slot";
+    long slot = x.integerAtLeast(option + 1, 0, error);
+    if (slot >= Slots.COUNT) {
+      throw new CommandError(error);
+    }
+    onlySlot = (int) slot;
+    return true;
+  }
+
+  /**
+   * Answers one step.
+   *
+   * @param own the slots of this copy
+   * @param table another text whenever positions lose their meaning
+   */
+  void step(SlotSet own, String table) {
+    if (x.is(CURSOR, ORIGIN)) {
+      x.reply().array(2);
+      x.reply().bulk(beginOf(Math.max(0, onlySlot)));
+      x.reply().array(0);
+      return;
+    }
+    Matcher cursor = FORM.matcher(x.text(CURSOR));
+    if (!cursor.matches()) {
+      throw new CommandError("ERR Invalid cursor");
+    }
+    int first = Slots.slotOf(x.copy(CURSOR));
+    if (onlySlot != ALL_SLOTS && onlySlot != first) {
+      throw new CommandError("ERR Cursor slot mismatch with SLOT argument");
+    }
+    int end = endOfRange(first, own);
+    String mark = Integer.toHexString(Objects.hash(table, end));
+    IterationCommands.scan(
+        x,
+        mark.equals(cursor.group(1)) ? Long.parseLong(cursor.group(3)) : 0,
+        options,
+        entry -> {
+          int slot =
+              Slots.slotOf(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+          return slot >= first && slot < end;
+        },
+        next -> x.reply().bulk(next == 0 ? behind(end) : cursor(mark, cursor.group(2), next)));
+  }
+
+  private int endOfRange(int first, SlotSet own) {
+    for (SlotRange range : own.ranges()) {
+      if (onlySlot == ALL_SLOTS && range.first() <= first && first <= range.last()) {
+        return range.last() + 1;
+      }
+    }
+    return first + 1;
+  }
+
+  private String behind(int end) {
+    return onlySlot != ALL_SLOTS || end == Slots.COUNT ? ORIGIN : beginOf(end);
+  }
+
+  private static String beginOf(int slot) {
+    byte[] tag = new byte[Decimal.length(Integer.MAX_VALUE)];
+    // Every slot has a number below 110,000.
+    int number = 0;
+    while (Slots.slotOf(tag, 0, Decimal.write(number, tag, 0)) != slot) {
+      number++;
+    }
+    return cursor(ORIGIN, Integer.toString(number), 0);
+  }
+
+  private static String cursor(String mark, String tag, long position) {
+    return mark + "-{" + tag + "}-" + position;
+  }
+}

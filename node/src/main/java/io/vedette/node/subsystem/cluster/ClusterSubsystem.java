@@ -1,0 +1,38 @@
+package io.vedette.node.subsystem.cluster;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.pubsub.PubSub;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.slots.SlotMigrationState;
+import io.vedette.node.subsystem.slots.SlotsSubsystem;
+
+/** The commands of Redis Cluster's clients, while {@code cluster-clients} has them served. */
+public final class ClusterSubsystem implements Subsystem {
+  public ClusterSubsystem(
+      ShardCopyContext copy,
+      CopyMembership membership,
+      Replication replication,
+      ControlSubsystem control,
+      SlotMigrationState slots,
+      PubSub pubSub) {
+    ClusterContext surroundings =
+        new ClusterContext(copy, membership, replication, control.downReports());
+    ClusterCommands commands =
+        new ClusterCommands(copy, membership, slots, control.control(), surroundings);
+    ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
+    control.onFenceAck(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onFenceAck);
+    copy.settings().follow(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
+    copy.settings()
+        .follow(
+            SlotsSubsystem.CLUSTER_CLIENTS,
+            isOn ->
+                commands
+                    .handlers()
+                    .forEach(
+                        (name, handler) ->
+                            copy.commands().whileThere(name, isOn ? handler : null)));
+  }
+}

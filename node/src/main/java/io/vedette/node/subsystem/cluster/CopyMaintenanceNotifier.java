@@ -1,0 +1,60 @@
+package io.vedette.node.subsystem.cluster;
+
+import io.vedette.auth.login.MaintenanceNotices;
+import io.vedette.auth.login.MaintenanceNotices.Cause;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.slots.SlotMigrationState;
+import io.vedette.store.command.Session;
+import java.util.function.Consumer;
+
+/**
+ * When the clients of a copy get {@link MaintenanceNotices}: while their writes wait for the end of
+ * a handover, as only those of Redis Cluster do. Shard's thread only.
+ */
+final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> {
+  private final ShardCopyContext copy;
+  private final String shard;
+  private final SlotMigrationState slots;
+  private final MaintenanceNotices<Session> notices = new MaintenanceNotices<>(this);
+  private boolean ticks;
+
+  CopyMaintenanceNotifier(ShardCopyContext copy, String shard, SlotMigrationState slots) {
+    this.copy = copy;
+    this.shard = shard;
+    this.slots = slots;
+  }
+
+  void onFenceAck() {
+    if (!ticks) {
+      tick();
+    }
+  }
+
+  private void tick() {
+    long nowMs = copy.clock().monotonicMs();
+    if (copy.state().awaitsSuccessor()) {
+      notices.waiting(Cause.at(shard, slots.topology()), shard, nowMs);
+    }
+    ticks = notices.tick(nowMs);
+    if (ticks) {
+      copy.ports().timer().after(MaintenanceNotices.TICK_MS, this::tick);
+    }
+  }
+
+  @Override
+  public void forEachClient(Consumer<Session> action) {
+    copy.clients().sessions().forEach(action);
+  }
+
+  @Override
+  public long idleMs(Session client) {
+    return client.isPostponed() ? 0 : copy.clock().wallMs() - client.lastActiveMs();
+  }
+
+  @Override
+  public void push(Session client, byte[] frame) {
+    if (copy.clients().isConnected(client)) {
+      copy.pushes().push(client, frame, 0, frame.length);
+    }
+  }
+}

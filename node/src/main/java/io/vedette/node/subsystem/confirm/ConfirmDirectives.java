@@ -1,0 +1,37 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.runtime.config.Directive;
+import java.util.List;
+import java.util.Map;
+
+/** The directives about confirmed writes. */
+public final class ConfirmDirectives {
+  static final Directive<ConfirmPolicy> WRITES =
+      Directive.choice("confirm-writes", ConfirmPolicy.NO);
+
+  /**
+   * The same for some users. No rule of ACL, since clients and nodes of earlier releases parse
+   * those, and refuse what they do not know.
+   */
+  static final Directive<Map<String, ConfirmPolicy>> USERS =
+      Directive.of("confirm-writes-users", UserPoliciesType.INSTANCE, Map.of());
+
+  /** Whether what is not confirmed yet is kept from readers, too. */
+  static final Directive<Boolean> READS = Directive.yesNo("confirm-reads", true);
+
+  /** How long a reply waits before it is an error. */
+  public static final Directive<Long> TIMEOUT =
+      Directive.number("confirm-timeout-ms", 1_000, 1, 3_600_000);
+
+  /** What to do where it cannot be had for longer than that. */
+  static final Directive<FallbackPolicy> FALLBACK =
+      Directive.choice("confirm-fallback", FallbackPolicy.NEVER);
+
+  private ConfirmDirectives() {}
+
+  static List<Directive<?>> all() {
+    return List.of(WRITES, USERS, READS, TIMEOUT, FALLBACK);
+  }
+}

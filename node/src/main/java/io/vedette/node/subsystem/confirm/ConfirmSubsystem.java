@@ -1,0 +1,377 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.auth.login.ClientReplies;
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.HeldReplies;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.store.command.Session;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Confirmed writes: a master's clients hear of a write when the copies, or disks, have it that
+ * {@code confirm-writes} names, or that the client or its user asks for instead.
+ */
+public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
+  /** Its numbers in Prometheus. */
+  private static final String METRICS =
+      """
+      unconfirmed_replies vedette_unconfirmed_replies 1 Replies waiting for write confirmation
+      unconfirmed_timeouts vedette_unconfirmed_timeouts_total 1 Write confirmations that timed out
+      confirm_fallback_active vedette_confirm_fallback_active 1 \
+      Whether confirm-fallback is in effect
+      confirm_fallbacks vedette_confirm_fallbacks_total 1 Times that confirm-fallback took effect
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(ConfirmDirectives.all(), METRICS);
+
+  /** A tick comes ten times a second, unless this process gets to run too seldom. */
+  private static final long MAX_PER_TICK_MS = 200;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final String NO_REPLICAS = "NOREPLICAS Not enough good replicas to write.";
+
+  private static final String DEMOTED =
+      "UNKNOWN The command was executed, but not confirmed before this copy stopped"
+          + " being the master. Its writes may be lost.";
+
+  private final ShardCopyContext copy;
+  private final HeldReplies held;
+  private final ActiveFallbacks concessions = new ActiveFallbacks();
+  private final ConfirmPolicyResolver whose = new ConfirmPolicyResolver(concessions);
+  private Replication replication;
+  private Durability disk;
+  private Consumer<Boolean> diskConfirms;
+
+  /** By the ordinals of their policies. */
+  private ConfirmedOffset[] thresholds;
+
+  private boolean guardsReads;
+  private long timeoutMs;
+
+  /** Copies of the shard, this one among them; 0: nobody has said. */
+  private int copies;
+
+  /** Whether any reply may have to wait. */
+  private boolean isWanted;
+
+  /** What readers may not see yet; null: they may see all. */
+  private RecentChanges changes;
+
+  private long tickedAtMs;
+  private long timeouts;
+
+  public ConfirmSubsystem(ShardCopyContext copy) {
+    this.copy = copy;
+    this.held = copy.held();
+    held.confirmedBy(this);
+    copy.commands()
+        .register(
+            "client|confirm",
+            x ->
+                ClientReplies.confirm(
+                    x.request(), x.session(), policy -> choose(x.session(), policy)));
+    copy.clients().onLeave(session -> choose(session, null));
+  }
+
+  // ---- as part of a copy
+
+  /**
+   * Connects the subsystems that are created after this one. Called once, before the copy starts.
+   *
+   * @param diskConfirms is told whether replies wait for an fsync by default
+   */
+  public void connect(Replication replication, Durability disk, Consumer<Boolean> diskConfirms) {
+    this.replication = replication;
+    this.disk = disk;
+    this.diskConfirms = diskConfirms;
+    replication.onAcknowledgement(this::heard);
+    thresholds =
+        Arrays.stream(ConfirmPolicy.values())
+            .map(
+                policy ->
+                    new ConfirmedOffset(policy, copy, replication, disk, () -> answered(policy)))
+            .toArray(ConfirmedOffset[]::new);
+    tickedAtMs = copy.clock().monotonicMs();
+    copy.settings()
+        .follow(
+            List.of(
+                ConfirmDirectives.WRITES,
+                ConfirmDirectives.USERS,
+                ConfirmDirectives.READS,
+                ConfirmDirectives.TIMEOUT,
+                ConfirmDirectives.FALLBACK),
+            this::configure);
+  }
+
+  private void configure() {
+    guardsReads = copy.settings().get(ConfirmDirectives.READS);
+    timeoutMs = copy.settings().get(ConfirmDirectives.TIMEOUT);
+    ConfirmPolicy before = whose.ofWrites(null);
+    ConfirmPolicy wanted = copy.settings().get(ConfirmDirectives.WRITES);
+    concessions.follow(copy.settings().get(ConfirmDirectives.FALLBACK));
+    whose.follow(wanted, copy.settings().get(ConfirmDirectives.USERS));
+    diskConfirms.accept(wanted.wantsDisk());
+    ProxyPolicyNotifier.tell(copy);
+    decideWhetherWanted();
+    ConfirmPolicy now = whose.ofWrites(null);
+    if (now != before) {
+      held.move(before, now, client -> whose.ofWrites(client) != before);
+    }
+  }
+
+  /** A client wants a policy of its own; null: none any more. */
+  private void choose(Session client, ConfirmPolicy policy) {
+    if (client.confirmedBy() != policy) {
+      whose.choose(client, policy);
+      decideWhetherWanted();
+    }
+  }
+
+  private void decideWhetherWanted() {
+    isWanted = whose.isAnyConfirmed();
+    if ((guardsReads && isWanted) != (changes != null)) {
+      // What the database acknowledged without a confirmation may be read without one.
+      boolean ofAll = whose.ofDatabase() != ConfirmPolicy.NO;
+      watch(ofAll ? Durability.NOTHING : replication.writtenOffset());
+    }
+  }
+
+  /**
+   * Looks at what changes from now on, where readers must not see all.
+   *
+   * @param since up to where in the stream all keys count as changed
+   */
+  private void watch(long since) {
+    if (changes != null) {
+      copy.keyspace().removeChangeListener(changes);
+    }
+    changes = guardsReads && isWanted ? new RecentChanges(since) : null;
+    if (changes != null) {
+      copy.keyspace().addChangeListener(changes);
+    }
+  }
+
+  /** Nothing is known to be confirmed. */
+  private void begin() {
+    for (ConfirmedOffset each : thresholds) {
+      if (each.policy != ConfirmPolicy.NO) {
+        each.forget();
+        held.confirmed(each.policy, Durability.NOTHING);
+      }
+    }
+    concessions.endAll();
+    tickedAtMs = copy.clock().monotonicMs();
+    askWhereAwaited();
+  }
+
+  /** Has proxies hear of users' policies. */
+  public void answersProxies() {
+    ProxyPolicyNotifier.register(copy);
+  }
+
+  /** Says of how many copies the shard consists. */
+  public void copies(int now) {
+    copies = now;
+  }
+
+  @Override
+  public void follows(Optional<Endpoint> master) {
+    master.ifPresent(_ -> held.refuseAll(DEMOTED));
+    begin();
+  }
+
+  /** Sentinels made this copy the master: what only it has may be lost with it. */
+  public void appointed() {
+    begin();
+    watch(replication.writtenOffset());
+  }
+
+  @Override
+  public void tick() {
+    long nowMs = copy.clock().monotonicMs();
+    // Whoever stood still finds answers in its queue that it has not looked at yet.
+    long passedMs = Math.min(nowMs - tickedAtMs, MAX_PER_TICK_MS);
+    tickedAtMs = nowMs;
+    if (!isWanted && held.unconfirmed() == 0) {
+      return;
+    }
+    held.pass(passedMs);
+    int good = replication.replicas().good(nowMs);
+    for (ConfirmedOffset each : thresholds) {
+      each.count(good, copies, passedMs);
+      concedeIfDue(each);
+    }
+    askWhereAwaited();
+    for (ConfirmedOffset each : thresholds) {
+      if (each.policy != ConfirmPolicy.NO && held.isLate(each.policy, timeoutMs)) {
+        timeouts += held.refuseLate(each.policy, timeoutMs, late(each.policy));
+      }
+    }
+  }
+
+  /** Goes on with less where that is preferred to errors, and asks when it need not any more. */
+  private void concedeIfDue(ConfirmedOffset wanted) {
+    ConfirmPolicy policy = wanted.policy;
+    if (concessions.isMade(policy)) {
+      wanted.ask(copies);
+    } else if (concessions.mayMake(policy)
+        && whose.isWanted(policy)
+        && (wanted.isLacking(timeoutMs) || held.isLate(policy, timeoutMs))) {
+      concessions.make(policy);
+      ConfirmPolicy weaker = concessions.inForce(policy);
+      LOG.warn(
+          "Write confirmation falls back from '{}' to '{}' (confirm-fallback) because"
+              + " the policy was not met within {} ms. Acknowledged writes may be lost.",
+          policy.word(),
+          weaker.word(),
+          timeoutMs);
+      held.move(policy, weaker, _ -> true);
+      wanted.ask(copies);
+    }
+  }
+
+  private String late(ConfirmPolicy policy) {
+    return "UNKNOWN The command was executed, but confirm-writes ("
+        + policy.word()
+        + ") was not met within "
+        + timeoutMs
+        + " ms. Its writes may be lost.";
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return () -> {
+      if (isWanted) {
+        long written = replication.writtenOffset();
+        if (changes != null) {
+          changes.settle(written);
+        }
+        held.settle(written);
+      }
+    };
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.CLIENTS) {
+      out.text("confirm_writes", whose.ofDatabase().word());
+      out.count("unconfirmed_replies", held.unconfirmed());
+      out.count("unconfirmed_timeouts", timeouts);
+      out.flag("confirm_fallback_active", concessions.isAnyMade());
+      out.count("confirm_fallbacks", concessions.made());
+    }
+  }
+
+  // ---- what replies wait for
+
+  @Override
+  public boolean isOn() {
+    return isWanted && replication.isMaster();
+  }
+
+  @Override
+  public ConfirmPolicy ofWrites(Session client) {
+    return whose.ofWrites(client);
+  }
+
+  @Override
+  public ConfirmPolicy ofReads(Session client) {
+    return whose.ofReads(client);
+  }
+
+  @Override
+  public ConfirmPolicy ofPushes() {
+    return guardsReads && replication.isMaster() ? whose.ofWrites(null) : ConfirmPolicy.NO;
+  }
+
+  @Override
+  public long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+    long shown = changes == null ? Durability.NOTHING : changes.shownBy(spec, batch, command);
+    return shown > 0 ? shown : Durability.NOTHING;
+  }
+
+  @Override
+  public void request(ConfirmPolicy policy) {
+    thresholds[policy.ordinal()].ask(copies);
+  }
+
+  private void askWhereAwaited() {
+    for (ConfirmedOffset each : thresholds) {
+      if (held.isAwaited(each.policy)) {
+        each.ask(copies);
+      }
+    }
+  }
+
+  private void answered(ConfirmPolicy policy) {
+    if (concessions.isMade(policy)) {
+      concessions.end(policy);
+      LOG.warn("Writes are confirmed by '{}' again.", policy.word());
+    }
+    heard();
+    askWhereAwaited();
+  }
+
+  /**
+   * A replica, or the disk, told how far it is, which may be enough for some though not for the
+   * question, and for those of other policies.
+   */
+  private void heard() {
+    for (ConfirmedOffset each : thresholds) {
+      if (held.isAwaited(each.policy) && each.advance(copies)) {
+        held.confirmed(each.policy, each.confirmedOffset());
+      }
+    }
+  }
+
+  // ---- what is refused
+
+  /**
+   * Why a client's write would never be confirmed, code word first; null if it may be.
+   *
+   * @param client null: any that has no policy of its own
+   */
+  public String writeRefusal(Session client) {
+    if (!isWanted) {
+      return null;
+    }
+    ConfirmPolicy policy = whose.ofWrites(client);
+    if (policy.wantsDisk() && !disk.isEnabled()) {
+      return "MISCONF confirm-writes is '"
+          + policy.word()
+          + "', but there is no append-only file: set appendonly to yes.";
+    }
+    if (policy.countsCopies() && copies == 0) {
+      return "MISCONF confirm-writes is '"
+          + policy.word()
+          + "', but the number of shard copies is unknown. This policy requires a cluster;"
+          + " on a standalone server use 'replica' or 'disk'.";
+    }
+    return thresholds[policy.ordinal()].isLacking(timeoutMs) ? NO_REPLICAS : null;
+  }
+
+  /**
+   * Whether a client shall not read what another master might have changed since.
+   *
+   * @param client as for {@link #writeRefusal}
+   */
+  public boolean guardsReads(Session client) {
+    return guardsReads && isWanted && whose.ofReads(client) != ConfirmPolicy.NO;
+  }
+}

@@ -1,0 +1,133 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.WaitRequest;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+
+/**
+ * How far the stream is confirmed as one policy asks. One question to the replicas covers all
+ * replies that wait; who comes while it is under way is covered by the next. Confined to the
+ * shard's thread.
+ */
+final class ConfirmedOffset {
+  final ConfirmPolicy policy;
+  private final ShardCopyContext copy;
+  private final Replication replication;
+  private final Durability disk;
+  private final Runnable answered;
+  private long confirmedOffset = Durability.NOTHING;
+
+  /** The question that is under way; null: none is. */
+  private Question question;
+
+  /** For how long too few replicas have followed. */
+  private long lackingForMs;
+
+  /**
+   * @param answered run when a question was answered
+   */
+  ConfirmedOffset(
+      ConfirmPolicy policy,
+      ShardCopyContext copy,
+      Replication replication,
+      Durability disk,
+      Runnable answered) {
+    this.policy = policy;
+    this.copy = copy;
+    this.replication = replication;
+    this.disk = disk;
+    this.answered = answered;
+  }
+
+  /** Nothing is known to be confirmed, and nobody asks. */
+  void forget() {
+    if (question != null) {
+      Question former = question;
+      question = null;
+      replication.stopWaiting(waiting -> waiting == former);
+    }
+    confirmedOffset = Durability.NOTHING;
+    lackingForMs = 0;
+  }
+
+  /**
+   * Asks, unless that is under way.
+   *
+   * @param copies of the shard; 0: nobody has said
+   */
+  void ask(int copies) {
+    if (question == null) {
+      question = new Question();
+      question.ask(policy.replicas(copies));
+    }
+  }
+
+  private final class Question implements WaitRequest {
+    void ask(int replicas) {
+      long offset = replication.writtenOffset();
+      long nowMs = copy.clock().monotonicMs();
+      if (policy.wantsDisk()) {
+        replication.durableWaits().await(this, offset, 1, replicas, 0, nowMs);
+      } else {
+        replication.await(this, offset, replicas, 0, nowMs);
+      }
+    }
+
+    @Override
+    public void resolved(int local, int replicas) {
+      if (question == this) {
+        question = null;
+        answered.run();
+      }
+    }
+
+    /** The copy is no master any more, or has no append-only file: those who wait are told. */
+    @Override
+    public void failed(String error) {
+      if (question == this) {
+        question = null;
+      }
+    }
+
+    @Override
+    public long sessionId() {
+      return -1;
+    }
+  }
+
+  /** Up to where the stream is confirmed, as far as was looked. */
+  long confirmedOffset() {
+    return confirmedOffset;
+  }
+
+  /** Looks at what replicas and disk have said; answers whether more is confirmed than before. */
+  boolean advance(int copies) {
+    long local = policy.wantsDisk() ? disk.durableOffset() : Long.MAX_VALUE;
+    int replicas = policy.replicas(copies);
+    long elsewhere =
+        replicas == 0
+            ? replication.log().offset()
+            : replication.replicas().heldBy(replicas, policy.wantsDisk());
+    long reached = Math.min(local, elsewhere);
+    boolean more = reached > confirmedOffset;
+    confirmedOffset = Math.max(confirmedOffset, reached);
+    return more;
+  }
+
+  /**
+   * Time passed.
+   *
+   * @param good replicas that follow and were heard of lately
+   */
+  void count(int good, int copies, long passedMs) {
+    boolean lacks = good < policy.replicas(copies) && replication.isMaster();
+    lackingForMs = lacks ? lackingForMs + passedMs : 0;
+  }
+
+  /** Whether too few replicas have followed for so long. */
+  boolean isLacking(long ms) {
+    return lackingForMs >= ms;
+  }
+}

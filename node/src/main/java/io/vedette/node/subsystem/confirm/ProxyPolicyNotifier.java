@@ -1,0 +1,52 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.protocol.confirm.UserPoliciesType;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Proxies know their users, and this copy what confirms the writes of each: it tells them, so that
+ * users with policies get connections of their own. See {@link ProxyCommands}.
+ */
+final class ProxyPolicyNotifier {
+  private ProxyPolicyNotifier() {}
+
+  /** Adds the command by which proxies ask. */
+  static void register(ShardCopyContext copy) {
+    copy.commands().register("vedette|confirm", x -> answer(x, copy));
+  }
+
+  private static void answer(Execution x, ShardCopyContext copy) {
+    ProxySocket proxy = x.session().proxy();
+    if (proxy == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+    proxy.hearsOfPolicies();
+    x.reply().bulk(policies(copy));
+  }
+
+  /** The policies may have changed. */
+  static void tell(ShardCopyContext copy) {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.pushFrame(2);
+    frame.bulk(ProxyCommands.CONFIRM_PUSH);
+    frame.bulk(policies(copy));
+    for (Session session : copy.clients().sessions()) {
+      if (session.proxy() != null && session.proxy().isToldOfPolicies()) {
+        session.socket().send(frame.bytes(), 0, frame.size());
+      }
+    }
+  }
+
+  private static byte[] policies(ShardCopyContext copy) {
+    return String.join(
+            " ", UserPoliciesType.INSTANCE.format(copy.settings().get(ConfirmDirectives.USERS)))
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+}

@@ -1,0 +1,104 @@
+package io.vedette.node.subsystem.confirm;
+
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.keyspace.ChangeListener;
+import java.util.Arrays;
+
+/**
+ * Where in the stream keys changed last, so that a reader waits for no confirmation but that of
+ * what it read. Keys share places by their hash, and databases are not told apart: at worst a
+ * reader waits for another key. Confined to the shard's thread.
+ */
+final class RecentChanges implements ChangeListener {
+  /**
+   * The offset of a change that is not in the log yet, though the command runs that will write it.
+   */
+  static final long OPEN = Long.MAX_VALUE;
+
+  /** Before all changes. */
+  static final long NONE = -1;
+
+  private static final int PLACE_BITS = 14;
+  private static final int PLACES = 1 << PLACE_BITS;
+  private static final int SPREAD = 0x9E3779B9;
+
+  private final long[] changedAt = new long[PLACES];
+  private final int[] open = new int[PLACES];
+  private int openCount;
+
+  /** Where all keys changed last. */
+  private long allChangedAt;
+
+  /**
+   * Begins with nobody's changes.
+   *
+   * @param since before which all count as changed there; {@link #NONE}: they do not
+   */
+  RecentChanges(long since) {
+    Arrays.fill(changedAt, NONE);
+    allChangedAt = since;
+  }
+
+  @Override
+  public void onChange(byte[] bytes, int offset, int length) {
+    int place = place(bytes, offset, length);
+    if (changedAt[place] != OPEN) {
+      changedAt[place] = OPEN;
+      open[openCount++] = place;
+    }
+  }
+
+  @Override
+  public void onExchange() {
+    allChangedAt = OPEN;
+  }
+
+  /** What has changed so far is in the log, whose last write ends here. */
+  void settle(long writtenOffset) {
+    for (int i = 0; i < openCount; i++) {
+      changedAt[open[i]] = writtenOffset;
+    }
+    openCount = 0;
+    if (allChangedAt == OPEN) {
+      allChangedAt = writtenOffset;
+    }
+  }
+
+  /** Where what a command's reply may show changed last. */
+  long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+    if (spec.has(CommandFlag.PUBLISHES)) {
+      return OPEN;
+    }
+    int first = spec.firstKey();
+    if (first == 0 || spec.has(CommandFlag.MOVABLEKEYS)) {
+      int[] keys = spec.keysIn(batch, command, 0);
+      long latest = keys.length == 0 ? OPEN : allChangedAt;
+      for (int key : keys) {
+        latest = Math.max(latest, changedAt(batch, command, key));
+      }
+      return latest;
+    }
+    int count = batch.argumentCount(command);
+    int last = Math.min(spec.lastKeyIn(count), count - 1);
+    long latest = allChangedAt;
+    for (int key = first; key <= last; key += spec.keyStep()) {
+      latest = Math.max(latest, changedAt(batch, command, key));
+    }
+    return latest;
+  }
+
+  private long changedAt(CommandBatch batch, int command, int argument) {
+    return changedAt[
+        place(batch.bytes(), batch.offset(command, argument), batch.length(command, argument))];
+  }
+
+  private static int place(byte[] bytes, int offset, int length) {
+    int hash = 0;
+    for (int i = offset; i < offset + length; i++) {
+      hash = 31 * hash + bytes[i];
+    }
+    return hash * SPREAD >>> Integer.SIZE - PLACE_BITS;
+  }
+}

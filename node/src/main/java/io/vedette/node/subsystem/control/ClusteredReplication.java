@@ -1,0 +1,86 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.ReplicaReport;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.subsystem.replication.MasterView;
+import io.vedette.node.subsystem.replication.ReplicaProgress;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+
+/** {@link Replication} as the roles of a clustered copy drive it. */
+public final class ClusteredReplication implements CopyReplication {
+  private final Replication replication;
+  private final ShardClock clock;
+
+  /** The clock's monotonic side must be the one that the replication is ticked with. */
+  public ClusteredReplication(Replication replication, ShardClock clock) {
+    this.replication = replication;
+    this.clock = clock;
+  }
+
+  @Override
+  public void becomeMaster(long epoch) {
+    replication.becomeMaster(epoch);
+  }
+
+  @Override
+  public void follow(Endpoint master, long epoch) {
+    replication.follow(master, epoch, clock.monotonicMs());
+  }
+
+  @Override
+  public void cutLink() {
+    replication.cutLink();
+  }
+
+  @Override
+  public void forget() {
+    replication.forget();
+  }
+
+  @Override
+  public String replicationId() {
+    return replication.history().id();
+  }
+
+  @Override
+  public long dataEpoch() {
+    return replication.history().epoch();
+  }
+
+  @Override
+  public long appliedOffset() {
+    return replication.offset();
+  }
+
+  @Override
+  public long fsyncedOffset() {
+    return Math.max(0, replication.durableWaits().durableOffset());
+  }
+
+  @Override
+  public boolean isLinkUp() {
+    return replication.master().map(MasterView::isUp).orElse(false);
+  }
+
+  @Override
+  public long linkDownMs() {
+    return replication.master().map(master -> master.downMs(clock.monotonicMs())).orElse(0L);
+  }
+
+  @Override
+  public List<ReplicaReport> replicas() {
+    return replication.replicas().attached().stream()
+        .filter(replica -> replica.listeningPort() > 0)
+        .map(ClusteredReplication::report)
+        .toList();
+  }
+
+  private static ReplicaReport report(ReplicaProgress replica) {
+    return new ReplicaReport(
+        new Endpoint(replica.host(), replica.listeningPort()),
+        replica.appliedOffset(),
+        replica.state() == ReplicaProgress.State.ONLINE);
+  }
+}

@@ -1,0 +1,11 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.ToSentinel;
+import io.vedette.protocol.topology.Endpoint;
+
+/** Sends messages of the control plane; never blocks, never fails: delivery is at most once. */
+@FunctionalInterface
+public interface ControlOutbox {
+  /** Sends to the sentinel at a control address. */
+  void send(Endpoint sentinel, ToSentinel message);
+}

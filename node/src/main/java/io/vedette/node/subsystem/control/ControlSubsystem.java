@@ -1,0 +1,264 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.auth.acl.UserReplication;
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.Fence;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Published;
+import io.vedette.control.message.ToMember;
+import io.vedette.control.message.ToSentinel;
+import io.vedette.control.message.TopologyUpdate;
+import io.vedette.node.engine.ProxiedBlockedClients;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.acl.AccessSubsystem;
+import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationDirectives;
+import io.vedette.node.subsystem.replication.ReplicationSubsystem;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * What sentinels want of the copy of a cluster, and what proxies do: its role, its lease, seals. A
+ * topology that comes while there is nothing to serve yet waits until there is.
+ */
+public final class ControlSubsystem implements Subsystem {
+  /** Each sentinel hears of the copy's weight in one answer of so many: every ten seconds. */
+  private static final int CHECKS_PER_WEIGHT = 50;
+
+  private static final int NEWS_MS = 1_000;
+
+  private final ShardCopyContext copy;
+  private final ReplicationSubsystem replicationSubsystem;
+  private final ConfirmSubsystem confirm;
+  private final BooleanSupplier scriptPaused;
+  private final Supplier<SlotGuard> slotGuard;
+  private final ShardClock clock;
+  private final Replication replication;
+  private final ControlOutbox outbox;
+  private final CopyRoleController control;
+  private final DownReports down = new DownReports();
+
+  private SlotMigrationControl slots = SlotMigrationControl.NONE;
+  private Consumer<Published> listener = published -> {};
+  private Runnable sealed = () -> {};
+  private Consumer<Topology> topologyListener = _ -> {};
+
+  /** The newest topology that came too early; null if none did. */
+  private TopologyUpdate deferred;
+
+  private boolean writesHeld;
+
+  /** With another role or other slots, everybody is to hear of the copy's weight soon. */
+  private long weighedUntilMs;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
+   *     depends on this subsystem through the copy's state
+   * @param slotGuard a supplier because slot ownership depends on this subsystem
+   */
+  public ControlSubsystem(
+      ShardCopyContext copy,
+      CopyMembership membership,
+      ReplicationSubsystem replicationSubsystem,
+      ConfirmSubsystem confirm,
+      AccessSubsystem access,
+      UserReplication shared,
+      BooleanSupplier scriptPaused,
+      Supplier<SlotGuard> slotGuard) {
+    this.copy = copy;
+    this.replicationSubsystem = replicationSubsystem;
+    this.confirm = confirm;
+    this.scriptPaused = scriptPaused;
+    this.slotGuard = slotGuard;
+    this.clock = copy.clock();
+    this.replication = replicationSubsystem.replication();
+    this.outbox = membership.outbox();
+    this.control =
+        new CopyRoleController(
+            membership.node().control(),
+            membership.shard(),
+            membership.node().name(),
+            membership.node().incarnation(),
+            replication.runId(),
+            membership.sentinels(),
+            membership.outbox().of(membership.shard()),
+            new ClusteredReplication(replication, clock));
+    copy.settings().follow(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
+    copy.settings().follow(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
+    join(membership, access, shared);
+  }
+
+  public CopyRoleController control() {
+    return control;
+  }
+
+  public DownReports downReports() {
+    return down;
+  }
+
+  /** The copy knows the users of the whole database, and the cluster's other processes. */
+  private void join(CopyMembership membership, AccessSubsystem access, UserReplication shared) {
+    copy.authenticator().admit(membership.admission()::isMember);
+    replication.settings().memberPassword = membership.admission()::login;
+    shared.heard(membership.users().texts());
+    membership
+        .users()
+        .follow(
+            copy.settings().thread(),
+            rules -> {
+              if (shared.heard(rules)) {
+                access.closeForbidden();
+              }
+            });
+  }
+
+  // ---- as part of a copy
+
+  /**
+   * Connects the command path, which depends on this subsystem through the copy's state. Called
+   * once, before the copy starts.
+   */
+  public void connect(ProxiedBlockedClients waits) {
+    ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
+    confirm.answersProxies();
+    replicationSubsystem.onSynced(control::onSynced);
+  }
+
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    data.ifPresent(read -> control.onRecovered(read.epoch()));
+    takeDeferred();
+  }
+
+  @Override
+  public void tick() {
+    releaseWrites();
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return this::takeDeferred;
+  }
+
+  @Override
+  public void retire() {
+    control.retire();
+  }
+
+  // ---- what sentinels say
+
+  /** Says who sees to slots that move. */
+  public void slots(SlotMigrationControl duties) {
+    slots = duties;
+  }
+
+  /** Says who delivers what clients of other copies publish. */
+  public void onPublished(Consumer<Published> delivers) {
+    listener = delivers;
+  }
+
+  /** Sets the listener that gets each topology after the copy has taken its role in it. */
+  public void onTopology(Consumer<Topology> listener) {
+    topologyListener = listener;
+  }
+
+  /** Says what to do after each seal. */
+  public void onFenceAck(Runnable action) {
+    sealed = action;
+  }
+
+  /** Answers a sentinel. */
+  public void send(Endpoint sentinel, ToSentinel message) {
+    outbox.send(sentinel, message);
+  }
+
+  /** A sentinel's word. */
+  public void on(ToMember message) {
+    if (isHalfWay() && !(message instanceof HealthCheck)) {
+      // Sentinels repeat a seal, and what it would answer now is not what the copy holds.
+      if (message instanceof TopologyUpdate update) {
+        deferred = update;
+        replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());
+      }
+      return;
+    }
+    switch (message) {
+      case HealthCheck check -> {
+        down.on(check, clock.monotonicMs());
+        HealthReport report = control.onHealthCheck(check, clock.leaseMs());
+        boolean isWeighed =
+            check.seq() % CHECKS_PER_WEIGHT == 1 || clock.monotonicMs() < weighedUntilMs;
+        Optional<CopyWeight> weight = isWeighed ? Optional.of(slots.weight()) : Optional.empty();
+        outbox.send(
+            check.from(),
+            report.with(new HealthReport.More(report.announced(), slots.progress(), weight)));
+        releaseWrites();
+      }
+      case Fence fence -> {
+        // It is repeated.
+        if (!fence.handover() || slots.mayHandOver()) {
+          outbox.send(fence.from(), control.onFence(fence));
+          sealed.run();
+        }
+      }
+      case CatchUp asked -> slots.onCatchUp(asked);
+      case Published published -> listener.accept(published);
+      case TopologyUpdate update -> {
+        long epoch = control.epoch();
+        boolean changed = control.onTopology(update.topology(), clock.leaseMs());
+        confirm.copies(control.copies());
+        if (changed && control.role() == CopyRole.MASTER) {
+          confirm.appointed();
+        }
+        if (control.epoch() != epoch) {
+          weighedUntilMs = clock.monotonicMs() + NEWS_MS;
+        }
+        if (changed) {
+          copy.clients().sendAway(slotGuard.get().guidesClients());
+        } else if (control.epoch() != epoch) {
+          copy.clients().reappointed();
+        }
+        slots.onTopology(update.topology());
+        topologyListener.accept(update.topology());
+        writesHeld = control.awaitsFirstLease(clock);
+      }
+    }
+  }
+
+  private boolean isHalfWay() {
+    return copy.state().isLoading() || scriptPaused.getAsBoolean();
+  }
+
+  private void takeDeferred() {
+    if (deferred != null && !isHalfWay()) {
+      TopologyUpdate update = deferred;
+      deferred = null;
+      replication.expectMaster(Optional.empty(), clock.monotonicMs());
+      on(update);
+      // What the role changed is to be seen to as behind any message.
+      copy.ports().shard().execute(() -> {});
+    }
+  }
+
+  /** Goes on with the writes that came before a new master's first lease. */
+  private void releaseWrites() {
+    if (writesHeld && !control.awaitsFirstLease(clock)) {
+      writesHeld = false;
+      copy.ports().resumeAll().run();
+    }
+  }
+}

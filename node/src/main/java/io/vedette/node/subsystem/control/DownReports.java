@@ -1,0 +1,38 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.DownVote;
+import io.vedette.control.message.HealthCheck;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Which copies each sentinel finds down, as it says with its checks. Shard's thread only. */
+public final class DownReports {
+  /** What a sentinel said holds for so long: it may have gone. */
+  static final long VALID_MS = 5_000;
+
+  private record Report(List<DownVote> down, long atMs) {}
+
+  private final Map<Endpoint, Report> bySentinel = new HashMap<>();
+
+  void on(HealthCheck check, long nowMs) {
+    if (!check.down().isEmpty()) {
+      bySentinel.put(check.from(), new Report(check.down(), nowMs));
+    } else if (!bySentinel.isEmpty()) {
+      bySentinel.remove(check.from());
+    }
+  }
+
+  /** How many sentinels find a copy down. */
+  public int count(String shard, String node, long nowMs) {
+    int count = 0;
+    for (Report report : bySentinel.values()) {
+      boolean says =
+          report.down().stream()
+              .anyMatch(copy -> copy.shard().equals(shard) && copy.node().equals(node));
+      count += says && nowMs - report.atMs() < VALID_MS ? 1 : 0;
+    }
+    return count;
+  }
+}

@@ -1,0 +1,18 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.protocol.topology.Endpoint;
+
+/**
+ * Who a node's process is.
+ *
+ * @param control its control address
+ * @param host under which clients reach its copies
+ * @param portBase the copy of the k-th shard listens on portBase + k
+ */
+public record NodeIdentity(
+    Endpoint control, String database, String name, long incarnation, String host, int portBase) {
+  /** Where this process serves its copy of the k-th shard. */
+  public Endpoint copy(int k) {
+    return new Endpoint(host, portBase + k);
+  }
+}

@@ -1,0 +1,79 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.node.engine.ProxiedBlockedClients;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.blocking.ElementOffers;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.KeyWait;
+import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ValueType;
+
+/**
+ * {@code VEDETTE AWAIT}: tells a proxy's client that waits at several shards of one key that has
+ * something for it, and takes nothing.
+ */
+final class OfferHandler {
+  private static final int ID = 2;
+  private static final int TYPE = 3;
+  private static final int FIRST_KEY = 4;
+
+  private final ProxiedBlockedClients waits;
+  private final ShardClock clock;
+
+  OfferHandler(ProxiedBlockedClients waits, ShardClock clock) {
+    this.waits = waits;
+    this.clock = clock;
+  }
+
+  void await(Execution x) {
+    Session connection = waits.connectionOf(x.session());
+    boolean isFirst = connection == x.session();
+    ProxySocket proxy = connection.proxy();
+    if (proxy == null) {
+      throw ProxyHandlers.stale("no handshake on this connection");
+    }
+    long id = x.integer(ID);
+    ValueType type =
+        x.is(TYPE, "LIST") ? ValueType.LIST : x.is(TYPE, "ZSET") ? ValueType.ZSET : null;
+    if (id < 0 || type == null) {
+      throw CommandError.SYNTAX;
+    }
+    int key = firstWithElements(x, type, isFirst, connection);
+    if (key > 0) {
+      x.reply().integer(key - FIRST_KEY + 1);
+      return;
+    }
+    if (isFirst) {
+      proxy.nextMayWait(id);
+    }
+    x.waitFor(new KeyWait(type, FIRST_KEY, x.argumentCount() - FIRST_KEY, 0));
+  }
+
+  /**
+   * The first key that is worth an attempt, which it is offered for; 0 if there is none.
+   *
+   * @param isFirst whether a value of another type counts, for which the attempt is refused; as in
+   *     Redis, nobody who waits already is disturbed by that
+   */
+  private int firstWithElements(Execution x, ValueType type, boolean isFirst, Session connection) {
+    ElementOffers offers = waits.offers();
+    if (offers.isSilent(connection)) {
+      return 0;
+    }
+    for (int i = FIRST_KEY; i < x.argumentCount(); i++) {
+      byte[] key = x.copy(i);
+      Object entry = x.db().peek(key, 0, key.length);
+      boolean isOfType = entry != null && Entry.type(entry) == type;
+      if (isOfType && offers.isLeft(x.session().db(), key, entry)) {
+        offers.offer(connection, x.integer(ID), x.session().db(), key, clock.monotonicMs());
+        return i;
+      } else if (isFirst && entry != null && !isOfType) {
+        return i;
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,53 @@
+package io.vedette.node.subsystem.control;
+
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.protocol.topology.Topology;
+import java.util.List;
+
+/** What sentinels want of a copy whose shard gives slots away, or gets some. */
+public interface SlotMigrationControl {
+  SlotMigrationControl NONE =
+      new SlotMigrationControl() {
+        @Override
+        public void onTopology(Topology topology) {
+          // No slots move.
+        }
+
+        @Override
+        public void onCatchUp(CatchUp asked) {
+          // Who asks asks again.
+        }
+
+        @Override
+        public boolean mayHandOver() {
+          return true;
+        }
+
+        @Override
+        public List<SlotMoveProgress> progress() {
+          return List.of();
+        }
+
+        @Override
+        public CopyWeight weight() {
+          return new CopyWeight(0, 0, List.of());
+        }
+      };
+
+  /** A topology came, and the copy has the role that it gives it. */
+  void onTopology(Topology topology);
+
+  /** Slots are about to change hands. */
+  void onCatchUp(CatchUp asked);
+
+  /** Whether slots that leave may do so now: all of their keys are here. */
+  boolean mayHandOver();
+
+  /** How far the copy is, if it is a master. */
+  List<SlotMoveProgress> progress();
+
+  /** What the copy holds and, if it is a master, what its slots weigh. */
+  CopyWeight weight();
+}

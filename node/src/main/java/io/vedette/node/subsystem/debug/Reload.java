@@ -1,0 +1,131 @@
+package io.vedette.node.subsystem.debug;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.subsystem.recovery.LoadRequest;
+import io.vedette.node.subsystem.recovery.LoadingState;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.store.keyspace.Keyspace;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Replaces the data by what the copy's files say, for tests of these files; clients' commands wait
+ * meanwhile. If the load fails the data stay as they are. Confined to the shard's thread.
+ *
+ * <p>Expired keys are loaded as well: only their later deletion is one that replicas hear of.
+ */
+public final class Reload implements LoadingState.Listener {
+  /**
+   * What a reload must know of the copy.
+   *
+   * @param adopt takes the data; says whether that was possible
+   */
+  public record Copy(
+      LongSupplier offset, LongSupplier wallMs, Predicate<Keyspace> adopt, Consumer<String> log) {}
+
+  private final LoadingState loading;
+  private final RdbSaver saves;
+  private final Durability disk;
+  private Copy copy;
+  private Supplier<LoadRequest> request;
+  private Consumer<Optional<String>> done;
+
+  /** The append-only file must be durable up to here first; -1 if nothing is waited for. */
+  private long awaitedOffset = -1;
+
+  public Reload(LoadingState loading, RdbSaver saves, Durability disk) {
+    this.loading = loading;
+    this.saves = saves;
+    this.disk = disk;
+  }
+
+  /**
+   * From the snapshot.
+   *
+   * @param save whether to write it first
+   * @param whenDone gets the reason if it failed
+   */
+  public void fromSnapshot(
+      boolean save, Copy into, Supplier<LoadRequest> from, Consumer<Optional<String>> whenDone) {
+    begin(into, from, whenDone);
+    if (save) {
+      saves.foreground(failure -> failure.ifPresentOrElse(this::failed, this::load));
+    } else {
+      load();
+    }
+  }
+
+  /**
+   * From the append-only file.
+   *
+   * @param whenDone gets the reason if it failed
+   */
+  public void fromAppendOnly(
+      Copy into, Supplier<LoadRequest> from, Consumer<Optional<String>> whenDone) {
+    begin(into, from, whenDone);
+    awaitedOffset = into.offset.getAsLong();
+    disk.requestSync(awaitedOffset);
+    proceed();
+  }
+
+  private void begin(Copy into, Supplier<LoadRequest> from, Consumer<Optional<String>> whenDone) {
+    copy = into;
+    request = from;
+    done = whenDone;
+  }
+
+  /** Looks whether the next step can be taken; to be called after every message. */
+  public void proceed() {
+    if (awaitedOffset < 0) {
+      return;
+    }
+    if (disk.durableOffset() >= awaitedOffset) {
+      awaitedOffset = -1;
+      load();
+    } else if (disk.writeRefusal() != null) {
+      awaitedOffset = -1;
+      failed("the append-only file cannot be written");
+    }
+  }
+
+  private void load() {
+    loading.begin(request.get(), this, copy.wallMs.getAsLong());
+  }
+
+  /** Whether commands of clients wait. */
+  public boolean holdsCommands() {
+    return done != null;
+  }
+
+  @Override
+  public void loaded(RecoveredState recovered) {
+    if (!copy.adopt.test(recovered.keyspace())) {
+      failed("a key or function library already exists");
+      return;
+    }
+    saves.loaded();
+    copy.log.accept("DB reloaded from " + recovered.source());
+    end(Optional.empty());
+  }
+
+  @Override
+  public void failed(String reason) {
+    copy.log.accept("DB reload failed: " + reason);
+    end(Optional.of(reason));
+  }
+
+  private void end(Optional<String> failure) {
+    Consumer<Optional<String>> told = done;
+    done = null;
+    told.accept(failure);
+  }
+
+  @Override
+  public void warned(String text) {
+    copy.log.accept(text);
+  }
+}

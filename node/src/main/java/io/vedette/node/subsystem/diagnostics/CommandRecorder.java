@@ -1,0 +1,200 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.node.engine.CommandObserver;
+import io.vedette.node.engine.CommandSampler;
+import io.vedette.node.stats.LatencyHistograms;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.ServerContext;
+import io.vedette.store.command.Session;
+import java.util.Locale;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Watches the commands of a copy on behalf of SLOWLOG, MONITOR and LATENCY. Shard's thread only.
+ *
+ * <p>To read the clock costs a fast command a noticeable part of its time. So only commands are
+ * timed that may be slow by their nature, unless an operator asks for very short times, or for
+ * latency to be monitored. A command that is fast by nature and was held up by the machine is
+ * therefore not in the slow log.
+ */
+public final class CommandRecorder implements CommandObserver {
+  /** Below this threshold of the slow log every command is timed. */
+  private static final long TIMES_ALL_BELOW_MICROS = 1000;
+
+  /** Not fast by the table's word, since their time grows with the value, but so in practice. */
+  private static final Set<String> QUICK =
+      Set.of("set", "setex", "psetex", "setnx", "getset", "append", "setrange", "getrange", "ping");
+
+  private final DiagnosticsSettings settings;
+  private final SlowLog slowLog = new SlowLog();
+  private final LatencyMonitor latency;
+  private final LatencyHistograms histograms;
+  private final MonitorClients monitors;
+  private final CommandTable table;
+  private final boolean[] maybeSlow;
+  private final RandomGenerator random;
+
+  /** Null: none is sampled. */
+  private CommandSampler sampler;
+
+  private int sampledEvery;
+
+  /** Commands up to the next that is sampled; at 0 it is that one's turn. */
+  private int untilSample = Integer.MAX_VALUE;
+
+  /** Watches by the settings, which are read anew each time. */
+  public CommandRecorder(
+      DiagnosticsSettings settings,
+      ServerContext server,
+      CommandTable table,
+      RandomGenerator random) {
+    this.random = random;
+    this.settings = settings;
+    this.table = table;
+    this.latency = new LatencyMonitor(settings);
+    this.histograms = new LatencyHistograms(table);
+    this.monitors = new MonitorClients(server);
+    this.maybeSlow = new boolean[table.size()];
+    for (int id = 0; id < maybeSlow.length; id++) {
+      CommandSpec spec = table.byId(id);
+      maybeSlow[id] = !spec.has(CommandFlag.FAST) && !QUICK.contains(spec.name());
+    }
+  }
+
+  /** What an operator has set. */
+  public DiagnosticsSettings settings() {
+    return settings;
+  }
+
+  /** Adds the commands. */
+  public void register(Commands commands) {
+    SlowLogCommands.register(commands, slowLog);
+    LatencyCommands.register(commands, latency, histograms);
+    commands.register("monitor", this::monitor);
+  }
+
+  private void monitor(Execution x) {
+    if (!x.mayBlock()) {
+      throw new CommandError("ERR MONITOR isn't allowed for DENY BLOCKING client");
+    }
+    monitors.add(x.session());
+    x.reply().ok();
+  }
+
+  /** The clients that watch by MONITOR. */
+  public MonitorClients monitors() {
+    return monitors;
+  }
+
+  /** Has one in so many commands of clients shown to somebody, at random. */
+  public void sample(int every, CommandSampler by) {
+    if (sampler == null) {
+      untilSample = 1;
+    }
+    sampler = by;
+    sampledEvery = every;
+  }
+
+  @Override
+  public boolean isMonitored() {
+    return !monitors.isEmpty();
+  }
+
+  @Override
+  public boolean isNextSampled() {
+    return --untilSample <= 0;
+  }
+
+  @Override
+  public void sampled(CommandSpec spec, CommandBatch batch, int command) {
+    if (sampler == null) {
+      untilSample = Integer.MAX_VALUE;
+    } else {
+      untilSample = random.nextInt(1, 2 * sampledEvery);
+      sampler.sampled(spec, batch, command, sampledEvery);
+    }
+  }
+
+  @Override
+  public boolean times(CommandSpec spec) {
+    return maybeSlow[spec.id()] && settings.slowerThanMicros >= 0
+        || latency.isOn()
+        || settings.slowerThanMicros >= 0 && settings.slowerThanMicros < TIMES_ALL_BELOW_MICROS;
+  }
+
+  @Override
+  public void took(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs) {
+    long micros = tookNs / 1000;
+    if (settings.slowerThanMicros >= 0
+        && micros >= settings.slowerThanMicros
+        && !spec.has(CommandFlag.SKIP_SLOWLOG)) {
+      slowLog.add(spec, by, batch, command, atMs, micros, settings.slowLogEntries);
+    }
+    latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
+  }
+
+  @Override
+  public void expiryTook(long atMs, long tookNs) {
+    latency.add("expire-cycle", atMs, tookNs);
+  }
+
+  @Override
+  public void show(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+    monitors.show(spec, by, batch, command, nowMicros);
+  }
+
+  @Override
+  public void showCaller(Execution x, long nowMicros) {
+    monitors.showAny(x.spec(), x.session(), x.batch(), x.commandIndex(), nowMicros);
+  }
+
+  /** Counts of times for {@link io.vedette.node.stats.CopyStats}; null if they are not wanted. */
+  public LatencyHistograms histograms() {
+    return settings.tracksLatency ? histograms : null;
+  }
+
+  /** Puts new settings into force. */
+  public void settingsChanged() {
+    slowLog.shrink(settings.slowLogEntries);
+    if (!settings.tracksLatency) {
+      histograms.reset();
+    }
+  }
+
+  /** INFO's section Latencystats, and what is slow. */
+  public void tell(StatsSink out) {
+    out.slow(slowLog::entries);
+    out.beside("slowlog_length", slowLog.size())
+        .beside("slowlog_last_id", slowLog.lastId())
+        .beside("slowlog_last_usec", slowLog.lastMicros());
+    for (int id = 0; id < table.size(); id++) {
+      CommandSpec spec = table.byId(id);
+      if (histograms.has(spec)) {
+        out.latency(spec, histograms, () -> percentiles(spec));
+      }
+    }
+  }
+
+  private String percentiles(CommandSpec spec) {
+    StringBuilder text = new StringBuilder();
+    for (double percent : settings.percentiles) {
+      double micros = histograms.percentileNs(spec, percent) / 1000.0;
+      text.append(text.isEmpty() ? "p" : ",p").append(number(percent)).append('=');
+      text.append(String.format(Locale.ROOT, "%.3f", micros));
+    }
+    return text.toString();
+  }
+
+  private static String number(double percent) {
+    return percent == Math.rint(percent) ? Long.toString((long) percent) : Double.toString(percent);
+  }
+}

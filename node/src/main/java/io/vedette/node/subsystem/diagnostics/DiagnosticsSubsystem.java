@@ -1,0 +1,79 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** What the copy does, for who watches: counts, SLOWLOG, LATENCY, MONITOR, events of keys. */
+public final class DiagnosticsSubsystem implements Subsystem {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(DiagnosticsDirectives.all(), StatsInfo.METRICS);
+
+  private final ShardCopyContext copy;
+  private final DiagnosticsSettings own = new DiagnosticsSettings();
+  private final CommandRecorder observation;
+
+  public DiagnosticsSubsystem(ShardCopyContext copy) {
+    this.copy = copy;
+    // The copy's own generator takes a lock of the whole process, and this one is asked by
+    // commands.
+    SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
+    this.observation = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
+    copy.commands().later(CommandCategory.ADMIN, observation::register);
+    copy.clients().onLeave(observation.monitors()::remove);
+    follow(copy.settings());
+  }
+
+  public CommandRecorder observation() {
+    return observation;
+  }
+
+  private void follow(CopySettings settings) {
+    settings.follow(
+        List.of(
+            DiagnosticsDirectives.SLOWLOG_LOG_SLOWER_THAN,
+            DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD,
+            DiagnosticsDirectives.INFO_PERCENTILES),
+        () -> {
+          own.slowerThanMicros = settings.get(DiagnosticsDirectives.SLOWLOG_LOG_SLOWER_THAN);
+          own.latencyThresholdMs = settings.get(DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD);
+          own.percentiles = settings.get(DiagnosticsDirectives.INFO_PERCENTILES);
+        });
+    settings.follow(
+        DiagnosticsDirectives.SLOWLOG_MAX_LEN,
+        value -> {
+          own.slowLogEntries = value;
+          observation.settingsChanged();
+        });
+    settings.follow(
+        DiagnosticsDirectives.LATENCY_TRACKING,
+        on -> {
+          own.tracksLatency = on;
+          observation.settingsChanged();
+          copy.stats().histograms(observation.histograms());
+        });
+    settings.follow(
+        DiagnosticsDirectives.NOTIFY_KEYSPACE_EVENTS,
+        selection -> {
+          copy.events().select(selection);
+          copy.keyspace().keyListener(selection.watchesKeys() ? copy.events() : null);
+        });
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    switch (section) {
+      case STATS -> StatsInfo.connections(out, copy.stats());
+      case COMMANDSTATS -> StatsInfo.commands(out, copy.stats(), copy.commands().table());
+      case ERRORSTATS -> copy.stats().errors().forEach(out::error);
+      case LATENCYSTATS -> observation.tell(out);
+      default -> {}
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.runtime.config.DirectiveType;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.event.EventSelection;
+import java.util.List;
+
+/** Letters, one for each class of events and each form of message. */
+public final class EventSelectionType implements DirectiveType<EventSelection> {
+  @Override
+  public EventSelection parse(List<String> arguments, EventSelection current)
+      throws InvalidValueException {
+    EventSelection selection = EventSelection.parse(arguments.getFirst());
+    if (selection == null) {
+      throw new InvalidValueException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+    }
+    return selection;
+  }
+
+  @Override
+  public List<String> format(EventSelection value) {
+    return List.of(value.letters());
+  }
+}

@@ -1,0 +1,49 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ServerContext;
+import io.vedette.store.command.Session;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The clients that see every command, by MONITOR. Shard's thread only. */
+public final class MonitorClients {
+  private final ServerContext server;
+  private final Set<Session> watching = new LinkedHashSet<>();
+
+  MonitorClients(ServerContext server) {
+    this.server = server;
+  }
+
+  void add(Session session) {
+    session.monitors(true);
+    watching.add(session);
+  }
+
+  /** The client watches no more, or has left. */
+  public void remove(Session session) {
+    if (session.isMonitor()) {
+      session.monitors(false);
+      watching.remove(session);
+    }
+  }
+
+  boolean isEmpty() {
+    return watching.isEmpty();
+  }
+
+  /** Shows a command that was executed; what administrates is not shown. */
+  void show(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+    if (MonitorLine.isShown(spec)) {
+      showAny(spec, by, batch, command, nowMicros);
+    }
+  }
+
+  void showAny(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+    byte[] line = MonitorLine.of(spec, by.db(), by.remoteAddress(), batch, command, nowMicros);
+    for (Session session : watching) {
+      server.push(session, line, 0, line.length);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.vedette.node.subsystem.diagnostics;
+
+import io.vedette.node.stats.SlowCommand;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Iterator;
+
+/** The latest commands that took long. Shard's thread only. */
+public final class SlowLog {
+  /** Most arguments kept of a command; what is left out is counted in the last one. */
+  private static final int MAX_ARGUMENTS = 32;
+
+  /** Most bytes kept of an argument. */
+  private static final int MAX_ARGUMENT_BYTES = 128;
+
+  private final ArrayDeque<SlowCommand> latestFirst = new ArrayDeque<>();
+  private long nextId;
+
+  void add(
+      CommandSpec spec,
+      Session by,
+      CommandBatch batch,
+      int command,
+      long atMs,
+      long tookMicros,
+      int maxEntries) {
+    byte[][] arguments = arguments(spec, batch, command);
+    // A script has no address; the entry of its call says whose it is.
+    String address = by.client() == by ? by.remoteAddress() : "";
+    latestFirst.addFirst(
+        new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name()));
+    shrink(maxEntries);
+  }
+
+  /** Forgets the oldest entries beyond a number. */
+  void shrink(int maxEntries) {
+    while (latestFirst.size() > maxEntries) {
+      latestFirst.removeLast();
+    }
+  }
+
+  private static byte[][] arguments(CommandSpec spec, CommandBatch batch, int command) {
+    int all = batch.argumentCount(command);
+    byte[][] kept = new byte[Math.min(all, MAX_ARGUMENTS)][];
+    for (int i = 0; i < kept.length; i++) {
+      if (i == MAX_ARGUMENTS - 1 && all > MAX_ARGUMENTS) {
+        kept[i] = text("... (" + (all - MAX_ARGUMENTS + 1) + " more arguments)");
+      } else if (SecretArguments.isSecret(spec, batch, command, i)) {
+        kept[i] = text(SecretArguments.REDACTED);
+      } else {
+        kept[i] = argument(batch, command, i);
+      }
+    }
+    return kept;
+  }
+
+  private static byte[] argument(CommandBatch batch, int command, int argument) {
+    byte[] first = batch.copy(command, argument, MAX_ARGUMENT_BYTES);
+    int length = batch.length(command, argument);
+    if (length <= MAX_ARGUMENT_BYTES) {
+      return first;
+    }
+    byte[] rest = text("... (" + (length - MAX_ARGUMENT_BYTES) + " more bytes)");
+    byte[] shown = Arrays.copyOf(first, MAX_ARGUMENT_BYTES + rest.length);
+    System.arraycopy(rest, 0, shown, MAX_ARGUMENT_BYTES, rest.length);
+    return shown;
+  }
+
+  private static byte[] text(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** The entries, the latest first. */
+  Iterator<SlowCommand> entries() {
+    return latestFirst.iterator();
+  }
+
+  /** Id of the latest entry; 0 if there is none. */
+  long lastId() {
+    return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().id();
+  }
+
+  /** What the latest entry took; 0 if there is none. */
+  long lastMicros() {
+    return latestFirst.isEmpty() ? 0 : latestFirst.getFirst().tookMicros();
+  }
+
+  int size() {
+    return latestFirst.size();
+  }
+
+  void clear() {
+    latestFirst.clear();
+  }
+}

@@ -1,0 +1,100 @@
+package io.vedette.node.subsystem.drill;
+
+import io.vedette.auth.acl.Users;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import java.util.function.BooleanSupplier;
+
+/**
+ * {@code VEDETTE DRILL END | PAUSE ms | SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}:
+ * has the process meet a fault, for somebody who has proven to be the cluster's operator, where
+ * {@code enable-drills} says so.
+ */
+public final class DrillCommand {
+  private static final long MAX_MS = 600_000;
+
+  /** What may happen to the process, a moment after the call. */
+  interface Faults {
+    void end();
+
+    void pause(long ms);
+
+    /**
+     * As {@link #pause}, with clocks that stand still meanwhile.
+     *
+     * @param wallClockToo whether nothing shows afterwards that they did
+     */
+    void suspend(long ms, boolean wallClockToo);
+
+    void cutOff(long ms);
+
+    void slowDisk(long ms, long delayMs);
+  }
+
+  private final boolean isEnabled;
+  private final Users users;
+  private final BooleanSupplier usesDisk;
+  private final Faults faults;
+
+  DrillCommand(boolean isEnabled, Users users, BooleanSupplier usesDisk, Faults faults) {
+    this.isEnabled = isEnabled;
+    this.users = users;
+    this.usesDisk = usesDisk;
+    this.faults = faults;
+  }
+
+  /**
+   * Adds the command.
+   *
+   * @param users of whom one who needs no password proves nothing
+   * @param usesDisk whether the copy writes an append-only file
+   */
+  public static void register(
+      Commands commands, boolean isEnabled, Users users, BooleanSupplier usesDisk) {
+    commands.register(
+        "vedette|drill", new DrillCommand(isEnabled, users, usesDisk, new ProcessFaults())::run);
+  }
+
+  void run(Execution x) {
+    if (!isEnabled) {
+      throw new CommandError("ERR drills are disabled on this process: enable-drills is no");
+    }
+    boolean isProven =
+        x.session().account() != users.defaultUser()
+            || !users.defaultUser().user().needsNoPassword();
+    if (!isProven || !x.session().account().user().isUnlimited()) {
+      throw new CommandError(
+          "NOPERM drills require a cluster member, or a user with all permissions and a password");
+    }
+    if (x.is(2, "END") && x.argumentCount() == 3) {
+      faults.end();
+    } else if (x.is(2, "PAUSE") && x.argumentCount() == 4) {
+      faults.pause(ms(x, 3));
+    } else if (x.is(2, "SUSPEND") && x.argumentCount() == 4) {
+      faults.suspend(ms(x, 3), false);
+    } else if (x.is(2, "FREEZE") && x.argumentCount() == 4) {
+      faults.suspend(ms(x, 3), true);
+    } else if (x.is(2, "CUT") && x.argumentCount() == 4) {
+      faults.cutOff(ms(x, 3));
+    } else if (x.is(2, "SLOW-DISK") && x.argumentCount() == 5) {
+      if (!usesDisk.getAsBoolean()) {
+        throw new CommandError("ERR the slow-disk drill has no effect because appendonly is no");
+      }
+      faults.slowDisk(ms(x, 3), ms(x, 4));
+    } else {
+      throw new CommandError(
+          "ERR invalid drill; expected END, PAUSE ms, SUSPEND ms, FREEZE ms, CUT ms or"
+              + " SLOW-DISK ms delay-ms");
+    }
+    x.reply().ok();
+  }
+
+  private static long ms(Execution x, int argument) {
+    long ms = x.integer(argument);
+    if (ms < 1 || ms > MAX_MS) {
+      throw new CommandError("ERR milliseconds must be between 1 and " + MAX_MS);
+    }
+    return ms;
+  }
+}

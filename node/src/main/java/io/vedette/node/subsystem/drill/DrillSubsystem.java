@@ -1,0 +1,28 @@
+package io.vedette.node.subsystem.drill;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.drill.socket.NetworkPartition;
+import io.vedette.runtime.config.Directive;
+import io.vedette.transport.FaultPoints;
+
+/** Drills: the process meets a fault because somebody wants to see what comes of it. */
+public final class DrillSubsystem implements Subsystem {
+  /** Whether the cluster's operators may have this process meet faults. */
+  public static final Directive<Boolean> ENABLE_DRILLS =
+      Directive.yesNo("enable-drills", false).immutable();
+
+  /** Has this process meet faults later on; to be called before its first connection. */
+  public static void prepare() {
+    FaultPoints.open(new NetworkPartition(), SlowDisk::delay, SuspendedClocks.OF_PROCESS);
+  }
+
+  public DrillSubsystem(ShardCopyContext copy, Durability disk) {
+    DrillCommand.register(
+        copy.commands(),
+        copy.settings().get(ENABLE_DRILLS),
+        copy.authenticator().users(),
+        disk::isEnabled);
+  }
+}

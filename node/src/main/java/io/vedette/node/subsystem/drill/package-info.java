@@ -1,0 +1,2 @@
+/** Faults that a process meets because a drill asks for them. */
+package io.vedette.node.subsystem.drill;

@@ -1,0 +1,47 @@
+package io.vedette.node.subsystem.keyspace;
+
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.keyspace.Keyspace;
+import java.security.SecureRandom;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+
+/** Makes the key spaces of a copy: the one it serves, and those that snapshots are read into. */
+public final class CopyKeyspace {
+  private static final int RANDOM_SEED_BYTES = 48;
+
+  private CopyKeyspace() {}
+
+  /** A key space as configured now; on any thread. */
+  public static Keyspace empty(ConfigSet config) {
+    int databases = config.get(ValueDirectives.DATABASES);
+    Keyspace keyspace = new Keyspace(databases, new Unforeseeable(), (database, key) -> {});
+    ValueDirectives.take(config, keyspace.limits());
+    return keyspace;
+  }
+
+  /**
+   * Quick enough for each random member, with a state too large to be guessed from them. Finding
+   * such a generator takes as long as a tenth of a start, and the seed of the hashes alone, which
+   * every key space asks for, does not need one.
+   */
+  private static final class Unforeseeable implements RandomGenerator {
+    private final SecureRandom seeds = new SecureRandom();
+    private boolean asked;
+    private RandomGenerator quick;
+
+    @Override
+    public long nextLong() {
+      if (quick == null) {
+        if (!asked) {
+          asked = true;
+          return seeds.nextLong();
+        }
+        quick =
+            RandomGeneratorFactory.of("L128X256MixRandom")
+                .create(seeds.generateSeed(RANDOM_SEED_BYTES));
+      }
+      return quick.nextLong();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.vedette.node.subsystem.keyspace;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.KeyCount;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.keys.KeyCommands;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.type.Types;
+import java.util.stream.Stream;
+
+/** Keys and values: the commands of all types, and how values are kept. */
+public final class KeyspaceSubsystem implements Subsystem {
+  private static final Directive<Long> KEEP_EXPIRED_UNTIL =
+      Directive.number("keep-expired-until", 0, 0, Long.MAX_VALUE / 1000);
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(
+          Stream.concat(ValueDirectives.all().stream(), Stream.of(KEEP_EXPIRED_UNTIL)).toList());
+
+  private final Keyspace keyspace;
+
+  public KeyspaceSubsystem(ShardCopyContext copy) {
+    this.keyspace = copy.keyspace();
+    Types.register(copy.commands());
+    copy.commands().later(CommandCategory.KEYSPACE, KeyCommands::register);
+    copy.settings().follow(KEEP_EXPIRED_UNTIL, seconds -> keyspace.sparesUntil(seconds * 1000));
+    copy.settings()
+        .follow(
+            ValueDirectives.LIMITS,
+            () -> ValueDirectives.take(copy.settings().config(), keyspace.limits()));
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.KEYSPACE) {
+      for (Database database : keyspace.nonEmpty()) {
+        long keys = database.visibleSize();
+        if (keys > 0) {
+          // Of those with an expiry, the ones are not told apart that are another shard's.
+          long expiring = Math.min(keys, database.expiring());
+          out.database(new KeyCount(database.index(), keys, expiring, database.averageTtlMs()));
+        }
+      }
+    }
+  }
+}

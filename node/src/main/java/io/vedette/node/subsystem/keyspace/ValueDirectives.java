@@ -1,0 +1,81 @@
+package io.vedette.node.subsystem.keyspace;
+
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.keyspace.PackedLimits;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The directives about the key space and how values are kept, with Redis's names, older names and
+ * defaults.
+ */
+public final class ValueDirectives {
+  public static final Directive<Integer> DATABASES =
+      Directive.integer("databases", 16, 1, 1024).immutable();
+
+  private static final Directive<Long> HASH_MAX_LISTPACK_ENTRIES =
+      Directive.number("hash-max-listpack-entries", 512, 0, Long.MAX_VALUE)
+          .alias("hash-max-ziplist-entries");
+  private static final Directive<Long> HASH_MAX_LISTPACK_VALUE =
+      Directive.memory("hash-max-listpack-value", 64, 0, Long.MAX_VALUE)
+          .alias("hash-max-ziplist-value");
+  private static final Directive<Long> HLL_SPARSE_MAX_BYTES =
+      Directive.memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
+  private static final Directive<Long> SET_MAX_INTSET_ENTRIES =
+      Directive.number("set-max-intset-entries", 512, 0, Long.MAX_VALUE);
+  private static final Directive<Long> SET_MAX_LISTPACK_ENTRIES =
+      Directive.number("set-max-listpack-entries", 128, 0, Long.MAX_VALUE);
+  private static final Directive<Long> SET_MAX_LISTPACK_VALUE =
+      Directive.memory("set-max-listpack-value", 64, 0, Long.MAX_VALUE);
+  private static final Directive<Long> LIST_MAX_LISTPACK_SIZE =
+      Directive.number("list-max-listpack-size", -2, Integer.MIN_VALUE, Integer.MAX_VALUE)
+          .alias("list-max-ziplist-size");
+  private static final Directive<Long> STREAM_NODE_MAX_BYTES =
+      Directive.memory("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
+  private static final Directive<Long> STREAM_NODE_MAX_ENTRIES =
+      Directive.number("stream-node-max-entries", 100, 0, Long.MAX_VALUE);
+  private static final Directive<Long> ZSET_MAX_LISTPACK_ENTRIES =
+      Directive.number("zset-max-listpack-entries", 128, 0, Long.MAX_VALUE)
+          .alias("zset-max-ziplist-entries");
+  private static final Directive<Long> ZSET_MAX_LISTPACK_VALUE =
+      Directive.memory("zset-max-listpack-value", 64, 0, Long.MAX_VALUE)
+          .alias("zset-max-ziplist-value");
+
+  public static final List<Directive<?>> LIMITS =
+      List.of(
+          HASH_MAX_LISTPACK_ENTRIES,
+          HASH_MAX_LISTPACK_VALUE,
+          HLL_SPARSE_MAX_BYTES,
+          SET_MAX_INTSET_ENTRIES,
+          SET_MAX_LISTPACK_ENTRIES,
+          SET_MAX_LISTPACK_VALUE,
+          LIST_MAX_LISTPACK_SIZE,
+          STREAM_NODE_MAX_BYTES,
+          STREAM_NODE_MAX_ENTRIES,
+          ZSET_MAX_LISTPACK_ENTRIES,
+          ZSET_MAX_LISTPACK_VALUE);
+
+  private ValueDirectives() {}
+
+  public static List<Directive<?>> all() {
+    List<Directive<?>> all = new ArrayList<>(List.of(DATABASES));
+    all.addAll(LIMITS);
+    return all;
+  }
+
+  /** Takes the present values of {@link #LIMITS}. */
+  public static void take(ConfigSet config, PackedLimits limits) {
+    limits.hashMaxListpackEntries = config.get(HASH_MAX_LISTPACK_ENTRIES);
+    limits.hashMaxListpackValue = config.get(HASH_MAX_LISTPACK_VALUE);
+    limits.hllSparseMaxBytes = config.get(HLL_SPARSE_MAX_BYTES);
+    limits.setMaxIntsetEntries = config.get(SET_MAX_INTSET_ENTRIES);
+    limits.setMaxListpackEntries = config.get(SET_MAX_LISTPACK_ENTRIES);
+    limits.setMaxListpackValue = config.get(SET_MAX_LISTPACK_VALUE);
+    limits.listMaxListpackSize = config.get(LIST_MAX_LISTPACK_SIZE);
+    limits.streamNodeMaxBytes = config.get(STREAM_NODE_MAX_BYTES);
+    limits.streamNodeMaxEntries = config.get(STREAM_NODE_MAX_ENTRIES);
+    limits.zsetMaxListpackEntries = config.get(ZSET_MAX_LISTPACK_ENTRIES);
+    limits.zsetMaxListpackValue = config.get(ZSET_MAX_LISTPACK_VALUE);
+  }
+}

@@ -1,0 +1,46 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.node.log.LogReader;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.lostwrites.OffsetTimeline.Moment;
+import io.vedette.offheap.PagedBytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The end of a log that is about to be forgotten, for another thread to read: its memory as it is,
+ * since to copy it would hold up the copy when it has no master yet.
+ *
+ * @param moments the first is where the pieces begin; empty if there are none
+ */
+record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
+  /** A part of an array, or of a long value. */
+  record Piece(PagedBytes pages, byte[] array, int from, int length) {}
+
+  /**
+   * Takes it.
+   *
+   * @param from where it is to begin, if the log still has that
+   * @param maxBytes how much of what comes then may be held
+   */
+  static DivergedLogTail of(ReplicationLog log, OffsetTimeline known, long from, long maxBytes) {
+    List<Moment> moments = known.from(from, log.firstOffset());
+    if (moments.isEmpty() || moments.getFirst().offset() >= log.offset()) {
+      return new DivergedLogTail(List.of(), List.of());
+    }
+    long begin = moments.getFirst().offset();
+    long maximum = Math.min(maxBytes, log.offset() - Math.max(from, begin));
+    long end = Math.max(from, begin) + maximum;
+    LogReader kept = log.read(begin);
+    List<Piece> pieces = new ArrayList<>();
+    try (LogReader next = log.read(begin)) {
+      while (next.position() < end) {
+        int length = (int) Math.min(next.readable(), end - next.position());
+        pieces.add(new Piece(next.pages(), next.array(), next.from(), length));
+        next.advance(length);
+      }
+    }
+    kept.abandon();
+    return new DivergedLogTail(moments, pieces);
+  }
+}

@@ -1,0 +1,116 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.runtime.file.DurableFile;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The files with lost writes of one copy, a file for each time that it lost some. They are called
+ * by that time, so the order of their names is theirs. Blocks.
+ */
+final class LostWritesDirectory {
+  private static final int MAX_FILES = 100;
+  private static final int BUFFER_BYTES = 64 * 1024;
+  private static final String UNFINISHED = ".new";
+  private static final Duration LONG_AT_WORK = Duration.ofHours(1);
+
+  private final Path directory;
+  private final long maxBytes;
+
+  /**
+   * @param maxBytes of all files together; older ones make room for a new one
+   */
+  LostWritesDirectory(Path directory, long maxBytes) {
+    this.directory = directory;
+    this.maxBytes = maxBytes;
+  }
+
+  /** Writes down what a file is to hold. */
+  interface Content {
+    void writeTo(LostWritesWriter text) throws IOException;
+  }
+
+  /**
+   * What became of it.
+   *
+   * @param file empty if there was nothing to keep
+   */
+  record Kept(String file, long writes, long missingBytes) {}
+
+  /** Makes a file, unless nothing was lost but questions and signs of life. */
+  Kept keep(LostWritesHeader head, List<OffsetTimeline.Moment> moments, Content content)
+      throws IOException {
+    Files.createDirectories(directory);
+    sweep(head.at());
+    Path file = directory.resolve(head.at().toString().replace(':', '-') + LostWritesHeader.SUFFIX);
+    Path temporary = Path.of(file + UNFINISHED);
+    try (FileChannel channel =
+        FileChannel.open(
+            temporary,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING)) {
+      OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+      byte[] room = head.toBytes();
+      out.write(room);
+      LostWritesWriter text =
+          new LostWritesWriter(out, head.sharedBytes(), moments, maxBytes - room.length);
+      content.writeTo(text);
+      text.end(head.reachedBytes());
+      out.flush();
+      if (text.writes() == 0 && text.missingBytes() == 0) {
+        return new Kept("", 0, 0);
+      }
+      ByteBuffer counted = ByteBuffer.wrap(head.with(text.writes(), text.missingBytes()).toBytes());
+      while (counted.hasRemaining()) {
+        channel.write(counted, counted.position());
+      }
+      channel.force(true);
+      makeRoom(channel.size());
+      DurableFile.install(temporary, file);
+      return new Kept(file.toString(), text.writes(), text.missingBytes());
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  /** What a crash left unfinished; whatever is younger may be at work. */
+  private void sweep(Instant now) throws IOException {
+    for (Path file : files(UNFINISHED)) {
+      if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(LONG_AT_WORK))) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** The oldest first. */
+  private List<Path> files(String suffix) throws IOException {
+    try (Stream<Path> found = Files.list(directory)) {
+      return found.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
+    }
+  }
+
+  private void makeRoom(long bytes) throws IOException {
+    List<Path> files = files(LostWritesHeader.SUFFIX).reversed();
+    long sum = bytes;
+    for (int i = 0; i < files.size(); i++) {
+      sum += Files.size(files.get(i));
+      if (sum > maxBytes || i + 1 >= MAX_FILES) {
+        Files.delete(files.get(i));
+        Files.deleteIfExists(Path.of(files.get(i) + LostWritesHeader.PLAYED_SUFFIX));
+      }
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.aof.AofSubsystem;
+import io.vedette.node.subsystem.replication.MasterView;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.runtime.config.Directive;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps writes that are about to be lost: a copy that had more than its new master puts it into a
+ * file, before that one's data take its place.
+ */
+public final class LostWritesSubsystem implements Subsystem {
+  private static final long DEFAULT_BYTES = 64L * 1024 * 1024;
+
+  private static final Directive<Long> MAX_BYTES =
+      Directive.memory("lost-writes-max-bytes", DEFAULT_BYTES, 0, Long.MAX_VALUE);
+
+  /** Its numbers in Prometheus. */
+  private static final String METRICS =
+      """
+      lost_writes vedette_lost_writes_total 1 Writes missing on a new master and saved to files
+      lost_writes_missing_bytes vedette_lost_writes_missing_bytes_total 1 \
+      Bytes of lost writes that could not be saved
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(List.of(MAX_BYTES), METRICS);
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final ShardCopyContext copy;
+  private final CopyDescriptor place;
+  private final AofSubsystem aof;
+  private final Replication replication;
+  private final OffsetTimeline moments = new OffsetTimeline();
+  private long maxBytes;
+
+  /** Whether all that came since the last look came from a master: others have it. */
+  private boolean isFollowing;
+
+  /** Up to where others are known to have what was written here. */
+  private long othersHaveBytes;
+
+  private long writes;
+  private long missingBytes;
+  private String lastFile = "";
+
+  public LostWritesSubsystem(
+      ShardCopyContext copy, CopyDescriptor place, Replication replication, AofSubsystem aof) {
+    this.copy = copy;
+    this.place = place;
+    this.aof = aof;
+    this.replication = replication;
+    copy.settings().follow(MAX_BYTES, bytes -> maxBytes = bytes);
+    replication.onLeavingHistory(this::leaves);
+    replication.onMasterChange(_ -> isFollowing = false);
+  }
+
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    othersHaveBytes = replication.offset();
+    tick();
+  }
+
+  @Override
+  public void tick() {
+    long offset = replication.offset();
+    moments.add(
+        new OffsetTimeline.Moment(
+            offset, replication.identity().database(), copy.clock().wallMs()));
+    if (replication.isMaster()) {
+      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().heldBy(1, false));
+    } else if (replication.master().map(MasterView::isUp).orElse(false)) {
+      othersHaveBytes = offset;
+      isFollowing = true;
+    }
+  }
+
+  /** The data are about to be replaced by those of a master that has this much of them. */
+  private void leaves(long sharedBytes) {
+    ReplicationLog log = replication.log();
+    boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
+    // Masters may have changed too often for the present one to remember. Of a copy whose master an
+    // operator chooses, it is another data set then.
+    boolean isOurs = isShared || place.isMember();
+    long from = isShared ? sharedBytes : isFollowing ? log.offset() : othersHaveBytes;
+    othersHaveBytes = 0;
+    if (maxBytes == 0 || !isOurs || from >= log.offset()) {
+      return;
+    }
+    LostWritesHeader head =
+        new LostWritesHeader(
+            Instant.ofEpochMilli(copy.clock().wallMs()),
+            replication.master().map(master -> master.endpoint().toString()).orElse(""),
+            replication.history().idBehind(from),
+            from,
+            log.offset(),
+            0,
+            0);
+    LostWritesActor.start(
+        copy.ports(),
+        new LostWritesActor.Loss(
+            head, DivergedLogTail.of(log, moments, from, maxBytes), aof.place()),
+        new LostWritesDirectory(place.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
+        this::kept,
+        reason -> failed(head, reason));
+  }
+
+  private void kept(LostWritesDirectory.Kept kept) {
+    if (kept.file().isEmpty()) {
+      return;
+    }
+    writes += kept.writes();
+    missingBytes += kept.missingBytes();
+    lastFile = kept.file();
+    LOG.warn(
+        "Saved {} lost writes, which the new master does not have, to {}{}. Use 'vedette"
+            + " lost-writes' to inspect and replay them.",
+        kept.writes(),
+        kept.file(),
+        kept.missingBytes() == 0
+            ? ""
+            : "; another "
+                + kept.missingBytes()
+                + " bytes of the replication stream could not be saved");
+  }
+
+  private void failed(LostWritesHeader head, String reason) {
+    long bytes = head.reachedBytes() - head.sharedBytes();
+    missingBytes += bytes;
+    LOG.warn(
+        "{} bytes of the replication stream that the new master does not have are lost"
+            + " because they could not be saved to a file: {}",
+        bytes,
+        reason);
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.REPLICATION) {
+      out.count("lost_writes", writes);
+      out.count("lost_writes_missing_bytes", missingBytes);
+      out.text("lost_writes_last_file", lastFile);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.vedette.node.subsystem.lostwrites;
+
+import io.vedette.node.subsystem.lostwrites.OffsetTimeline.Moment;
+import io.vedette.protocol.aof.AofAnnotation;
+import io.vedette.protocol.aof.AofCommandSplitter;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * Writes down, of a stream that is shown to it, the writes from an offset on: without what only
+ * orders the stream or asks replicas, and without messages. It may be shown parts twice, as a file
+ * and memory have them, and does not take them twice.
+ */
+final class LostWritesWriter implements AofCommandSplitter.Listener {
+  private static final int NONE = -1;
+
+  private final OutputStream out;
+  private final List<Moment> moments;
+  private final long maxBytes;
+  private long reached;
+  private long missingBytes;
+  private long writtenBytes;
+  private long writes;
+  private boolean full;
+  private int database = NONE;
+  private int moment;
+  private long toldSeconds = NONE;
+  private long seconds = NONE;
+
+  /**
+   * @param from offset of the first byte that is lost
+   * @param moments when the stream was where, as far as is known
+   * @param maxBytes what may be written; it ends before the first write that is too long
+   */
+  LostWritesWriter(OutputStream out, long from, List<Moment> moments, long maxBytes) {
+    this.out = out;
+    this.reached = from;
+    this.moments = moments;
+    this.maxBytes = maxBytes;
+  }
+
+  @Override
+  public void command(CommandBatch batch, int command, int inDatabase, long streamOffset) {
+    int length = batch.rawEnd(command) - batch.rawStart(command);
+    if (streamOffset < reached) {
+      return;
+    }
+    missingBytes += streamOffset - reached;
+    reached = streamOffset + length;
+    if (!isWrite(batch, command)) {
+      return;
+    }
+    full |= writtenBytes + length > maxBytes;
+    if (full) {
+      missingBytes += length;
+      return;
+    }
+    try {
+      tellTime(streamOffset);
+      if (inDatabase != database) {
+        database = inDatabase;
+        write(CommandText.of("SELECT", Integer.toString(inDatabase)));
+      }
+      out.write(batch.bytes(), batch.rawStart(command), length);
+      writtenBytes += length;
+      writes++;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isWrite(CommandBatch batch, int command) {
+    byte[] bytes = batch.bytes();
+    CommandSpec spec =
+        CommandTable.standard().find(bytes, batch.offset(command, 0), batch.length(command, 0));
+    if (spec != null && spec.isContainer() && batch.argumentCount(command) > 1) {
+      spec = spec.subcommand(bytes, batch.offset(command, 1), batch.length(command, 1));
+    }
+    // Of what nobody knows here, people may decide.
+    return spec == null || spec.isWrite();
+  }
+
+  @Override
+  public void timestamp(long unixSeconds) {
+    seconds = unixSeconds;
+  }
+
+  private void tellTime(long streamOffset) throws IOException {
+    while (moment < moments.size() && moments.get(moment).offset() <= streamOffset) {
+      seconds = Math.max(seconds, moments.get(moment++).wallMs() / 1000);
+    }
+    if (seconds > toldSeconds) {
+      toldSeconds = seconds;
+      write(new AofAnnotation.Timestamp(seconds).toBytes());
+    }
+  }
+
+  private void write(byte[] bytes) throws IOException {
+    out.write(bytes);
+    writtenBytes += bytes.length;
+  }
+
+  /** Everything was shown that there is. */
+  void end(long streamOffset) {
+    missingBytes += Math.max(0, streamOffset - reached);
+    reached = Math.max(reached, streamOffset);
+  }
+
+  /** How many were written down. */
+  long writes() {
+    return writes;
+  }
+
+  /** Bytes of the stream that were lost too, and are not there. */
+  long missingBytes() {
+    return missingBytes;
+  }
+}

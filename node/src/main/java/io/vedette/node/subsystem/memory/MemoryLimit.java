@@ -1,0 +1,269 @@
+package io.vedette.node.subsystem.memory;
+
+import io.vedette.node.engine.Clients;
+import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.PartialWriteError;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Session;
+import io.vedette.store.event.EventClass;
+import io.vedette.store.event.KeyspaceEvents;
+import io.vedette.store.keyspace.Eviction;
+import io.vedette.store.keyspace.EvictionPolicy;
+import io.vedette.store.keyspace.Keyspace;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+
+/**
+ * Keeps a copy within its part of {@code maxmemory}: keys go before a command that needs room, as
+ * many as fit in the time that the tenacity gives, and the rest between the commands that follow.
+ * Shard's thread only.
+ */
+public final class MemoryLimit implements Evictor {
+  private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
+
+  /** More clients than this are measured less often, unless they have a limit of their own. */
+  private static final int CLIENTS_A_TICK = 500;
+
+  private static final long MICROS_NS = 1000;
+
+  private static final int LONG_COMMAND_BYTES = 64 * 1024;
+
+  /** Up to here a step of tenacity adds 50 microseconds, beyond it 15 percent. */
+  private static final int LINEAR_TENACITY = 10;
+
+  private static final int ENDLESS_TENACITY = 100;
+
+  private final MemorySettings settings;
+  private final MemoryShare share;
+  private final Keyspace keyspace;
+  private final WriteStream stream;
+  private final KeyspaceEvents events;
+  private final Clients clients;
+  private final ShardClock clock;
+  private final Executor later;
+  private final Eviction eviction;
+
+  /** What replicas and files hear of a key that went. */
+  private final ReplyBuffer deletion = new ReplyBuffer();
+
+  /** Taken and let go at once. */
+  private byte[] probe;
+
+  private long limitBytes = Long.MAX_VALUE;
+  private long clientBytes;
+  private int ticksUnmeasured;
+
+  /** What the process was told that the copy holds. */
+  private long toldBytes;
+
+  private long peakBytes;
+  private boolean full;
+  private boolean continues;
+  private long overSinceMs;
+  private long totalOverMs;
+
+  MemoryLimit(
+      MemorySettings settings, MemoryShare share, ShardCopyContext copy, WriteStream stream) {
+    this.settings = settings;
+    this.share = share;
+    this.keyspace = copy.keyspace();
+    this.stream = stream;
+    this.events = copy.events();
+    this.clients = copy.clients();
+    this.clock = copy.clock();
+    this.later = copy.ports().shard();
+    this.eviction = new Eviction(keyspace, this::evicted);
+  }
+
+  /** What chooses the keys that go. */
+  public Eviction eviction() {
+    return eviction;
+  }
+
+  /** Has new settings count at once. */
+  public void settingsChanged() {
+    limitBytes = share.of(settings.maxBytes);
+    proceed();
+  }
+
+  /** Makes room before a command, as far as time allows. */
+  public void makeRoom() {
+    if (countedBytes() > limitBytes) {
+      evict();
+    } else if (full || overSinceMs != 0) {
+      relieved();
+    }
+  }
+
+  /**
+   * Makes sure of the heap for a long command, once the collector has freed what it can: a write
+   * that ended in its midst for want of memory would end the process.
+   */
+  @Override
+  public void makeRoomFor(int commandBytes) {
+    if (commandBytes < LONG_COMMAND_BYTES) {
+      return;
+    }
+    try {
+      probe = new byte[(int) Math.min(2L * commandBytes, Integer.MAX_VALUE - 8)];
+      probe = null;
+    } catch (OutOfMemoryError e) {
+      full = true;
+    }
+  }
+
+  /** Whether no room could be made for the command that runs or is to run. */
+  public boolean isFull() {
+    return full;
+  }
+
+  /** Does what time asks for; to be called about ten times a second. */
+  public void tick() {
+    if (++ticksUnmeasured * CLIENTS_A_TICK >= clients.count() || settings.maxClientBytes > 0) {
+      ticksUnmeasured = 0;
+      clientBytes = measureClients();
+    }
+    long heldBytes = countedBytes();
+    share.changed(heldBytes - toldBytes);
+    toldBytes = heldBytes;
+    limitBytes = share.of(settings.maxBytes);
+    peakBytes = Math.max(peakBytes, usedBytes());
+    makeRoom();
+  }
+
+  private void evict() {
+    boolean replica = !stream.isMaster();
+    if (replica && settings.replicaIgnores || !replica && !keyspace.expiryPolicy().mayDelete()) {
+      // Its master says what goes; or nothing may go into the replication log at present.
+      relieved();
+      return;
+    }
+    if (overSinceMs == 0) {
+      overSinceMs = clock.monotonicMs();
+    }
+    switch (eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs())) {
+      case ROOM -> relieved();
+      case FULL -> full = true;
+      case UNDERWAY -> {
+        full = false;
+        if (!continues) {
+          continues = true;
+          later.execute(this::proceed);
+        }
+      }
+    }
+  }
+
+  private void proceed() {
+    continues = false;
+    keyspace.advanceTo(clock.wallMs());
+    makeRoom();
+  }
+
+  private void relieved() {
+    full = false;
+    totalOverMs += overLimitMs();
+    overSinceMs = 0;
+  }
+
+  /** The collector's own tables take about an eighth of what it looks after. */
+  private long countedBytes() {
+    long data =
+        keyspace.memoryBytes()
+            + keyspace.locks().memoryBytes()
+            + keyspace.commitRecords().memoryBytes();
+    return data + (data >> 3) + clientBytes;
+  }
+
+  private long budgetNs() {
+    int tenacity = settings.tenacity;
+    if (tenacity >= ENDLESS_TENACITY) {
+      return Long.MAX_VALUE;
+    }
+    return tenacity <= LINEAR_TENACITY
+        ? 50 * MICROS_NS * tenacity
+        : (long) (500 * MICROS_NS * Math.pow(1.15, tenacity - LINEAR_TENACITY));
+  }
+
+  private void evicted(int database, byte[] bytes, int offset, int length) {
+    try {
+      deletion.clear();
+      deletion.array(2);
+      deletion.bulk(settings.unlinks ? UNLINK : DELETE);
+      deletion.bulk(bytes, offset, length);
+      stream.append(database, deletion.bytes(), 0, deletion.size());
+    } catch (RuntimeException | VirtualMachineError e) {
+      throw PartialWriteError.of("the deletion of an evicted key", e);
+    }
+    events.tell(EventClass.EVICTED, "evicted", database, bytes, offset, length);
+  }
+
+  /** Bytes of clients' buffers, after the largest were closed that are too much together. */
+  private long measureClients() {
+    long bytes = 0;
+    for (Session session : clients.sessions()) {
+      bytes += isOrdinary(session) ? session.memoryBytes() : 0;
+    }
+    return settings.maxClientBytes > 0 && bytes > settings.maxClientBytes
+        ? clients.closeLargest(
+            MemoryLimit::isEvictable, Session::memoryBytes, bytes, settings.maxClientBytes)
+        : bytes;
+  }
+
+  /** What replicas have not taken yet would otherwise grow by each deletion that it causes. */
+  private static boolean isOrdinary(Session session) {
+    return session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB;
+  }
+
+  private static boolean isEvictable(Session session) {
+    return isOrdinary(session) && session.isEvictable();
+  }
+
+  /** Bytes that count towards the limit: keys, values, their tables, scripts, clients' buffers. */
+  public long usedBytes() {
+    return countedBytes() + keyspace.scripts().sourceBytes();
+  }
+
+  /** Most bytes seen in use. */
+  long peakBytes() {
+    peakBytes = Math.max(peakBytes, usedBytes());
+    return peakBytes;
+  }
+
+  /** {@code maxmemory}, for all copies of the process together; 0: none. */
+  public long limitBytes() {
+    return settings.maxBytes;
+  }
+
+  /** Whether keys are deleted to keep within the limit, and writes go on. */
+  public boolean evicts() {
+    return eviction.policy() != EvictionPolicy.NOEVICTION;
+  }
+
+  /** {@code maxmemory-policy}. */
+  String policy() {
+    EvictionPolicy policy = eviction.policy();
+    return policy.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Connections closed to save memory. */
+  public long evictedClients() {
+    return clients.evicted();
+  }
+
+  /** Milliseconds since keys began to be deleted because of the limit; 0: there is room. */
+  long overLimitMs() {
+    return overSinceMs == 0 ? 0 : clock.monotonicMs() - overSinceMs;
+  }
+
+  /** The same of all times together. */
+  long totalOverLimitMs() {
+    return totalOverMs + overLimitMs();
+  }
+}

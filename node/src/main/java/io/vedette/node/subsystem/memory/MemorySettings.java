@@ -1,0 +1,22 @@
+package io.vedette.node.subsystem.memory;
+
+/**
+ * What an operator may set about memory, with Redis's defaults. Changed and read on the shard's
+ * thread only.
+ */
+public final class MemorySettings {
+  /** {@code maxmemory}; 0: none. */
+  public long maxBytes;
+
+  /** {@code maxmemory-eviction-tenacity}. */
+  public int tenacity = 10;
+
+  /** {@code replica-ignore-maxmemory}: a replica leaves evictions to its master. */
+  public boolean replicaIgnores = true;
+
+  /** {@code lazyfree-lazy-eviction}: replicas and files are told UNLINK instead of DEL. */
+  public boolean unlinks;
+
+  /** {@code maxmemory-clients} in bytes; 0: none. */
+  public long maxClientBytes;
+}

@@ -1,0 +1,162 @@
+package io.vedette.node.subsystem.memory;
+
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.machine.HeapSizer;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.ProcessInfo;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.keyspace.AccessClock;
+import io.vedette.store.keyspace.EvictionPolicy;
+import io.vedette.store.keyspace.LazyFree;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** The limit of a copy's memory, and what goes when it is reached. */
+public final class MemorySubsystem implements Subsystem {
+  private static final Directive<Long> MAXMEMORY =
+      Directive.of("maxmemory", new MaxMemoryType(HeapCapacity.OF_THIS_PROCESS), 0L);
+  private static final Directive<EvictionPolicy> POLICY =
+      Directive.choice("maxmemory-policy", EvictionPolicy.NOEVICTION);
+  private static final Directive<Integer> SAMPLES =
+      Directive.integer("maxmemory-samples", 5, 1, 64);
+  private static final Directive<Integer> TENACITY =
+      Directive.integer("maxmemory-eviction-tenacity", 10, 0, 100);
+  private static final Directive<Integer> LFU_LOG_FACTOR =
+      Directive.integer("lfu-log-factor", 10, 0, Integer.MAX_VALUE);
+  private static final Directive<Integer> LFU_DECAY_TIME =
+      Directive.integer("lfu-decay-time", 1, 0, Integer.MAX_VALUE);
+  private static final Directive<ClientMemoryLimit> MAXMEMORY_CLIENTS =
+      Directive.of("maxmemory-clients", new ClientMemoryLimit.Type(), ClientMemoryLimit.NONE);
+  private static final Directive<Boolean> REPLICA_IGNORE_MAXMEMORY =
+      Directive.yesNo("replica-ignore-maxmemory", true).alias("slave-ignore-maxmemory");
+  private static final Directive<Boolean> LAZYFREE_LAZY_EVICTION =
+      Directive.yesNo("lazyfree-lazy-eviction", false);
+  private static final Directive<Boolean> LAZYFREE_LAZY_EXPIRE =
+      Directive.yesNo("lazyfree-lazy-expire", false);
+  private static final Directive<Boolean> LAZYFREE_LAZY_SERVER_DEL =
+      Directive.yesNo("lazyfree-lazy-server-del", false);
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(
+          List.of(
+              MAXMEMORY,
+              POLICY,
+              SAMPLES,
+              TENACITY,
+              LFU_LOG_FACTOR,
+              LFU_DECAY_TIME,
+              MAXMEMORY_CLIENTS,
+              REPLICA_IGNORE_MAXMEMORY,
+              LAZYFREE_LAZY_EVICTION,
+              LAZYFREE_LAZY_EXPIRE,
+              LAZYFREE_LAZY_SERVER_DEL),
+          MemoryInfo.METRICS);
+
+  /** What the copies of this process have together. */
+  public static MemoryShare ofThisProcess() {
+    HeapSizer heap = HeapSizer.begin();
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), heap::dataChanged);
+  }
+
+  /** The same in a process that belongs to somebody else, who looks after its heap. */
+  public static MemoryShare ofGuest() {
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), _ -> {});
+  }
+
+  private final ShardCopyContext copy;
+  private final ProcessInfo process;
+  private final WriteStream stream;
+  private final Durability disk;
+  private final BooleanSupplier scriptPaused;
+  private final MemorySettings own = new MemorySettings();
+  private final MemoryLimit limit;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param scriptPaused whether a script is paused halfway; a supplier because the script engine
+   *     depends on this subsystem through the copy's state
+   */
+  public MemorySubsystem(
+      ShardCopyContext copy,
+      MemoryShare share,
+      ProcessInfo process,
+      WriteStream stream,
+      Durability disk,
+      BooleanSupplier scriptPaused) {
+    this.copy = copy;
+    this.process = process;
+    this.stream = stream;
+    this.disk = disk;
+    this.scriptPaused = scriptPaused;
+    this.limit = new MemoryLimit(own, share, copy, stream);
+    share.joined();
+    copy.commands()
+        .later(
+            CommandCategory.ADMIN, all -> MemoryCommands.register(all, process, this::memoryStats));
+    follow(copy.settings());
+  }
+
+  public MemoryLimit limit() {
+    return limit;
+  }
+
+  private MemoryStats memoryStats() {
+    return MemoryStats.now(copy, process, stream.log(), disk);
+  }
+
+  private void follow(CopySettings settings) {
+    AccessClock uses = copy.keyspace().accessClock();
+    settings.follow(POLICY, limit.eviction()::policy);
+    settings.follow(SAMPLES, limit.eviction()::samples);
+    LazyFree lazyFree = copy.keyspace().lazyFree();
+    settings.follow(
+        List.of(
+            TENACITY,
+            REPLICA_IGNORE_MAXMEMORY,
+            LAZYFREE_LAZY_EVICTION,
+            LAZYFREE_LAZY_EXPIRE,
+            LAZYFREE_LAZY_SERVER_DEL,
+            MAXMEMORY_CLIENTS),
+        () -> {
+          own.tenacity = settings.get(TENACITY);
+          own.replicaIgnores = settings.get(REPLICA_IGNORE_MAXMEMORY);
+          own.unlinks = settings.get(LAZYFREE_LAZY_EVICTION);
+          lazyFree.expired = settings.get(LAZYFREE_LAZY_EXPIRE);
+          lazyFree.byServer = settings.get(LAZYFREE_LAZY_SERVER_DEL);
+          own.maxClientBytes = settings.get(MAXMEMORY_CLIENTS).bytes(settings.get(MAXMEMORY));
+        });
+    settings.follow(LFU_LOG_FACTOR, uses::logFactor);
+    settings.follow(LFU_DECAY_TIME, uses::decayMinutes);
+    settings.follow(
+        MAXMEMORY,
+        bytes -> {
+          own.maxBytes = bytes;
+          own.maxClientBytes = settings.get(MAXMEMORY_CLIENTS).bytes(bytes);
+          limit.settingsChanged();
+        });
+  }
+
+  @Override
+  public void tick() {
+    if (!scriptPaused.getAsBoolean()) {
+      limit.tick();
+    }
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.MEMORY) {
+      MemoryInfo.tell(out, memoryStats(), limit, copy.keyspace(), process);
+    } else if (section == InfoSection.STATS) {
+      MemoryInfo.tellKeys(out, copy.keyspace().stats(), copy.stats().expiryMs(), limit);
+    }
+  }
+}

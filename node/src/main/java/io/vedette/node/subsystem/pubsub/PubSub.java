@@ -1,0 +1,232 @@
+package io.vedette.node.subsystem.pubsub;
+
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.channel.ChannelKind;
+import io.vedette.store.channel.ChannelName;
+import io.vedette.store.channel.PubSubFrames;
+import io.vedette.store.channel.SubscriberIndex;
+import io.vedette.store.channel.Subscriptions;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.ServerContext;
+import io.vedette.store.command.Session;
+import io.vedette.store.event.KeyspaceEvents;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The subscribers of one copy. Confined to the shard's thread. */
+public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
+  private static final int KEPT_FRAME_BYTES = 64 * 1024;
+
+  private final ServerContext server;
+  private final SubscriberIndex<Session> index = new SubscriberIndex<>();
+  private final ReplyBuffer frame = new ReplyBuffer();
+
+  /** Messages that wait. */
+  private final List<Runnable> held = new ArrayList<>();
+
+  private boolean holds;
+
+  /** Has those hear of messages who listen elsewhere; null: nobody does. */
+  private Relay relay;
+
+  /** Clients of Redis Cluster hear on any node what was published on any. */
+  @FunctionalInterface
+  public interface Relay {
+    /**
+     * A client publishes this here.
+     *
+     * @return sends it to them
+     * @throws io.vedette.store.command.CommandError if that cannot be
+     */
+    Runnable published(byte[] channel, byte[] payload);
+  }
+
+  /** Delivers through the server. */
+  public PubSub(ServerContext server) {
+    this.server = server;
+  }
+
+  /** Who subscribed to what. */
+  public SubscriberIndex<Session> index() {
+    return index;
+  }
+
+  void subscribe(Session session, ChannelKind kind, ChannelName name) {
+    if (session.subscriptions().add(kind, name)) {
+      index.add(kind, name, session);
+    }
+    if (session.kind() == ClientKind.NORMAL) {
+      session.kind(ClientKind.PUBSUB);
+    }
+  }
+
+  void unsubscribe(Session session, ChannelKind kind, ChannelName name) {
+    if (session.subscriptions().remove(kind, name)) {
+      index.remove(kind, name, session);
+    }
+    if (session.kind() == ClientKind.PUBSUB && session.subscriptions().isEmpty()) {
+      session.kind(ClientKind.NORMAL);
+    }
+  }
+
+  /** How many hear a channel; of those behind a proxy each counts. */
+  int hearers(ChannelKind kind, ChannelName name) {
+    int[] sum = new int[1];
+    index.forEach(kind, name, session -> sum[0] += hearers(session, kind, name));
+    return sum[0];
+  }
+
+  /** Says who else hears of what clients publish here; null: nobody. */
+  public void relay(Relay to) {
+    relay = to;
+  }
+
+  boolean isRelayed() {
+    return relay != null;
+  }
+
+  /** Has those hear of a client's message who listen elsewhere. */
+  void relay(byte[] channel, byte[] payload) {
+    Runnable sending = relay.published(channel, payload);
+    if (holds) {
+      held.add(sending);
+    } else {
+      sending.run();
+    }
+  }
+
+  /** Delivers what was published elsewhere. Proxies have it from there. */
+  public void relayed(byte[] channel, byte[] payload) {
+    ChannelName name = ChannelName.of(channel, 0, channel.length);
+    publish(ChannelKind.CHANNEL, name, payload, 0, payload.length, to -> to.proxy() == null);
+  }
+
+  /** Ends the subscriptions to some shard channels, and tells their clients. Proxies know. */
+  public void endShardChannels(Predicate<byte[]> which) {
+    ReplyBuffer push = new ReplyBuffer();
+    for (ChannelName name : List.copyOf(index.allNames(ChannelKind.SHARD_CHANNEL))) {
+      if (which.test(name.bytes())) {
+        List<Session> hearers = new ArrayList<>();
+        index.forEach(ChannelKind.SHARD_CHANNEL, name, hearers::add);
+        hearers.removeIf(session -> session.proxy() != null);
+        for (Session session : hearers) {
+          unsubscribe(session, ChannelKind.SHARD_CHANNEL, name);
+          push.clear();
+          push.protocol(session.protocol());
+          int told = session.subscriptions().told(ChannelKind.SHARD_CHANNEL);
+          PubSubFrames.unsubscribed(push, ChannelKind.SHARD_CHANNEL, name, told);
+          server.push(session, push.bytes(), 0, push.size());
+        }
+      }
+    }
+  }
+
+  /** Ends all subscriptions of a client, without a word to it. */
+  public void leave(Session session) {
+    Subscriptions own = session.subscriptions();
+    if (!own.isEmpty()) {
+      for (ChannelKind kind : ChannelKind.values()) {
+        own.names(kind).forEach(name -> unsubscribe(session, kind, name));
+      }
+    }
+  }
+
+  /**
+   * Hands a message to the subscribers of a channel.
+   *
+   * @return how many got it; a client counts once for each of its subscriptions
+   */
+  public int publish(
+      ChannelKind kind, ChannelName channel, byte[] payload, int offset, int length) {
+    if (holds) {
+      byte[] kept = Arrays.copyOfRange(payload, offset, offset + length);
+      held.add(() -> publish(kind, channel, kept, 0, length));
+      return index.publish(
+          kind, channel, (to, as, pattern) -> hearers(to, as, pattern == null ? channel : pattern));
+    }
+    return publish(kind, channel, payload, offset, length, to -> true);
+  }
+
+  private int publish(
+      ChannelKind kind,
+      ChannelName channel,
+      byte[] payload,
+      int offset,
+      int length,
+      Predicate<Session> whom) {
+    int delivered =
+        index.publish(
+            kind,
+            channel,
+            new SubscriberIndex.Delivery<>() {
+              private ChannelName encodedFor;
+              private boolean encoded;
+
+              @Override
+              public int deliver(Session to, ChannelKind as, ChannelName pattern) {
+                if (!whom.test(to)) {
+                  return 0;
+                }
+                if (!encoded || encodedFor != pattern) {
+                  encoded = true;
+                  encodedFor = pattern;
+                  frame.clear();
+                  PubSubFrames.message(frame, as, pattern, channel, payload, offset, length);
+                }
+                // The two versions differ in the frame's type only.
+                frame.bytes()[0] = (byte) (to.protocol() == 3 ? '>' : '*');
+                server.push(to, frame.bytes(), 0, frame.size());
+                return hearers(to, as, pattern == null ? channel : pattern);
+              }
+            });
+    if (frame.size() > KEPT_FRAME_BYTES) {
+      frame.clear();
+    }
+    return delivered;
+  }
+
+  private static int hearers(Session session, ChannelKind kind, ChannelName name) {
+    return session.subscriptions().hearers(kind, name);
+  }
+
+  @Override
+  public void hold() {
+    holds = true;
+  }
+
+  @Override
+  public void release() {
+    holds = false;
+    if (!held.isEmpty()) {
+      held.forEach(Runnable::run);
+      held.clear();
+    }
+  }
+
+  @Override
+  public void drop() {
+    holds = false;
+    held.clear();
+  }
+
+  @Override
+  public boolean hasListeners() {
+    return !index.isDeaf();
+  }
+
+  @Override
+  public void publish(byte[] channel, byte[] payload) {
+    ChannelName name = ChannelName.of(channel, 0, channel.length);
+    publish(ChannelKind.CHANNEL, name, payload, 0, payload.length);
+  }
+
+  /** What INFO's section Stats says of channels. */
+  public void tell(StatsSink out) {
+    out.count("pubsub_channels", index.names(ChannelKind.CHANNEL))
+        .count("pubsub_patterns", index.names(ChannelKind.PATTERN))
+        .count("pubsubshard_channels", index.names(ChannelKind.SHARD_CHANNEL));
+  }
+}

@@ -1,0 +1,42 @@
+package io.vedette.node.subsystem.pubsub;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import java.util.List;
+
+/** Publish and subscribe; events of keys are messages as well. */
+public final class PubSubSubsystem implements Subsystem {
+  /** Its numbers in Prometheus. */
+  static final String METRICS =
+      """
+      pubsub_channels redis_pubsub_channels 1 Channels with subscribers
+      pubsub_patterns redis_pubsub_patterns 1 Patterns with subscribers
+      pubsubshard_channels redis_pubsubshard_channels 1 Shard channels with subscribers
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
+
+  private final PubSub pubSub;
+
+  public PubSubSubsystem(ShardCopyContext copy) {
+    this.pubSub = new PubSub(copy.server());
+    copy.commands().later(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
+    copy.clients().onLeave(pubSub::leave);
+    copy.events().publisher(pubSub);
+  }
+
+  public PubSub pubSub() {
+    return pubSub;
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.STATS) {
+      pubSub.tell(out);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.vedette.node.subsystem.recovery;
+
+import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.StreamExecutor;
+import io.vedette.node.subsystem.aof.AofDirectives;
+import io.vedette.node.subsystem.aof.backlog.AofLocation;
+import io.vedette.node.subsystem.keyspace.CopyKeyspace;
+import io.vedette.node.subsystem.pubsub.PubSub;
+import io.vedette.node.subsystem.pubsub.PubSubCommands;
+import io.vedette.node.subsystem.script.LibraryCommands;
+import io.vedette.node.subsystem.snapshot.SnapshotDirectives;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.ServerContext;
+import io.vedette.store.command.Session;
+import io.vedette.store.keys.KeyCommands;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.type.Types;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a copy loads before it serves, and with what. */
+public final class CopyRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private CopyRecovery() {}
+
+  /**
+   * The load that a start begins with; empty if there is nothing to load.
+   *
+   * @param dir the copy's own folder
+   * @param isMember whether sentinels decide the copy's role, later
+   */
+  public static Optional<LoadRequest> files(Path dir, ConfigSet config, boolean isMember) {
+    Path rdb = dir.resolve(config.get(SnapshotDirectives.DBFILENAME));
+    boolean appendOnly = config.get(AofDirectives.APPENDONLY);
+    DataFiles files =
+        isMember
+            ? DataFiles.ofMember(rdb, aofPlace(dir, config), appendOnly)
+            : new DataFiles(rdb, aof(dir, config), false);
+    if (files.leaveSnapshot()) {
+      LOG.warn(
+          "{} is not loaded because appendonly is yes and there is no append only file."
+              + " To keep its data, start with 'appendonly no', then run CONFIG SET appendonly"
+              + " yes",
+          rdb);
+    }
+    return files.exist() ? Optional.of(request(files, config)) : Optional.empty();
+  }
+
+  /** Where the copy's append-only file is; empty if it has none. */
+  public static Optional<AofLocation> aof(Path dir, ConfigSet config) {
+    return config.get(AofDirectives.APPENDONLY)
+        ? Optional.of(aofPlace(dir, config))
+        : Optional.empty();
+  }
+
+  private static AofLocation aofPlace(Path dir, ConfigSet config) {
+    return new AofLocation(
+        dir.resolve(config.get(AofDirectives.APPENDDIRNAME)),
+        config.get(AofDirectives.APPENDFILENAME),
+        config.get(AofDirectives.AOF_LOAD_TRUNCATED));
+  }
+
+  /** A load of these files into a key space of its own. */
+  public static LoadRequest request(DataFiles files, ConfigSet config) {
+    return new LoadRequest(
+        files,
+        () -> CopyKeyspace.empty(config),
+        CopyRecovery::executor,
+        ShardClock.SYSTEM::wallMs,
+        () -> config.get(RecoverySubsystem.KEY_LOAD_DELAY));
+  }
+
+  /** Handlers of its own: those of the copy belong to the shard's thread. */
+  private static AofReplayer executor(Keyspace keyspace) {
+    Commands commands = new Commands(CommandTable.standard());
+    Types.register(commands);
+    commands.later(CommandCategory.KEYSPACE, KeyCommands::register);
+    LibraryCommands.register(commands);
+    ServerContext nobody = new NoClients();
+    // The file is the replication stream, in which messages are as well.
+    PubSubCommands.register(commands, new PubSub(nobody));
+    return new StreamExecutor(keyspace, commands, nobody, ShardClock.SYSTEM);
+  }
+
+  private record NoClients() implements ServerContext {
+    @Override
+    public void block(Session session) {
+      throw new IllegalStateException("cannot block a client while replaying a file");
+    }
+
+    @Override
+    public void unblock(Session session, byte[] reply) {
+      throw new IllegalStateException("cannot unblock a client while replaying a file");
+    }
+
+    @Override
+    public Collection<Session> sessions() {
+      return List.of();
+    }
+
+    @Override
+    public void close(Session session) {
+      // There is no connection.
+    }
+
+    @Override
+    public void push(Session session, byte[] bytes, int offset, int length) {
+      throw new IllegalStateException("there are no subscribers while replaying a file");
+    }
+
+    @Override
+    public void suspected(Session session) {
+      // Nobody sent this.
+    }
+  }
+}

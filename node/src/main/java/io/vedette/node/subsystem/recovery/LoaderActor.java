@@ -1,0 +1,104 @@
+package io.vedette.node.subsystem.recovery;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
+import io.vedette.node.engine.ShardMessage;
+import io.vedette.node.engine.ShardPorts;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Does one load and ends. Spawn it on a dispatcher for blocking work: the shard's thread answers
+ * clients meanwhile, if only that it is loading.
+ */
+public final class LoaderActor {
+  /** How often the shard hears of progress. */
+  private static final long TELL_EVERY_NS = 50_000_000;
+
+  private LoaderActor() {}
+
+  /** Starts one for a copy, which hears of it as soon as no script stands half way. */
+  static void start(ShardPorts ports, LoadRequest request, Consumer<LoadEvent> events) {
+    ports
+        .children()
+        .spawn(
+            create(
+                request,
+                event ->
+                    ports.inbox().tell(new ShardMessage.DataTask(0, () -> events.accept(event)))),
+            DispatcherSelector.blocking());
+  }
+
+  /** Loads at once. */
+  static Behavior<Void> create(LoadRequest request, Consumer<LoadEvent> shard) {
+    return Behaviors.setup(
+        _ -> {
+          shard.accept(load(request, shard));
+          return Behaviors.stopped();
+        });
+  }
+
+  private static LoadEvent load(LoadRequest request, Consumer<LoadEvent> shard) {
+    try {
+      return new LoadEvent.Done(
+          new DataLoader(request, new Reporter(shard, request.keyDelayMicros())).load());
+    } catch (LoadException e) {
+      return new LoadEvent.Failed(e.getMessage());
+    } catch (OutOfMemoryError e) {
+      return new LoadEvent.Failed("the dataset does not fit in the heap: " + e.getMessage());
+    } catch (RuntimeException | Error e) {
+      // Without an answer the shard would be loading for ever.
+      return new LoadEvent.Failed("the dataset cannot be loaded: " + e);
+    }
+  }
+
+  private static final class Reporter implements LoadObserver {
+    private final Consumer<LoadEvent> shard;
+    private final LongSupplier keyDelayMicros;
+    private boolean isDelayed = true;
+    private long toldNs = System.nanoTime();
+    private long writerMemoryBytes;
+
+    Reporter(Consumer<LoadEvent> shard, LongSupplier keyDelayMicros) {
+      this.keyDelayMicros = keyDelayMicros;
+      this.shard = shard;
+    }
+
+    @Override
+    public void begins(long bytes) {
+      shard.accept(new LoadEvent.Begun(bytes));
+    }
+
+    @Override
+    public void loaded(long bytes) {
+      long nowNs = System.nanoTime();
+      if (nowNs - toldNs >= TELL_EVERY_NS) {
+        toldNs = nowNs;
+        shard.accept(new LoadEvent.Progress(bytes, writerMemoryBytes));
+      }
+    }
+
+    @Override
+    public void keyLoaded() {
+      // A load at full speed does not ask again for every key.
+      if (isDelayed) {
+        long micros = keyDelayMicros.getAsLong();
+        isDelayed = micros > 0;
+        LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(micros));
+      }
+    }
+
+    @Override
+    public void writerMemory(long bytes) {
+      writerMemoryBytes = bytes;
+    }
+
+    @Override
+    public void warning(String text) {
+      shard.accept(new LoadEvent.Warned(text));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.vedette.node.subsystem.recovery;
+
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotLoader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Loads RDB files. Blocks; on any thread that owns the key space meanwhile. */
+public final class RdbFile {
+  /** Bytes read at a time: large enough that the disk, and not the calls, sets the pace. */
+  private static final int BLOCK_BYTES = 256 * 1024;
+
+  private RdbFile() {}
+
+  /**
+   * Puts a whole file into an empty key space, with the keys whose time has passed: replicas that
+   * continue from here have them too, and are told when the master deletes them.
+   *
+   * @param observer hears of bytes of this file
+   * @throws LoadException if the file cannot be read, is damaged or cut off, or holds what is not
+   *     supported; the key space is of no use then
+   */
+  public static RdbContents load(Path file, Keyspace into, LoadObserver observer)
+      throws LoadException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      observer.begins(channel.size());
+      return load(file, channel, into, observer);
+    } catch (IOException e) {
+      throw new LoadException(file, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The same, from the present position of an open file; what follows the RDB is left. */
+  static RdbContents load(Path file, FileChannel channel, Keyspace into, LoadObserver observer)
+      throws IOException, LoadException {
+    SnapshotLoader loader = new SnapshotLoader(into);
+    loader.plausibleBytes(channel.size());
+    RdbFileVisitor visitor = new RdbFileVisitor(loader, observer);
+    long bytes = read(file, channel, visitor, observer);
+    return visitor.contents(bytes);
+  }
+
+  private static long read(
+      Path file, FileChannel channel, RdbFileVisitor visitor, LoadObserver observer)
+      throws IOException, LoadException {
+    RdbReader reader = new RdbReader(visitor);
+    ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
+    byte[] bytes = new byte[BLOCK_BYTES];
+    long fed = 0;
+    while (!reader.isComplete()) {
+      block.clear();
+      int count = channel.read(block);
+      if (count < 0) {
+        throw new LoadException(
+            file, reader.consumedBytes(), "the file ends in the middle of the data");
+      }
+      block.flip();
+      block.get(bytes, 0, count);
+      try {
+        fed += reader.feed(bytes, 0, count);
+      } catch (RdbException e) {
+        throw new LoadException(file, reader.consumedBytes(), e.getMessage());
+      }
+      observer.loaded(fed);
+    }
+    return fed;
+  }
+}

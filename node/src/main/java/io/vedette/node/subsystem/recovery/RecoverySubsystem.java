@@ -1,0 +1,104 @@
+package io.vedette.node.subsystem.recovery;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopyHost;
+import io.vedette.node.engine.CopyStartup;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.runtime.config.Directive;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a copy loads before it serves: what its files hold, if there are any. */
+public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingState.Listener {
+  /** Microseconds; for trying how clients and sentinels bear a long load. */
+  static final Directive<Integer> KEY_LOAD_DELAY =
+      Directive.integer("key-load-delay", 0, 0, Integer.MAX_VALUE).unlisted();
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(List.of(KEY_LOAD_DELAY));
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final ShardCopyContext copy;
+  private final CopyDescriptor place;
+  private final CopyHost host;
+  private final LoadingState loading;
+  private long begunMs;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param loader replaces the actor that reads the files, if present
+   */
+  public RecoverySubsystem(
+      ShardCopyContext copy,
+      CopyDescriptor place,
+      CopyHost host,
+      Optional<LoadingState.Port> loader) {
+    this.copy = copy;
+    this.place = place;
+    this.host = host;
+    this.loading = new LoadingState(loader.orElse(this::load));
+  }
+
+  public LoadingState loading() {
+    return loading;
+  }
+
+  private void load(LoadRequest request) {
+    LoaderActor.start(copy.ports(), request, loading::on);
+  }
+
+  @Override
+  public void begin() {
+    begunMs = copy.clock().monotonicMs();
+    CopyRecovery.files(place.directory(), copy.settings().config(), place.isMember())
+        .ifPresentOrElse(
+            files -> loading.begin(files, this, copy.clock().wallMs()),
+            () -> begins(Optional.empty(), copy.subsystems()));
+  }
+
+  private void begins(Optional<RecoveredState> data, List<Subsystem> parts) {
+    parts.forEach(part -> part.begins(data));
+    host.serves();
+  }
+
+  @Override
+  public void loaded(RecoveredState recovered) {
+    copy.keyspace().adopt(recovered.keyspace());
+    long tookMs = copy.clock().monotonicMs() - begunMs;
+    LOG.info(
+        "DB loaded from {}: {}.{} seconds, keys loaded: {}",
+        recovered.source(),
+        tookMs / 1000,
+        String.format(Locale.ROOT, "%03d", tookMs % 1000),
+        recovered.entries());
+    begins(Optional.of(recovered), copy.subsystems());
+  }
+
+  @Override
+  public void failed(String reason) {
+    host.fail(reason);
+  }
+
+  @Override
+  public void warned(String text) {
+    LOG.info("{}", text);
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.PERSISTENCE) {
+      out.count("module_fork_in_progress", 0).count("module_fork_last_cow_size", 0);
+      loading.tell(out, copy.clock().wallMs());
+    }
+  }
+}

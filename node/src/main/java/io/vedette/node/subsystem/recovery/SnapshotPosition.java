@@ -1,0 +1,52 @@
+package io.vedette.node.subsystem.recovery;
+
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotLoader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where in the stream a snapshot was taken, as the fields at its head tell: of two files of a copy
+ * the one with the higher epoch, then the higher offset, holds everything that the other has.
+ */
+record SnapshotPosition(long epoch, long offsetBytes) {
+  /** All fields of ours are among the first bytes. */
+  private static final int HEAD_BYTES = 1024;
+
+  /**
+   * Reads the head; empty if there is no snapshot, or none that says where it belongs.
+   *
+   * @param scratch a key space that is thrown away: entries may follow the head at once
+   */
+  static Optional<SnapshotPosition> of(Path rdb, Keyspace scratch) {
+    byte[] head;
+    try (InputStream in = Files.newInputStream(rdb)) {
+      head = in.readNBytes(HEAD_BYTES);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+    RdbFileVisitor visitor = new RdbFileVisitor(new SnapshotLoader(scratch), LoadObserver.NOBODY);
+    try {
+      new RdbReader(visitor).feed(head, 0, head.length);
+    } catch (RdbException _) {
+      return Optional.empty();
+    }
+    RdbContents contents = visitor.contents(head.length);
+    return contents.hasHistory()
+        ? Optional.of(new SnapshotPosition(contents.epoch(), contents.offsetBytes()))
+        : Optional.empty();
+  }
+
+  /** Whether the snapshot has more than what was recovered. */
+  boolean isAheadOf(RecoveredState recovered) {
+    return epoch != recovered.epoch()
+        ? epoch > recovered.epoch()
+        : offsetBytes > recovered.history().offsetBytes();
+  }
+}

@@ -1,0 +1,43 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.topology.SlotSet;
+
+/**
+ * What a replica says to its master.
+ *
+ * @param user for AUTH, {@code masteruser}; empty for the default user
+ * @param password for AUTH, {@code masterauth}; empty for none
+ * @param listeningPort the replica's own port
+ * @param announcedHost the address it wants to be known by; empty for the connection's
+ * @param runId the replica's own run id
+ * @param knownEpoch the newest epoch that the replica knows; 0 when it runs without sentinels
+ * @param slots whose keys are wanted; empty: all keys are
+ * @param historyPath the histories that the replica's data come from; empty if it has none
+ */
+public record HandshakeSettings(
+    String user,
+    String password,
+    int listeningPort,
+    String announcedHost,
+    String runId,
+    long knownEpoch,
+    SlotSet slots,
+    String historyPath) {
+
+  /** The command that tells who it is; no bytes where there is no password. */
+  public byte[] login() {
+    if (password.isEmpty()) {
+      return new byte[0];
+    }
+    return user.isEmpty()
+        ? CommandText.of("AUTH", password)
+        : CommandText.of("AUTH", user, password);
+  }
+
+  /** The password does not belong in any log. */
+  @Override
+  public String toString() {
+    return "HandshakeSettings[port=" + listeningPort + ", epoch=" + knownEpoch + "]";
+  }
+}

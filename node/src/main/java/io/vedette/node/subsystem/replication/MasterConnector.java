@@ -1,0 +1,16 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.engine.ChildrenAdapter;
+import java.util.function.Consumer;
+
+/** Opens replication connections for a copy that runs without actors, as in a simulation. */
+@FunctionalInterface
+public interface MasterConnector {
+  /**
+   * Opens a connection that behaves like a {@link MasterLink}.
+   *
+   * @param listener receives the events of the connection on the shard's thread
+   */
+  ChildrenAdapter.Child<MasterLink.Message> connect(
+      MasterTarget target, Consumer<LinkEvent> listener);
+}

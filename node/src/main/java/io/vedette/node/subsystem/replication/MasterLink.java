@@ -1,0 +1,292 @@
+package io.vedette.node.subsystem.replication;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.netty.channel.Channel;
+import io.netty.channel.unix.UnixChannel;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import io.vedette.transport.SocketNames;
+import io.vedette.transport.mux.Dialer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The replica's end of a replication connection, for as long as that connection lives: connects,
+ * has {@link MasterInput} make sense of what comes, hands the stream to the shard batch by batch,
+ * and acknowledges. Its last word is {@link LinkEvent.Lost}, whatever happens; whether there is
+ * another link is for the shard to say.
+ *
+ * <p>Runs on the shard's event loop, so events and the acknowledged offsets keep their order.
+ */
+public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
+  /** What the link is told. */
+  public sealed interface Message {}
+
+  /** Tells the master how far the shard is, and how far its disk, unless that is negative. */
+  public record Acknowledge(long appliedOffset, long fsyncedOffset) implements Message {}
+
+  /** Sends an acknowledgement together with the state of this replica's persistence. */
+  record Report(long appliedOffset, long fsyncedOffset, PersistenceReport persistence)
+      implements Message {}
+
+  /** Goes on reading, or leaves what the master sends to the sockets. */
+  public record Read(boolean on) implements Message {}
+
+  /** Ends the link; also what a link that was lost waits for. */
+  public record Stop() implements Message {}
+
+  private enum EverySecond implements Message {
+    INSTANCE
+  }
+
+  enum Open implements Message {
+    INSTANCE
+  }
+
+  /** Bytes came; the array goes back to the connection afterwards. */
+  record Received(byte[] bytes, int length) implements Message {}
+
+  record Closed(String reason) implements Message {}
+
+  /**
+   * Where a copy's sockets run.
+   *
+   * @param dialer of the event loop of its port
+   * @param asksForMuxes whether that loop has so many links that they should share sockets
+   */
+  public record Sockets(Dialer dialer, BooleanSupplier asksForMuxes) {}
+
+  /**
+   * Where a copy's links run and whom they tell.
+   *
+   * @param source answers the local address to connect from; empty: any
+   */
+  public record Environment(
+      Sockets sockets,
+      Consumer<LinkEvent> shard,
+      Supplier<MasterInput.SnapshotTarget> targets,
+      Supplier<String> source) {}
+
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final int CONNECT_TIMEOUT_MS = 1500;
+  private static final int MAX_POOLED_BATCHES = 16;
+  private static final int MAX_KEPT_BATCH_BYTES = 256 * 1024;
+
+  private final Environment environment;
+  private final MasterTarget target;
+  private final MasterSocketAdapter socket;
+  private final MasterInput input;
+  private final ArrayDeque<CommandBatch> freeBatches = new ArrayDeque<>();
+  private Runnable hangUp = () -> {};
+  private int silentSeconds;
+  private boolean over;
+
+  private MasterLink(ActorContext<Message> context, Environment environment, MasterTarget target) {
+    super(context);
+    this.environment = environment;
+    this.target = target;
+    this.socket = new MasterSocketAdapter(context.getSelf());
+    MasterHandshake handshake =
+        new MasterHandshake(
+            target.settings(), target.askId(), target.askOffset(), target.takeOver());
+    this.input = new MasterInput(handshake, environment.targets, this::takeBatch, new Parts());
+  }
+
+  /** A link; spawn it on the shard's dispatcher. */
+  public static Behavior<Message> create(Environment environment, MasterTarget target) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  timers.startTimerWithFixedDelay(EverySecond.INSTANCE, SECOND);
+                  MasterLink link = new MasterLink(context, environment, target);
+                  link.connect();
+                  return link;
+                }));
+  }
+
+  private void connect() {
+    try {
+      beginToConnect();
+    } catch (RuntimeException | Error e) {
+      failed(e);
+    }
+  }
+
+  private void beginToConnect() {
+    tell(new LinkEvent.Changed(target.number(), MasterView.Link.CONNECTING));
+    Sockets sockets = environment.sockets;
+    Optional<byte[]> muxLogin =
+        sockets.asksForMuxes.getAsBoolean()
+            ? Optional.of(target.settings().login())
+            : Optional.empty();
+    hangUp =
+        sockets.dialer.dial(
+            new Dialer.Call(
+                target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), muxLogin),
+            socket);
+  }
+
+  @Override
+  public Behavior<Message> onMessage(Message message) {
+    if (message instanceof Stop) {
+      over = true;
+      disconnect();
+      return Behaviors.stopped();
+    }
+    try {
+      handle(message);
+    } catch (RuntimeException | Error e) {
+      // An actor that ends without a word leaves the shard waiting for it.
+      failed(e);
+    }
+    return this;
+  }
+
+  private void failed(Throwable e) {
+    getContext().getLog().error("The link to master {} failed", target.master(), e);
+    lost("unexpected failure: " + e);
+  }
+
+  private void handle(Message message) {
+    switch (message) {
+      case Received received -> {
+        silentSeconds = 0;
+        if (!over) {
+          input.onBytes(received.bytes, 0, received.length);
+        }
+        socket.handled(received);
+      }
+      case Acknowledge ack -> {
+        if (input.isStreaming() && !over) {
+          send(Replconf.acknowledgement(ack.appliedOffset, ack.fsyncedOffset));
+        }
+      }
+      case Report report -> {
+        if (input.isStreaming() && !over) {
+          send(report.persistence.acknowledgement(report.appliedOffset, report.fsyncedOffset));
+        }
+      }
+      case Read read -> socket.read(read.on);
+      case EverySecond _ -> {
+        // Who does not listen hears nothing.
+        silentSeconds = socket.isRead() ? silentSeconds + 1 : 0;
+        if (!over && silentSeconds * 1000L > target.timeoutMs()) {
+          lost("timeout: no data received for " + target.timeoutMs() + " ms");
+        }
+      }
+      case Open _ -> {
+        if (!over) {
+          tell(new LinkEvent.Connected(target.number(), session()));
+          tell(new LinkEvent.Changed(target.number(), MasterView.Link.HANDSHAKE));
+          input.start();
+        }
+      }
+      case Closed closed -> lost(closed.reason);
+      case Stop _ -> throw new IllegalStateException("handled above");
+    }
+  }
+
+  private Session session() {
+    Channel channel = socket.channel();
+    Session session =
+        new Session(
+            SocketNames.newId(),
+            SocketNames.of(channel.remoteAddress()),
+            SocketNames.of(channel.localAddress()),
+            System.currentTimeMillis(),
+            new MasterSocket(
+                fileDescriptor(), reason -> getContext().getSelf().tell(new Closed(reason))));
+    session.kind(ClientKind.MASTER);
+    session.authenticated(true);
+    return session;
+  }
+
+  private int fileDescriptor() {
+    return socket.channel() instanceof UnixChannel unix ? unix.fd().intValue() : -1;
+  }
+
+  private void lost(String reason) {
+    if (!over) {
+      over = true;
+      input.abandon();
+      disconnect();
+      tell(new LinkEvent.Lost(target.number(), reason));
+    }
+  }
+
+  private void disconnect() {
+    socket.fallSilent();
+    hangUp.run();
+  }
+
+  private void tell(LinkEvent event) {
+    environment.shard.accept(event);
+  }
+
+  private void send(byte[] bytes) {
+    Channel channel = socket.channel();
+    channel.writeAndFlush(channel.alloc().directBuffer(bytes.length).writeBytes(bytes));
+  }
+
+  private CommandBatch takeBatch() {
+    CommandBatch batch = freeBatches.pollLast();
+    return batch != null ? batch : new CommandBatch().sharesLongValues();
+  }
+
+  private void recycle(CommandBatch batch) {
+    if (freeBatches.size() < MAX_POOLED_BATCHES) {
+      batch.clear(MAX_KEPT_BATCH_BYTES);
+      freeBatches.addLast(batch);
+    }
+  }
+
+  /** Passes on what the input finds. */
+  private final class Parts implements MasterInput.Listener {
+    @Override
+    public void send(byte[] bytes) {
+      MasterLink.this.send(bytes);
+    }
+
+    @Override
+    public void resyncBegins() {
+      tell(new LinkEvent.Changed(target.number(), MasterView.Link.SYNC));
+    }
+
+    @Override
+    public void receiving(long totalBytes) {
+      tell(new LinkEvent.Receiving(target.number(), totalBytes));
+    }
+
+    @Override
+    public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
+      tell(new LinkEvent.Loaded(target.number(), identity, data, origin));
+    }
+
+    @Override
+    public void continued(String replicationIdOrNull, LinkEvent.Origin origin) {
+      tell(new LinkEvent.Continued(target.number(), replicationIdOrNull, origin));
+    }
+
+    @Override
+    public void stream(CommandBatch batch) {
+      tell(new LinkEvent.Stream(target.number(), batch, MasterLink.this::recycle));
+    }
+
+    @Override
+    public void failed(String reason) {
+      lost(reason);
+    }
+  }
+}

@@ -1,0 +1,306 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.log.LogReader;
+import io.vedette.node.log.ReaderLimit;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.rdb.RdbDialect;
+import io.vedette.protocol.topology.SlotSet;
+import java.util.Optional;
+
+/**
+ * The master's view of one replica: what it announced, what it is sent, how far it has got.
+ *
+ * <pre>
+ * ANNOUNCED --PSYNC, full--> WAITING --snapshot begins--> RECEIVING --all sent--> ONLINE
+ *     \----------------------PSYNC, continue-------------------------------------^
+ * </pre>
+ *
+ * <p>Confined to the shard's thread.
+ */
+public final class ReplicaProgress {
+  /** Where a replica is on its way to the live stream. */
+  public enum State {
+    /** It told about itself but has not asked for data. */
+    ANNOUNCED(""),
+    /** It waits for a snapshot to begin. */
+    WAITING("wait_bgsave"),
+    /** It is being sent a snapshot. */
+    RECEIVING("send_bulk"),
+    /** It follows the log. */
+    ONLINE("online");
+
+    private final String infoName;
+
+    State(String infoName) {
+      this.infoName = infoName;
+    }
+
+    /** What INFO calls it. */
+    public String infoName() {
+      return infoName;
+    }
+  }
+
+  /** An fsynced offset that was never told. */
+  public static final long UNKNOWN = -1;
+
+  private final long sessionId;
+  private final String remoteHost;
+  private final ReaderLimit.Watch watch = new ReaderLimit.Watch();
+  private State state = State.ANNOUNCED;
+  private String announcedHost;
+  private int listeningPort;
+  private boolean understandsMark;
+  private boolean understandsPsync2;
+  private boolean tellsEach;
+  private boolean keepsTransactions;
+  private boolean readsValkey9;
+  private SlotSet slots = SlotSet.NONE;
+  private boolean wantsSnapshotOnly;
+  private Replconf.RdbFilter filter;
+  private long knownEpoch;
+  private String runId = "";
+  private boolean cameWithSync;
+  private long appliedOffset;
+  private long fsyncedOffset = UNKNOWN;
+  private long lastAckMs;
+  private boolean acknowledged;
+  private LogReader reader;
+  private PersistenceReport persistence;
+
+  public ReplicaProgress(long sessionId, String remoteHost, long nowMs) {
+    this.sessionId = sessionId;
+    this.remoteHost = remoteHost;
+    this.lastAckMs = nowMs;
+  }
+
+  /** Takes in what the replica said of itself. */
+  public void announced(Replconf option) {
+    switch (option) {
+      case Replconf.ListeningPort p -> listeningPort = p.port();
+      case Replconf.IpAddress a -> announcedHost = a.address();
+      case Replconf.Capability c -> {
+        understandsMark |= c.name().equals("eof");
+        understandsPsync2 |= c.name().equals("psync2");
+        tellsEach |= c.name().equals(Replconf.TELLS_EACH);
+        keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
+      }
+      case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
+      case Replconf.RdbOnly r -> wantsSnapshotOnly = r.enabled();
+      case Replconf.RdbFilter f -> filter = f;
+      case Replconf.KnownEpoch e -> knownEpoch = Math.max(knownEpoch, e.epoch());
+      case Replconf.CopyId c -> runId = c.runId();
+      case Replconf.Slots s -> slots = s.slots();
+      case Replconf.KnownHistory _ -> {
+        // A question, which tells nothing of the replica.
+      }
+      case Replconf.Acknowledge _, Replconf.GetAck _, Replconf.Refused _ ->
+          throw new IllegalArgumentException(option + " is not a replica announcement");
+    }
+  }
+
+  /** What it reads. Our own copies, and our tools, which have no port, read both. */
+  RdbDialect dialect() {
+    return readsValkey9 && runId.isEmpty() && listeningPort != 0
+        ? RdbDialect.VALKEY
+        : RdbDialect.REDIS;
+  }
+
+  /** It must be sent a snapshot. */
+  public void waitsForSnapshot() {
+    requireState(State.ANNOUNCED);
+    state = State.WAITING;
+  }
+
+  /** A snapshot begins; what is written from now on is read from {@code from} after it. */
+  public void snapshotBegins(LogReader from, long nowMs) {
+    requireState(State.WAITING);
+    state = State.RECEIVING;
+    reader = from;
+    lastAckMs = nowMs;
+  }
+
+  /** The whole snapshot was sent. */
+  public void snapshotSent(long nowMs) {
+    requireState(State.RECEIVING);
+    state = State.ONLINE;
+    lastAckMs = nowMs;
+  }
+
+  /** It continues from the log. */
+  public void continues(LogReader from, long nowMs) {
+    requireState(State.ANNOUNCED);
+    state = State.ONLINE;
+    reader = from;
+    appliedOffset = from.position();
+    lastAckMs = nowMs;
+  }
+
+  /** It continues from files that reach up to where the reader stands. */
+  public void continuesFromFiles(LogReader behind, long fromOffset, long nowMs) {
+    continues(behind, nowMs);
+    appliedOffset = fromOffset;
+  }
+
+  /** The replica is gone. */
+  public void closed() {
+    if (reader != null) {
+      reader.close();
+    }
+  }
+
+  private void requireState(State expected) {
+    if (state != expected) {
+      throw new IllegalStateException("replica is " + state + ", not " + expected);
+    }
+  }
+
+  /**
+   * Takes in an acknowledgement; nothing is believed beyond the log's end. What was applied stays
+   * so, but a replica may have to take back what it said of its disk, or say nothing of it any
+   * more.
+   */
+  public void acknowledged(Replconf.Acknowledge ack, long logOffset, long nowMs) {
+    lastAckMs = nowMs;
+    acknowledged = true;
+    appliedOffset = Math.max(appliedOffset, Math.min(ack.appliedBytes(), logOffset));
+    fsyncedOffset = Math.min(ack.fsyncedBytes(), logOffset);
+  }
+
+  /**
+   * Whether the first byte of its snapshot is still to come: for one that has to know the length.
+   */
+  boolean awaitsPayload() {
+    return state == State.WAITING || state == State.RECEIVING && !understandsMark;
+  }
+
+  /** Whether it is too far behind to be kept. */
+  public boolean tooSlow(ReaderLimit limit, long backlogBytes, long nowMs) {
+    return reader != null && watch.exceeded(limit, reader.lagBytes(), backlogBytes, nowMs);
+  }
+
+  /**
+   * Whether nothing was heard of it for so long that it must be taken for dead. Who came with SYNC
+   * acknowledges once at most: {@code redis-cli --replica}.
+   */
+  public boolean silent(long timeoutMs, long nowMs) {
+    boolean acknowledges = acknowledged && !cameWithSync;
+    return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
+  }
+
+  /** Whether it follows and was heard of within {@code maxLagMs}. */
+  public boolean isGood(long maxLagMs, long nowMs) {
+    return isReplicaOnline() && !wantsSnapshotOnly && lagMs(nowMs) <= maxLagMs;
+  }
+
+  public long sessionId() {
+    return sessionId;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  /** Where it is read from, or null before it follows. */
+  public LogReader reader() {
+    return reader;
+  }
+
+  /** The address under which it wants to be known. */
+  public String host() {
+    return announcedHost != null ? announcedHost : remoteHost;
+  }
+
+  /** Its own port, or 0 if it told none. */
+  public int listeningPort() {
+    return listeningPort;
+  }
+
+  /** Whether it takes a snapshot of unknown length that ends with a mark. */
+  public boolean understandsMark() {
+    return understandsMark;
+  }
+
+  public boolean understandsPsync2() {
+    return understandsPsync2;
+  }
+
+  /** Whose keys it wants, being another shard's master; empty: it is a replica, and wants all. */
+  SlotSet slots() {
+    return slots;
+  }
+
+  /** Whether it follows the stream, and has everything up to where it says. */
+  boolean isReplicaOnline() {
+    return state == State.ONLINE && slots.isEmpty();
+  }
+
+  /** Whether it tells of each piece that it applied, for a while after it was asked to. */
+  boolean tellsEach() {
+    return tellsEach;
+  }
+
+  /** Whether it keeps locks and commit records, which earlier releases drop. */
+  public boolean keepsTransactions() {
+    return keepsTransactions;
+  }
+
+  /** Whether it wants a snapshot and then nothing. */
+  public boolean wantsSnapshotOnly() {
+    return wantsSnapshotOnly;
+  }
+
+  /** What its snapshot is to hold instead of everything; null: everything. */
+  Replconf.RdbFilter filter() {
+    return filter;
+  }
+
+  /** The newest epoch that it knows; 0 if it knows none. */
+  public long knownEpoch() {
+    return knownEpoch;
+  }
+
+  /** Its run id; empty if it told none. */
+  public String runId() {
+    return runId;
+  }
+
+  /** It came with SYNC, which is answered by the snapshot alone. */
+  void withoutReplyLine() {
+    cameWithSync = true;
+  }
+
+  /** Whether it came with SYNC, which is answered by the snapshot alone. */
+  boolean cameWithSync() {
+    return cameWithSync;
+  }
+
+  /** Bytes that it has executed. */
+  public long appliedOffset() {
+    return appliedOffset;
+  }
+
+  /** Bytes that it has fsynced, or {@link #UNKNOWN}. */
+  public long fsyncedOffset() {
+    return fsyncedOffset;
+  }
+
+  /** Whether it has sent an acknowledgement on this connection. */
+  public boolean hasAcknowledged() {
+    return acknowledged;
+  }
+
+  /** Its last report; empty for Redis and for older releases. */
+  Optional<PersistenceReport> persistence() {
+    return Optional.ofNullable(persistence);
+  }
+
+  void persistence(PersistenceReport report) {
+    persistence = report;
+  }
+
+  /** Milliseconds since it was last heard of. */
+  public long lagMs(long nowMs) {
+    return Math.max(0, nowMs - lastAckMs);
+  }
+}

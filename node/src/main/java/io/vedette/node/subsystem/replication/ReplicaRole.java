@@ -1,0 +1,416 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.psync.MasterEpoch;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.SnapshotIdentity;
+
+/**
+ * The replica's end of a copy: which master it follows, the link to it, and what comes over the
+ * link.
+ *
+ * <pre>
+ * (master)  --begin--> link asked for --Continued or Loaded--> streaming --Lost--> waiting to retry
+ * waiting to retry --time--> link asked for         any --cut--> no link until begin
+ * any       --end--> (master)
+ * </pre>
+ *
+ * <p>Every link has a number, and only events of the newest count: what an old link read is asked
+ * for again by the next, from the offset that was reached. Confined to the shard's thread.
+ */
+final class ReplicaRole {
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final long ACK_PERIOD_MS = 1000;
+  private static final long NOT_ASKED = -1;
+
+  /** For how long the master is told of each piece after it asked for that. */
+  private static final long EACH_MS = 1000;
+
+  /** Tries that follow each other quickly: a new master may need a moment to know its role. */
+  private static final int QUICK_TRIES = 40;
+
+  private static final long QUICK_RETRY_MS = 50;
+  private static final long RETRY_MS = 1000;
+
+  private final Replication replication;
+  private final Keyspace keyspace;
+  private final StreamApplier applier;
+  private final ReplicationLog log;
+  private final ReplicationHistory history;
+
+  /** Null at a master. */
+  private MasterView master;
+
+  /** The master as CLIENT knows it, of the newest link. */
+  private Session session;
+
+  private int linkNumber;
+  private boolean linkCut;
+
+  /** Whether the link has been told to read no further. */
+  private boolean paused;
+
+  /** Whether it is to read no further, however well the disk keeps up. */
+  private boolean held;
+
+  private boolean hasHistory;
+
+  /** What the master told of its epoch at the handshake, until we have all that it had; or null. */
+  private MasterEpoch behind;
+
+  /** Tries since the stream flowed last. */
+  private int tries;
+
+  /** Why links were lost since then. */
+  private final LinkErrorLogFilter losses = new LinkErrorLogFilter();
+
+  private long retryAtMs = NEVER;
+  private long nextAckMs;
+  private long eachUntilMs;
+
+  /** The master is told when everything up to here is fsynced; -1: it did not ask. */
+  private long fsyncAskedAt = NOT_ASKED;
+
+  /** The last report that was sent on this link. */
+  private PersistenceReport reported;
+
+  ReplicaRole(Replication replication, Keyspace keyspace, StreamApplier applier) {
+    this.replication = replication;
+    this.keyspace = keyspace;
+    this.applier = applier;
+    this.log = replication.log();
+    this.history = replication.history();
+  }
+
+  /** The view of the master; null at a master. */
+  MasterView master() {
+    return master;
+  }
+
+  /** The database that the master's stream has selected. */
+  int streamDatabase() {
+    return applier.database();
+  }
+
+  /** The data here are worth continuing, whoever wrote them. */
+  void historyIsOurs() {
+    hasHistory = true;
+  }
+
+  boolean alreadyFollows(Endpoint endpoint) {
+    return master != null && master.endpoint().equals(endpoint) && !linkCut;
+  }
+
+  /** Follows a master, in place of the one before or of being one. */
+  void begin(Endpoint endpoint, long nowMs) {
+    if (master == null) {
+      hasHistory |= log.offset() > 0;
+      applier.restart(Math.max(0, log.selectedDatabase()));
+    } else {
+      cut();
+    }
+    log.keepBacklog();
+    linkCut = false;
+    tries = 0;
+    losses.forget();
+    master = new MasterView(endpoint, nowMs);
+    connect();
+  }
+
+  /** Is a master from now on. */
+  void end() {
+    cut();
+    master = null;
+  }
+
+  private void connect() {
+    paused = false;
+    retryAtMs = NEVER;
+    eachUntilMs = 0;
+    fsyncAskedAt = NOT_ASKED;
+    stopCatchingUp();
+    linkNumber++;
+    replication
+        .port()
+        .connectToMaster(
+            new MasterTarget(
+                linkNumber,
+                master.endpoint(),
+                handshakeSettings(),
+                hasHistory ? history.id() : PsyncDecision.NO_HISTORY,
+                hasHistory ? log.offset() + 1 : -1,
+                replication.failover().isTakingOver(),
+                replication.settings().timeoutMs));
+  }
+
+  /** Ends the link, if any, and does not try again until told to follow. */
+  void cut() {
+    if (master == null) {
+      return;
+    }
+    linkCut = true;
+    linkNumber++;
+    fsyncAskedAt = NOT_ASKED;
+    retryAtMs = NEVER;
+    stopCatchingUp();
+    applier.dropUnfinished();
+    applier.from(null);
+    master.cut();
+    replication.port().disconnectFromMaster();
+  }
+
+  /** The same, and there are no data here to continue from. */
+  void forget() {
+    cut();
+    hasHistory = false;
+  }
+
+  /**
+   * Tries again, or tells the master our offset, when it is time. While the disk here does not keep
+   * up, the stream is left to the sockets, and at last to the master's limit for replicas that lag.
+   */
+  void tick(long nowMs) {
+    pause();
+    if (nowMs >= retryAtMs) {
+      connect();
+    } else if (master.isUp() && !reportIfChanged(nowMs) && nowMs >= nextAckMs) {
+      acknowledge(nowMs);
+    }
+  }
+
+  /** Reads no further for now, or does again unless the disk cannot keep up. */
+  void hold(boolean now) {
+    if (held != now) {
+      held = now;
+      pause();
+    }
+  }
+
+  private void pause() {
+    if (master != null && paused != (held || replication.durableWaits().disk().holdsWrites())) {
+      paused = !paused;
+      replication.port().readFromMaster(!paused);
+    }
+  }
+
+  /** A message of the link to the master. */
+  void onLink(LinkEvent event, long nowMs) {
+    if (master == null || event.linkNumber() != linkNumber) {
+      if (event instanceof LinkEvent.Stream stream) {
+        stream.recycler().accept(stream.batch());
+      }
+      return;
+    }
+    switch (event) {
+      case LinkEvent.Stream stream -> applyStream(stream, nowMs);
+      case LinkEvent.Connected connected -> session = connected.master();
+      case LinkEvent.Changed changed -> master.changed(changed.link(), nowMs);
+      case LinkEvent.Receiving receiving -> {
+        replication.receivedFromMaster(receiving.totalBytes() - master.receivedSnapshotBytes());
+        master.receivedSnapshot(receiving.totalBytes(), nowMs);
+      }
+      case LinkEvent.Loaded loaded -> loaded(loaded, nowMs);
+      case LinkEvent.Continued continued -> continued(continued, nowMs);
+      case LinkEvent.Lost lost -> {
+        applier.dropUnfinished();
+        applier.from(null);
+        if (losses.isNews(lost.reason(), nowMs)) {
+          replication
+              .port()
+              .note("Link to master " + master.endpoint() + " down: " + lost.reason());
+        }
+        if (master.link() == MasterView.Link.SYNC) {
+          // Each try costs the master a snapshot.
+          tries = Math.max(tries, QUICK_TRIES);
+        }
+        master.changed(MasterView.Link.CONNECT, nowMs);
+        retryLater(nowMs);
+        replication.failover().linkLost();
+      }
+    }
+  }
+
+  private void retryLater(long nowMs) {
+    long delayMs = tries++ < QUICK_TRIES ? QUICK_RETRY_MS : RETRY_MS;
+    retryAtMs = nowMs + delayMs;
+    replication.port().requestTick(delayMs);
+  }
+
+  private void applyStream(LinkEvent.Stream stream, long nowMs) {
+    master.received(nowMs);
+    long reachedBefore = log.offset();
+    ExpiryPolicy before = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    String unsupported;
+    try {
+      unsupported = applier.apply(stream.batch());
+    } finally {
+      keyspace.expiryPolicy(before);
+      stream.recycler().accept(stream.batch());
+    }
+    replication.receivedFromMaster(log.offset() - reachedBefore);
+    replication.replicas().wakeFeeds();
+    caughtUp();
+    if (applier.takeEachWanted()) {
+      eachUntilMs = nowMs + EACH_MS;
+    }
+    if (applier.takeAcknowledgementWanted() || nowMs < eachUntilMs) {
+      acknowledge(nowMs);
+    }
+    if (applier.takeFsyncWanted()) {
+      fsyncAndAcknowledge(nowMs);
+    }
+    long saveOffset = applier.takeSaveWantedOffset();
+    if (saveOffset != StreamApplier.NO_SAVE) {
+      replication.persistence().saveUpTo(saveOffset);
+    }
+    if (unsupported != null) {
+      cut();
+      replication
+          .port()
+          .note(
+              "Stopped replicating from "
+                  + master.endpoint()
+                  + ": it sent the unsupported command '"
+                  + unsupported
+                  + "'");
+    }
+  }
+
+  private void acknowledge(long nowMs) {
+    nextAckMs = nowMs + ACK_PERIOD_MS;
+    replication.port().acknowledgeToMaster(log.offset(), fsyncedOffset());
+  }
+
+  /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */
+  private boolean reportIfChanged(long nowMs) {
+    PersistenceReport report = replication.persistence().report().orElse(null);
+    if (report == null || report.equals(reported)) {
+      return false;
+    }
+    reported = report;
+    nextAckMs = nowMs + ACK_PERIOD_MS;
+    replication.port().reportToMaster(log.offset(), fsyncedOffset(), report);
+    return true;
+  }
+
+  private long fsyncedOffset() {
+    return Math.min(replication.durableWaits().durableOffset(), log.offset());
+  }
+
+  private void fsyncAndAcknowledge(long nowMs) {
+    Durability disk = replication.durableWaits().disk();
+    if (disk.canSync()) {
+      fsyncAskedAt = log.offset();
+      disk.requestSync(fsyncAskedAt);
+    } else {
+      // The master is at least told that nothing is to be expected.
+      acknowledge(nowMs);
+    }
+  }
+
+  /**
+   * More is fsynced here, or nothing is known to be any more. Until all is that the master asked
+   * for, it is told of every step: on a slow disk it asks anew before the last one is done.
+   */
+  void durable(long nowMs) {
+    if (fsyncAskedAt == NOT_ASKED) {
+      return;
+    }
+    boolean lost = !replication.durableWaits().disk().canSync();
+    boolean done = replication.durableWaits().disk().durableOffset() >= fsyncAskedAt;
+    if (done || lost) {
+      fsyncAskedAt = NOT_ASKED;
+    }
+    acknowledge(nowMs);
+  }
+
+  private void loaded(LinkEvent.Loaded loaded, long nowMs) {
+    replication.leavesHistory(loaded.origin().sharedBytes());
+    replication.replicas().closeAll();
+    replication.durableWaits().disk().historyReplaced();
+    keyspace.adopt(loaded.data());
+    SnapshotIdentity identity = loaded.identity();
+    history.adopt(identity.replicationId());
+    log.restart(identity.offsetBytes());
+    applier.restart(identity.database());
+    linkUp(loaded.origin(), nowMs);
+    replication
+        .port()
+        .note("Loaded " + keyspace.size() + " keys from master, offset " + log.offset());
+  }
+
+  private void continued(LinkEvent.Continued continued, long nowMs) {
+    String id = continued.replicationId();
+    if (id != null && !id.equals(history.id())) {
+      history.branch(id, log.offset());
+      replication.replicas().closeAll();
+      replication.durableWaits().disk().historyChanged();
+    }
+    linkUp(continued.origin(), nowMs);
+    replication.port().note("Partial resynchronization with master from offset " + log.offset());
+  }
+
+  private void linkUp(LinkEvent.Origin origin, long nowMs) {
+    hasHistory = true;
+    catchUp(origin.epoch());
+    tries = 0;
+    losses.forget();
+    master.upstream(origin.upstream());
+    master.changed(MasterView.Link.CONNECTED, nowMs);
+    applier.from(session);
+    replication.failover().linkUp();
+    reported = null;
+    if (!reportIfChanged(nowMs)) {
+      acknowledge(nowMs);
+    }
+  }
+
+  /** Our data belong to the master's epoch once we have what came before it, see there. */
+  private void catchUp(MasterEpoch epoch) {
+    behind = epoch;
+    if (epoch.epoch() > history.epoch()) {
+      applier.whenReached(epoch.sinceBytes(), () -> enter(epoch.epoch()));
+    }
+    caughtUp();
+  }
+
+  private void enter(long epoch) {
+    history.epoch(epoch);
+    replication.durableWaits().disk().historyChanged();
+  }
+
+  private void caughtUp() {
+    if (behind != null && log.offset() >= behind.reachedBytes()) {
+      behind = null;
+      replication.port().synced();
+    }
+  }
+
+  /**
+   * What this replica's own replicas are told of the epoch. While it lacks something that its
+   * master had, they lack it too, and are told what the master said.
+   *
+   * @param ofRole epoch of the role
+   */
+  MasterEpoch masterEpoch(long ofRole) {
+    return behind != null
+        ? behind
+        : new MasterEpoch(Math.min(ofRole, history.epoch()), log.offset(), log.offset());
+  }
+
+  private void stopCatchingUp() {
+    behind = null;
+    applier.forgetMilestone();
+  }
+
+  private HandshakeSettings handshakeSettings() {
+    return replication.handshake(
+        replication.epoch(), SlotSet.NONE, hasHistory ? history.path(log.offset()) : "");
+  }
+}

@@ -1,0 +1,381 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.log.LogReader;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.aof.backlog.AofLocation;
+import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
+import io.vedette.protocol.psync.PsyncReply;
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.store.snapshot.SnapshotSource;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The master's end: the replicas of this copy, from the first REPLCONF to the live stream. A
+ * replica may itself have replicas. Confined to the shard's thread.
+ */
+public final class ReplicaSet {
+  private static final byte[] KEEP_ALIVE = {'\n'};
+  private static final byte[] NOTHING = {};
+
+  private final ReplicationSettings settings;
+  private final ReplicationLog log;
+  private final ReplicationHistory history;
+  private final ReplicationPort port;
+  private final Map<Long, ConnectedReplica> members = new LinkedHashMap<>();
+  private final AofCatchUps catchUps;
+  private final FullResyncs fullResyncs;
+  private long lastKeepAliveMs;
+  private long logOffsetSeen;
+  private long partialResyncs;
+  private long refusedPartialResyncs;
+
+  ReplicaSet(
+      ReplicationSettings settings,
+      ReplicationLog log,
+      ReplicationHistory history,
+      ReplicationPort port,
+      SnapshotSource snapshots,
+      RandomGenerator random) {
+    this.settings = settings;
+    this.log = log;
+    this.history = history;
+    this.port = port;
+    this.catchUps = new AofCatchUps(log, port);
+    this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
+  }
+
+  /** Says where older bytes of the log lie, while they can be trusted to be this log's. */
+  public void backlogFiles(Supplier<Optional<AofLocation>> place) {
+    catchUps.files(place);
+  }
+
+  /** Sets the action that runs right after a snapshot of some slots has started. */
+  void onSlotSnapshot(Runnable action) {
+    fullResyncs.onSlotSnapshot(action);
+  }
+
+  /** The replica behind a session, from its first word on. */
+  ReplicaProgress member(long sessionId, String remoteHost, ReplicaOutput output, long nowMs) {
+    return members.computeIfAbsent(
+            sessionId,
+            id -> new ConnectedReplica(new ReplicaProgress(id, remoteHost, nowMs), output))
+        .progress;
+  }
+
+  /** The replica behind a session, or null. */
+  public ReplicaProgress progress(long sessionId) {
+    ConnectedReplica member = members.get(sessionId);
+    return member == null ? null : member.progress;
+  }
+
+  /** Whether this session has asked for data, which it may do only once. */
+  boolean hasAsked(long sessionId) {
+    ConnectedReplica member = members.get(sessionId);
+    return member != null && member.hasAsked();
+  }
+
+  /** A replica wants data; it is answered on its output. */
+  void psync(long sessionId, String askedId, long askedOffset, long nowMs) {
+    ConnectedReplica member = members.get(sessionId);
+    replaceEarlier(member);
+    log.keepBacklog();
+    PsyncDecision decision = PsyncDecision.decide(askedId, askedOffset, history, log);
+    switch (decision) {
+      case PsyncDecision.Continue c -> {
+        partialResyncs++;
+        String id = continuedId(member);
+        member.progress.continues(log.read(c.fromOffset()), nowMs);
+        member.startFeeding(port, ascii(PsyncReply.continueLine(id)));
+        port.requestTick(0);
+        port.note("Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
+      }
+      case PsyncDecision.FromFiles f -> fromFiles(member, f, nowMs);
+      case PsyncDecision.Full f -> {
+        if (!askedId.equals(PsyncDecision.NO_HISTORY)) {
+          refusedPartialResyncs++;
+        }
+        fullResyncs.add(member, f.reason(), nowMs);
+      }
+    }
+  }
+
+  /** A copy that connects anew has given its earlier connection up, whatever TCP thinks of it. */
+  private void replaceEarlier(ConnectedReplica member) {
+    String runId = member.progress.runId();
+    for (ConnectedReplica other : List.copyOf(members.values())) {
+      if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
+        port.note("Replica " + other.describe() + " reconnected; closing its previous connection");
+        other.output.close();
+      }
+    }
+  }
+
+  private void fromFiles(ConnectedReplica member, PsyncDecision.FromFiles decision, long nowMs) {
+    if (!catchUps.begin(member, decision.fromOffset(), nowMs)) {
+      refusedPartialResyncs++;
+      fullResyncs.add(member, decision.otherwise(), nowMs);
+    }
+  }
+
+  /** What a reader of the append-only file found for the replica that it reads for. */
+  public void onBacklog(BacklogEvent event, long nowMs) {
+    ConnectedReplica member = members.get(event.reader());
+    if (member == null || member.catchUp == null) {
+      return;
+    }
+    AofCatchUp catchUp = member.catchUp;
+    switch (event) {
+      case BacklogEvent.Covered _ -> {
+        partialResyncs++;
+        member.progress.continuesFromFiles(catchUp.behind(), catchUp.from(), nowMs);
+        member.send(PsyncReply.continueLine(continuedId(member)));
+        port.requestTick(0);
+        port.note(
+            "Partial resynchronization of " + member.describe() + " from the append only file");
+        catchUp.covered();
+      }
+      case BacklogEvent.Piece piece -> {
+        if (catchUp.send(piece.bytes())) {
+          member.endCatchUp();
+          member.startFeeding(port, NOTHING);
+        }
+      }
+      case BacklogEvent.Failed failed -> {
+        member.endCatchUp();
+        if (member.progress.reader() == null) {
+          refusedPartialResyncs++;
+          fullResyncs.add(member, failed.reason(), nowMs);
+        } else {
+          catchUps.failed(nowMs);
+          port.note(
+              "Partial resynchronization of replica "
+                  + member.describe()
+                  + " failed: "
+                  + failed.reason());
+          member.output.close();
+        }
+      }
+    }
+  }
+
+  private String continuedId(ConnectedReplica member) {
+    return member.progress.understandsPsync2() ? history.id() : null;
+  }
+
+  /** The connection of a replica takes more. */
+  void writable(long sessionId) {
+    ConnectedReplica member = members.get(sessionId);
+    if (member != null && member.feed != null) {
+      member.feed.wake();
+    } else if (member != null && member.catchUp != null) {
+      member.catchUp.pull();
+    } else {
+      fullResyncs.writable();
+    }
+  }
+
+  /** An acknowledgement came. */
+  void acknowledged(long sessionId, Replconf.Acknowledge ack, long nowMs) {
+    ConnectedReplica member = members.get(sessionId);
+    if (member != null && member.progress.state() == ReplicaProgress.State.ONLINE) {
+      member.progress.acknowledged(ack, log.offset(), nowMs);
+      member.heard(port);
+    }
+  }
+
+  /** A connection is closed. */
+  void disconnected(long sessionId) {
+    ConnectedReplica member = members.remove(sessionId);
+    if (member == null) {
+      return;
+    }
+    fullResyncs.remove(sessionId);
+    member.end();
+    if (member.progress.state() != ReplicaProgress.State.ANNOUNCED) {
+      port.note("Connection with replica " + member.describe() + " lost");
+    }
+  }
+
+  /**
+   * Lets all replicas go: they ask again and learn what has changed. One that has not asked for
+   * data yet stays, unless it was told an epoch that holds no more.
+   */
+  void closeAll() {
+    fullResyncs.forgetAll();
+    for (ConnectedReplica member : List.copyOf(members.values())) {
+      if (!member.hasAsked() && member.progress.knownEpoch() == 0) {
+        continue;
+      }
+      members.remove(member.progress.sessionId());
+      member.end();
+      member.output.close();
+      port.note("Disconnected replica " + member.describe() + " to make it resynchronize");
+    }
+  }
+
+  /** Tells the links of new bytes; costs nothing when there are none. */
+  void wakeFeeds() {
+    if (log.offset() != logOffsetSeen) {
+      logOffsetSeen = log.offset();
+      for (ConnectedReplica member : members.values()) {
+        if (member.feed != null) {
+          member.feed.wake();
+        }
+      }
+    }
+  }
+
+  void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
+    fullResyncs.tick(streamDatabase, streamIsOurs, nowMs);
+    boolean keepAlive = nowMs - lastKeepAliveMs >= 1000;
+    for (ConnectedReplica member : List.copyOf(members.values())) {
+      ReplicaProgress progress = member.progress;
+      if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
+        port.note(
+            "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
+        member.output.close();
+      } else if (progress.silent(settings.timeoutMs, nowMs)) {
+        port.note("Disconnecting timed out replica " + member.describe());
+        member.output.close();
+      } else if (keepAlive && progress.awaitsPayload()) {
+        member.output.send(KEEP_ALIVE, 0, KEEP_ALIVE.length);
+      }
+    }
+    if (keepAlive) {
+      lastKeepAliveMs = nowMs;
+    }
+  }
+
+  /** Ends the snapshot on its way to replicas, if there is one: they come back and ask again. */
+  public void abortTransfer() {
+    fullResyncs.abort();
+  }
+
+  /** Whether every replica that follows the stream has acknowledged an offset. */
+  public boolean allHave(long offset) {
+    return members.values().stream()
+        .map(member -> member.progress)
+        .allMatch(p -> !p.isReplicaOnline() || p.appliedOffset() >= offset);
+  }
+
+  /** Whether all that follow can tell of each piece that they applied. */
+  boolean allTellEach() {
+    for (ConnectedReplica member : members.values()) {
+      if (member.progress.isReplicaOnline() && !member.progress.tellsEach()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether more than so many bytes of the stream are still to be sent to any of them. */
+  public boolean isAnyBehind(long bytes) {
+    for (ConnectedReplica member : members.values()) {
+      LogReader reader = member.progress.reader();
+      if (reader != null && reader.lagBytes() > bytes) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** How many replicas acknowledged an offset. */
+  public int acknowledged(long offset) {
+    int count = 0;
+    for (ConnectedReplica member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.isReplicaOnline() && progress.appliedOffset() >= offset) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /**
+   * The offset up to which so many replicas have everything; -1: fewer follow.
+   *
+   * @param onDisk whether it must be fsynced there
+   */
+  public long heldBy(int replicas, boolean onDisk) {
+    long highest = -1;
+    for (ConnectedReplica member : members.values()) {
+      long offset = onDisk ? member.progress.fsyncedOffset() : member.progress.appliedOffset();
+      int having = onDisk ? fsynced(offset) : acknowledged(offset);
+      if (offset > highest && having >= replicas) {
+        highest = offset;
+      }
+    }
+    return highest;
+  }
+
+  /** How many replicas have fsynced everything up to an offset. */
+  public int fsynced(long offset) {
+    int count = 0;
+    for (ConnectedReplica member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.isReplicaOnline() && progress.fsyncedOffset() >= offset) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** How many replicas follow and were heard of lately. */
+  public int good(long nowMs) {
+    int count = 0;
+    for (ConnectedReplica member : members.values()) {
+      if (member.progress.isGood(settings.minReplicasMaxLagMs, nowMs)) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Whether any replica has asked for data. */
+  boolean isFollowed() {
+    for (ConnectedReplica member : members.values()) {
+      if (member.progress.state() != ReplicaProgress.State.ANNOUNCED) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The replicas that asked for data, in order of arrival. */
+  public Collection<ReplicaProgress> attached() {
+    List<ReplicaProgress> attached = new ArrayList<>(members.size());
+    for (ConnectedReplica member : members.values()) {
+      ReplicaProgress progress = member.progress;
+      if (progress.state() != ReplicaProgress.State.ANNOUNCED && progress.slots().isEmpty()) {
+        attached.add(progress);
+      }
+    }
+    return attached;
+  }
+
+  public long fullResyncs() {
+    return fullResyncs.begun();
+  }
+
+  public long partialResyncs() {
+    return partialResyncs;
+  }
+
+  /** Partial resyncs that were asked for in vain. */
+  public long refusedPartialResyncs() {
+    return refusedPartialResyncs;
+  }
+
+  private static byte[] ascii(String line) {
+    return line.getBytes(StandardCharsets.US_ASCII);
+  }
+}

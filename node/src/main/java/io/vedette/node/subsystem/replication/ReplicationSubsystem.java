@@ -1,0 +1,191 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.node.engine.CommandObserver;
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ScriptScheduler;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.StreamExecutor;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.log.ReplicationHistory;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.aof.AofSubsystem;
+import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.store.snapshot.KeyspaceSnapshots;
+import java.util.List;
+import java.util.Optional;
+
+/** The stream of writes: from a master, to replicas, and the snapshots that it follows on. */
+public final class ReplicationSubsystem implements Subsystem {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(ReplicationDirectives.all(), ReplicationInfo.METRICS);
+
+  private static final long SECOND_MS = 1000;
+
+  private final ShardCopyContext copy;
+  private final CopyDescriptor place;
+  private final ReplicationSettings own = new ReplicationSettings();
+  private final KeyspaceSnapshots snapshots;
+  private final Replication replication;
+  private Runnable synced = () -> {};
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param port replaces the adapter to actors and sockets, if present
+   */
+  public ReplicationSubsystem(
+      ShardCopyContext copy,
+      CopyDescriptor place,
+      CommandObserver observer,
+      MasterLink.Sockets sockets,
+      Optional<ReplicationPort> port) {
+    this.copy = copy;
+    this.place = place;
+    own.listeningPort = place.port();
+    follow(copy.settings());
+    this.snapshots =
+        new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
+    StreamExecutor stream =
+        new StreamExecutor(copy.keyspace(), copy.commands(), copy.server(), copy.clock());
+    stream.events(copy.events());
+    stream.observe(copy.stats(), observer);
+    stream.onMaster(copy.clients()::follows);
+    this.replication =
+        new Replication(
+            ReplicationHistory.newId(copy.random()),
+            own,
+            copy.keyspace(),
+            snapshots,
+            stream,
+            port.orElseGet(() -> adapter(sockets)),
+            copy.random());
+    replication.onInput(copy.stats().traffic()::fromMaster);
+    replication.onMasterChange(master -> copy.subsystems().forEach(part -> part.follows(master)));
+    copy.clients().onLeave(session -> replication.disconnected(session.id()));
+    copy.clients().onWritable(session -> replication.writable(session.id()));
+    copy.settings()
+        .follow(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
+    boolean managed = place.isMember();
+    copy.commands()
+        .later(
+            CommandCategory.ADMIN,
+            all ->
+                ReplicationCommands.register(all, replication, managed, copy.clock()::monotonicMs));
+  }
+
+  public Replication replication() {
+    return replication;
+  }
+
+  public KeyspaceSnapshots snapshots() {
+    return snapshots;
+  }
+
+  private ReplicationPort adapter(MasterLink.Sockets sockets) {
+    return new ReplicationPortAdapter(
+        copy, sockets, this::onLink, this::onBacklog, this::tick, this::synced);
+  }
+
+  private void follow(CopySettings settings) {
+    settings.follow(
+        List.of(
+            ReplicationDirectives.MASTERUSER,
+            ReplicationDirectives.MASTERAUTH,
+            ReplicationDirectives.REPLICA_READ_ONLY,
+            ReplicationDirectives.REPLICA_SERVE_STALE_DATA,
+            ReplicationDirectives.REPLICA_PRIORITY,
+            ReplicationDirectives.REPLICA_ANNOUNCED,
+            ReplicationDirectives.REPLICA_ANNOUNCE_IP,
+            ReplicationDirectives.REPLICA_ANNOUNCE_PORT,
+            ReplicationDirectives.MIN_REPLICAS_TO_WRITE,
+            ReplicationDirectives.MIN_REPLICAS_MAX_LAG,
+            ReplicationDirectives.REPL_TIMEOUT,
+            ReplicationDirectives.REPL_PING_PERIOD,
+            ReplicationDirectives.REPL_BACKLOG_SIZE,
+            ReplicationDirectives.RDBCOMPRESSION,
+            ClientDirectives.OUTPUT_LIMITS),
+        () -> {
+          own.masterUser = settings.get(ReplicationDirectives.MASTERUSER);
+          own.masterPassword = settings.get(ReplicationDirectives.MASTERAUTH);
+          own.readOnly = settings.get(ReplicationDirectives.REPLICA_READ_ONLY);
+          own.serveStaleData = settings.get(ReplicationDirectives.REPLICA_SERVE_STALE_DATA);
+          own.priority = settings.get(ReplicationDirectives.REPLICA_PRIORITY);
+          own.announced = settings.get(ReplicationDirectives.REPLICA_ANNOUNCED);
+          own.announceHost = settings.get(ReplicationDirectives.REPLICA_ANNOUNCE_IP);
+          own.announcePort = settings.get(ReplicationDirectives.REPLICA_ANNOUNCE_PORT);
+          own.minReplicasToWrite = settings.get(ReplicationDirectives.MIN_REPLICAS_TO_WRITE);
+          own.minReplicasMaxLagMs =
+              settings.get(ReplicationDirectives.MIN_REPLICAS_MAX_LAG) * SECOND_MS;
+          own.timeoutMs = settings.get(ReplicationDirectives.REPL_TIMEOUT) * SECOND_MS;
+          own.pingPeriodMs = settings.get(ReplicationDirectives.REPL_PING_PERIOD) * SECOND_MS;
+          own.backlogBytes = settings.get(ReplicationDirectives.REPL_BACKLOG_SIZE);
+          own.compressSnapshots = settings.get(ReplicationDirectives.RDBCOMPRESSION);
+          own.outputLimit = settings.get(ClientDirectives.OUTPUT_LIMITS).replica();
+        });
+  }
+
+  /** Has somebody hear when all is here that the master had when the link to it was made. */
+  public void onSynced(Runnable listener) {
+    synced = listener;
+  }
+
+  // ---- as part of a copy
+
+  /**
+   * Connects the components that themselves depend on the replication stream. Called once, before
+   * the copy starts.
+   */
+  public void connect(ScriptScheduler turn, RdbSaver saves, AofSubsystem aof) {
+    snapshots.holdWhile(turn::isPaused);
+    replication.durableWaits().disk(aof.appendOnly());
+    if (place.isMember()) {
+      replication.persistence().attach(saves);
+    }
+    replication.replicas().backlogFiles(aof::place);
+  }
+
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    data.ifPresent(read -> replication.restore(read.history(), read.epoch()));
+  }
+
+  @Override
+  public void tick() {
+    replication.tick(copy.clock().monotonicMs());
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return replication::afterBatch;
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.REPLICATION) {
+      ReplicationInfo.tell(out, replication, copy.clock().monotonicMs());
+    } else if (section == InfoSection.STATS) {
+      ReplicationInfo.tellResyncs(out, replication);
+    }
+  }
+
+  // ---- what those who work for it have to say
+
+  private void onLink(LinkEvent event) {
+    replication.onLink(event, copy.clock().monotonicMs());
+  }
+
+  private void onBacklog(BacklogEvent event) {
+    replication.replicas().onBacklog(event, copy.clock().monotonicMs());
+  }
+
+  private void synced() {
+    synced.run();
+  }
+}

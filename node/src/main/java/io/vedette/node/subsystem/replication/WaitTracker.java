@@ -1,0 +1,136 @@
+package io.vedette.node.subsystem.replication;
+
+import io.vedette.protocol.resp.CommandText;
+import java.util.function.Predicate;
+
+/**
+ * Clients of a master that wait for its replicas, and the question that is put to these. Confined
+ * to the shard's thread; times are monotonic milliseconds.
+ */
+final class WaitTracker {
+  /** What a waiting client of a master is told that is none any more. */
+  static final String DEMOTED =
+      "UNBLOCKED force unblock from blocking operation, instance state changed (master ->"
+          + " replica?)";
+
+  private static final byte[] TELL_EACH = CommandText.of("REPLCONF", "GETACK", "EACH");
+
+  /** Who is asked again within this time will be asked on and on, and had better tell unasked. */
+  private static final long STEADY_MS = 250;
+
+  private static final long ASK_FOR_EACH_MS = 100;
+
+  private final Replication replication;
+  private final AckWaiters waiters;
+  private final boolean untilApplied;
+  private final byte[] question;
+
+  /** When the replicas were asked last, by the ticks' time. */
+  private long askedMs = -STEADY_MS;
+
+  /** When they were asked last to tell of each piece. */
+  private long askedForEachMs = -STEADY_MS;
+
+  /** When a tick is asked for; {@link AckWaiters#FOREVER} if none is. */
+  private long armedMs = AckWaiters.FOREVER;
+
+  private WaitTracker(
+      Replication replication, AckWaiters waiters, boolean untilApplied, String what) {
+    this.replication = replication;
+    this.untilApplied = untilApplied;
+    this.waiters = waiters;
+    this.question = CommandText.of("REPLCONF", "GETACK", what);
+  }
+
+  /** WAIT: the replicas' word is enough, which they give at once. */
+  static WaitTracker untilAcknowledged(Replication replication) {
+    AckWaiters.Holders holders =
+        new AckWaiters.Holders() {
+          @Override
+          public int locally(long offset) {
+            return 0;
+          }
+
+          @Override
+          public int onReplicas(long offset) {
+            return replication.replicas().acknowledged(offset);
+          }
+        };
+    return new WaitTracker(replication, new AckWaiters(holders, false), true, "*");
+  }
+
+  /** WAITAOF: replicas are to fsync and to answer then; to a Redis it is any other GETACK. */
+  static WaitTracker untilFsynced(Replication replication, AckWaiters.Holders holders) {
+    return new WaitTracker(replication, new AckWaiters(holders, true), false, "FSYNC");
+  }
+
+  /** Has a client wait for which too few hold its writes at present. */
+  void await(
+      WaitRequest waiting, long offset, int local, int replicas, long timeoutMs, long nowMs) {
+    long deadlineMs = timeoutMs == 0 ? AckWaiters.FOREVER : nowMs + timeoutMs;
+    waiters.add(waiting, offset, local, replicas, deadlineMs);
+    arm(deadlineMs, nowMs);
+  }
+
+  /** One timer is enough for all: it is wound up again when it goes off. */
+  private void arm(long deadlineMs, long nowMs) {
+    if (deadlineMs < armedMs) {
+      armedMs = deadlineMs;
+      replication.port().requestTick(deadlineMs - nowMs);
+    }
+  }
+
+  /** Asks the replicas if there is somebody to ask, and for. */
+  void askIfDue() {
+    if (!waiters.isEmpty()
+        && replication.isMaster()
+        && replication.replicas().isFollowed()
+        && waiters.takeQuestion(replication.offset())) {
+      long nowMs = replication.tickedAtMs();
+      if (!untilApplied || nowMs - askedMs >= STEADY_MS || !replication.replicas().allTellEach()) {
+        ask();
+      } else if (nowMs - askedForEachMs >= ASK_FOR_EACH_MS) {
+        askedForEachMs = nowMs;
+        replication.log().appendAside(TELL_EACH);
+      }
+      askedMs = nowMs;
+    }
+  }
+
+  /** Has the replicas tell their offsets. */
+  void ask() {
+    replication.log().appendAside(question);
+  }
+
+  /** A replica has told offsets. */
+  void answered(long appliedOffset, long nowMs) {
+    waiters.answered(appliedOffset);
+    waiters.resolve(nowMs);
+  }
+
+  void resolve(long nowMs) {
+    waiters.resolve(nowMs);
+  }
+
+  void tick(long nowMs) {
+    waiters.tick(nowMs);
+    waiters.resolve(nowMs);
+    if (nowMs >= armedMs) {
+      armedMs = AckWaiters.FOREVER;
+      arm(waiters.nextDeadlineMs(), nowMs);
+    }
+  }
+
+  void failLocal(String error) {
+    waiters.failLocal(error);
+  }
+
+  void demoted() {
+    waiters.failAll(DEMOTED);
+  }
+
+  /** These wait no more, and are told nothing. */
+  void forget(Predicate<WaitRequest> whom) {
+    waiters.remove(whom);
+  }
+}

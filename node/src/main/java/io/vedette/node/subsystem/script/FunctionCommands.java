@@ -1,0 +1,185 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.runtime.LuaTable;
+import io.vedette.protocol.rdb.DumpPayload;
+import io.vedette.protocol.rdb.FunctionPayload;
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.glob.Glob;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.HelpText;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+
+/** FCALL, and what FUNCTION does with libraries. Shard's thread only. */
+final class FunctionCommands {
+  private final ScriptRunner runner;
+  private final FunctionRegistry functions;
+  private final ScriptPort port;
+
+  FunctionCommands(ScriptRunner runner, FunctionRegistry functions, ScriptPort port) {
+    this.runner = runner;
+    this.functions = functions;
+    this.port = port;
+  }
+
+  void register(Commands commands) {
+    commands
+        .register("fcall", x -> call(x, false))
+        .register("fcall_ro", x -> call(x, true))
+        .register("function|load", this::load)
+        .register("function|delete", this::delete)
+        .register("function|flush", this::flush)
+        .register("function|list", this::list)
+        .register("function|dump", this::dump)
+        .register("function|restore", this::restore)
+        .register("function|help", HelpText.handler(ScriptHelp.FUNCTION.toArray(String[]::new)));
+  }
+
+  private void call(Execution x, boolean readOnly) {
+    port.show(x);
+    FunctionLibrary.Function function = functions.find(x.bytes(), x.offset(1), x.length(1));
+    if (function == null) {
+      throw new CommandError("ERR Function not found");
+    }
+    if (!Decimal.isLong(x.bytes(), x.offset(2), x.length(2))) {
+      throw new CommandError("ERR Bad number of keys provided");
+    }
+    int behindKeys = ScriptRunner.behindKeys(x);
+    Object[] keys = ScriptRunner.keys(x, behindKeys);
+    Object[] arguments = ScriptRunner.arguments(x, behindKeys);
+    runner.call(
+        x,
+        function,
+        readOnly,
+        functions.world(),
+        new Object[] {LuaTable.ofList(keys), LuaTable.ofList(arguments)});
+  }
+
+  private void load(Execution x) {
+    boolean replace = false;
+    int last = x.argumentCount() - 1;
+    for (int i = 2; i < last; i++) {
+      if (!x.is(i, "REPLACE")) {
+        throw new CommandError("ERR Unknown option given: " + x.text(i));
+      }
+      replace = true;
+    }
+    String name = functions.load(x.copy(last), replace);
+    x.changed();
+    x.reply().bulk(name);
+  }
+
+  private void delete(Execution x) {
+    if (!functions.delete(x.text(2))) {
+      throw new CommandError("ERR Library not found");
+    }
+    x.changed();
+    x.reply().ok();
+  }
+
+  private void flush(Execution x) {
+    if (x.argumentCount() > 3) {
+      throw CommandError.subcommandSyntax(x);
+    }
+    if (x.argumentCount() == 3 && !x.is(2, "SYNC") && !x.is(2, "ASYNC")) {
+      throw new CommandError("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
+    }
+    functions.clear();
+    x.changed();
+    x.reply().ok();
+  }
+
+  private void list(Execution x) {
+    boolean withCode = false;
+    int pattern = 0;
+    for (int i = 2; i < x.argumentCount(); i++) {
+      if (!withCode && x.is(i, "WITHCODE")) {
+        withCode = true;
+      } else if (pattern == 0 && x.is(i, "LIBRARYNAME")) {
+        if (i == x.argumentCount() - 1) {
+          throw new CommandError("ERR library name argument was not given");
+        }
+        pattern = ++i;
+      } else {
+        throw new CommandError("ERR Unknown argument " + x.text(i));
+      }
+    }
+    byte[] wanted = pattern == 0 ? null : x.copy(pattern);
+    List<FunctionLibrary> shown =
+        functions.libraries().stream()
+            .filter(library -> wanted == null || matches(wanted, library.name()))
+            .toList();
+    x.reply().array(shown.size());
+    for (FunctionLibrary library : shown) {
+      show(x.reply(), library, withCode);
+    }
+  }
+
+  private static boolean matches(byte[] pattern, String name) {
+    byte[] bytes = name.getBytes(StandardCharsets.ISO_8859_1);
+    return Glob.matches(pattern, 0, pattern.length, bytes, 0, bytes.length, true);
+  }
+
+  private static void show(ReplyBuffer reply, FunctionLibrary library, boolean withCode) {
+    reply.map(withCode ? 4 : 3);
+    reply.bulk("library_name");
+    reply.bulk(library.name());
+    reply.bulk("engine");
+    reply.bulk("LUA");
+    reply.bulk("functions");
+    Collection<FunctionLibrary.Function> all = library.functions().values();
+    reply.array(all.size());
+    for (FunctionLibrary.Function function : all) {
+      reply.map(3);
+      reply.bulk("name");
+      reply.bulk(function.name());
+      reply.bulk("description");
+      if (function.description() == null) {
+        reply.nullBulk();
+      } else {
+        reply.bulk(function.description());
+      }
+      reply.bulk("flags");
+      reply.set(function.flags().size());
+      function.flags().forEach(flag -> reply.simple(flag.text()));
+    }
+    if (withCode) {
+      reply.bulk("library_code");
+      reply.bulk(library.source());
+    }
+  }
+
+  private void dump(Execution x) {
+    x.reply()
+        .bulk(
+            FunctionPayload.of(
+                functions.libraries().stream().map(FunctionLibrary::source).toList()));
+  }
+
+  private void restore(Execution x) {
+    if (x.argumentCount() > 4) {
+      throw CommandError.subcommandSyntax(x);
+    }
+    boolean flush = x.argumentCount() == 4 && x.is(3, "FLUSH");
+    boolean replace = x.argumentCount() == 4 && x.is(3, "REPLACE");
+    if (x.argumentCount() == 4 && !flush && !replace && !x.is(3, "APPEND")) {
+      throw new CommandError(
+          "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
+    }
+    if (!DumpPayload.isIntact(x.bytes(), x.offset(2), x.length(2))) {
+      throw new CommandError("ERR DUMP payload version or checksum are wrong");
+    }
+    try {
+      functions.restore(FunctionPayload.read(x.bytes(), x.offset(2), x.length(2)), flush, replace);
+    } catch (RdbException e) {
+      throw new CommandError("ERR " + e.getMessage());
+    }
+    x.changed();
+    x.reply().ok();
+  }
+}

@@ -1,0 +1,95 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.LuaEnvironment;
+import io.vedette.lua.runtime.JavaFunction;
+import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaFunction;
+import io.vedette.lua.runtime.LuaHost;
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.script.LibraryHeader;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Where functions live. While a library is loaded it sees of all globals only {@code redis}, and
+ * there only what it needs to register its functions.
+ */
+final class FunctionEnvironment {
+  private static final String CHUNK = "@user_function";
+  private static final LuaString REDIS = LuaString.of("redis");
+
+  private record Global(Object name, Object value) {}
+
+  private final LuaEnvironment world;
+
+  FunctionEnvironment(RedisLibrary redis, LuaHost host) {
+    world = new LuaEnvironment(host);
+    RedisLibrary.complete(world, redis.ofFunctions());
+  }
+
+  LuaEnvironment world() {
+    return world;
+  }
+
+  /** Loads a library. */
+  FunctionLibrary load(byte[] source, LibraryHeader header) {
+    FunctionLibrary library = new FunctionLibrary(header.name(), source);
+    LuaFunction chunk;
+    try {
+      chunk = world.compile(header.code(), CHUNK);
+    } catch (LuaError e) {
+      throw new CommandError("ERR Error compiling function: " + e.getMessage());
+    }
+    List<Global> hidden = hideGlobals();
+    FunctionRegistration registration = new FunctionRegistration(library);
+    world.globals().set((Object) REDIS, loading(registration));
+    try {
+      world.call(chunk);
+    } catch (LuaError e) {
+      throw new CommandError("ERR Error registering functions: " + ScriptErrors.text(e));
+    } catch (ScriptKilled e) {
+      throw new CommandError("ERR Error registering functions: " + e.getMessage());
+    } finally {
+      registration.end();
+      for (Global global : hidden) {
+        world.globals().set(global.name, global.value);
+      }
+    }
+    if (library.functions().isEmpty()) {
+      throw new CommandError("ERR No functions registered");
+    }
+    return library;
+  }
+
+  private List<Global> hideGlobals() {
+    LuaTable globals = world.globals();
+    List<Global> hidden = new ArrayList<>();
+    for (int at = globals.next(0); at >= 0; at = globals.next(at)) {
+      hidden.add(new Global(globals.keyOf(at), globals.valueOf(at)));
+    }
+    for (Global global : hidden) {
+      globals.set(global.name, null);
+    }
+    return hidden;
+  }
+
+  private static LuaTable loading(FunctionRegistration registration) {
+    LuaTable redis = RedisLibrary.ofLoading();
+    redis.set("register_function", new JavaFunction(registration::register));
+    LuaTable missing = new LuaTable();
+    missing.set(
+        "__index",
+        new JavaFunction(
+            arguments -> {
+              throw LuaError.here(
+                  "Script attempted to access nonexistent global variable '"
+                      + (arguments.length > 1 ? arguments[1] : "")
+                      + "'");
+            }));
+    redis.setMetatable(missing);
+    redis.setReadOnly(true);
+    return redis;
+  }
+}

@@ -1,0 +1,231 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.NullSocket;
+import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.number.DoubleText;
+import java.nio.charset.StandardCharsets;
+
+/** What {@code redis.call} and {@code redis.pcall} do: commands on behalf of a script. */
+final class ScriptCalls {
+  private static final int KEEP_BYTES = 64 * 1024;
+  private static final String FOREIGN_KEY = "ERR " + ProxyCommands.FOREIGN_KEY;
+  private static final LuaString ERR = LuaString.of("err");
+
+  private final Commands commands;
+  private final CopyState copy;
+  private final AccessGuard access;
+  private final ScriptPort port;
+  private final Speculation speculation;
+  private final ScriptRun run;
+  private final Execution execution;
+  private final ReplyBuffer reply;
+  private final Session session = new Session(0, "lua", "", 0, NullSocket.INSTANCE);
+  private final CommandBatch words = new CommandBatch();
+  private final ReplyValues values = new ReplyValues();
+
+  /** The error that ended the script because it asked for another shard's key; null if none did. */
+  private LuaTable foreign;
+
+  ScriptCalls(
+      Commands commands,
+      CopyState copy,
+      AccessGuard access,
+      ScriptPort port,
+      Speculation speculation,
+      ScriptRun run,
+      Execution execution) {
+    this.commands = commands;
+    this.copy = copy;
+    this.access = access;
+    this.port = port;
+    this.speculation = speculation;
+    this.run = run;
+    this.execution = execution;
+    this.reply = execution.reply();
+    execution.mayBlock(false);
+    session.authenticated(true);
+  }
+
+  /** A script begins, called by this client. */
+  void begin(Session caller) {
+    session.select(caller.db());
+    session.actsFor(caller);
+    execution.beginScript();
+    foreign = null;
+  }
+
+  /** Executes a command; the answer is its reply, or raised if it is an error. */
+  Object call(Object[] arguments, boolean raises) {
+    if (!take(arguments)) {
+      return fail(
+          arguments.length == 0
+              ? "ERR Please specify at least one argument for this redis lib call"
+              : "ERR Lua redis lib command arguments must be strings or integers",
+          raises);
+    }
+    CommandSpec spec = commands.resolveNamed(words, 0);
+    String refusal = refusal(spec);
+    if (refusal != null) {
+      port.rejected(spec, refusal);
+      LuaTable error = error(refusal);
+      error.set((Object) ReplyValues.COUNTED, true);
+      foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
+      return raised(error, raises);
+    }
+    String partial = speculation.isRetryable() ? AllKeysRule.refusal(copy, spec, words) : null;
+    if (partial != null) {
+      speculation.fail(partial);
+    }
+    if (speculation.isDoomed() && !speculation.tryContinue(spec)) {
+      throw new ScriptKilled(FOREIGN_KEY);
+    }
+    if (spec.isWrite()) {
+      run.hasWritten = true;
+    }
+    if (run.timeMoved) {
+      run.timeMoved = false;
+      execution.moveTime();
+    }
+    reply.clear();
+    reply.protocol(run.protocol);
+    port.call(
+        execution,
+        session,
+        words,
+        spec,
+        run.caller().nowMs(),
+        (run.replicationFlags & ScriptRun.REPL_REPLICA) != 0);
+    if (reply.isOverfull()) {
+      reply.clear();
+      return fail("ERR the reply of '" + spec.name() + "' is too large", raises);
+    }
+    boolean isError = reply.bytes()[0] == '-';
+    Object value = values.read(reply);
+    if (isError && raises) {
+      throw new LuaError(value);
+    }
+    return value;
+  }
+
+  /** Whether the caller's user may execute such a command; null if there is none. */
+  Boolean allows(Object[] arguments) {
+    if (!take(arguments)) {
+      throw new LuaError(
+          error(
+              arguments.length == 0
+                  ? "ERR Please specify at least one argument for this redis lib call"
+                  : "ERR Lua redis lib command arguments must be strings or integers"));
+    }
+    CommandSpec spec = commands.resolveNamed(words, 0);
+    return spec == null || isContainerOnly(spec)
+        ? null
+        : access.denial(session.client(), spec, words, 0) == null;
+  }
+
+  private boolean take(Object[] arguments) {
+    words.clear(KEEP_BYTES);
+    for (Object argument : arguments) {
+      switch (argument) {
+        case LuaString text -> words.add(text.bytes());
+        case Double number when DoubleText.isWhole(number) -> words.add((long) (double) number);
+        case Double number -> words.add(DoubleText.of(number).getBytes(StandardCharsets.US_ASCII));
+        case null, default -> {
+          return false;
+        }
+      }
+    }
+    if (arguments.length > 0) {
+      words.complete();
+    }
+    return arguments.length > 0;
+  }
+
+  /** Whether a subcommand was asked for that the container does not have. */
+  private boolean isContainerOnly(CommandSpec spec) {
+    return spec.isContainer() && words.argumentCount(0) > 1;
+  }
+
+  private String refusal(CommandSpec spec) {
+    if (spec == null || isContainerOnly(spec)) {
+      return "ERR Unknown Redis command called from script";
+    }
+    if (!spec.accepts(words.argumentCount(0)) || commands.handler(spec) == null) {
+      return "ERR Wrong number of args calling Redis command from script";
+    }
+    if (spec.has(CommandFlag.NOSCRIPT) && !commands.allInScripts()) {
+      return "ERR This Redis command is not allowed from script";
+    }
+    if (!spec.has(CommandFlag.STALE)
+        && copy.isReplica()
+        && copy.readRefusal(session.client()) != null) {
+      return "ERR Can not execute the command on a stale replica";
+    }
+    Denial denial = access.denial(session.client(), spec, words, 0);
+    if (denial != null) {
+      access.keep(session.client(), denial, DenialLog.Context.SCRIPT);
+      String user = session.client().account().user().name();
+      return "ERR ACL failure in script: " + denial.toClient(user).substring("NOPERM ".length());
+    }
+    if (run.isReadOnly() && spec.mayReplicate()) {
+      return "ERR Write commands are not allowed from read-only scripts.";
+    }
+    if (!speculation.isRetryable() && !port.hasKeysOf(spec, words)) {
+      return FOREIGN_KEY;
+    }
+    // Once it has written, a script is not stopped half way.
+    if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
+      return null;
+    }
+    return refusalByCopy(spec);
+  }
+
+  private String refusalByCopy(CommandSpec spec) {
+    if (copy.lacksMemory() && spec.has(CommandFlag.DENYOOM) && !run.mayExceedMemory()) {
+      return CommandPreconditions.OOM;
+    }
+    if (spec.isWrite()) {
+      String refusal = copy.writeRefusal(session.client());
+      return refusal == null ? copy.diskRefusal() : refusal;
+    }
+    return spec.has(CommandFlag.PUBLISHES) ? copy.publishRefusal() : null;
+  }
+
+  private static LuaTable error(String text) {
+    LuaTable error = new LuaTable();
+    error.set((Object) ERR, LuaString.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    return error;
+  }
+
+  private static LuaTable fail(String text, boolean raises) {
+    return raised(error(text), raises);
+  }
+
+  /** Whether this error, which ended the script, says that it needs another shard's key. */
+  boolean isForeign(LuaError error) {
+    return foreign != null && error.value() == foreign;
+  }
+
+  private static LuaTable raised(LuaTable error, boolean raises) {
+    if (raises) {
+      throw new LuaError(error);
+    }
+    return error;
+  }
+}

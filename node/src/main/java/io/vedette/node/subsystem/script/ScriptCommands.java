@@ -1,0 +1,186 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.LuaEnvironment;
+import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaFunction;
+import io.vedette.lua.runtime.LuaHost;
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.HelpText;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.ScriptCache;
+import io.vedette.store.script.ScriptFlag;
+import io.vedette.store.script.ScriptHeader;
+import java.util.Set;
+
+/** EVAL and its forms, and SCRIPT. Shard's thread only. */
+final class ScriptCommands {
+  private static final int DIGEST_LENGTH = 40;
+  private static final CommandError NO_SCRIPT =
+      new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+  private static final String CHUNK = "@user_script";
+  private static final LuaString KEYS = LuaString.of("KEYS");
+  private static final LuaString ARGV = LuaString.of("ARGV");
+
+  /**
+   * What is executed of a script.
+   *
+   * @param flags what its first line says; null without such a line
+   */
+  private record Compiled(String name, Set<ScriptFlag> flags, LuaFunction body)
+      implements ScriptRunner.Callee {
+    @Override
+    public boolean isEval() {
+      return true;
+    }
+  }
+
+  private final ScriptRunner runner;
+  private final RedisLibrary redis;
+  private final LuaHost host;
+  private final ScriptCache cache;
+  private final ScriptPort port;
+
+  /** Null until the first script comes, since most copies never see one. */
+  private LuaEnvironment world;
+
+  /** One table serves all scripts, since none has a place to keep it beyond its end. */
+  private final LuaTable keys = new LuaTable();
+
+  private final LuaTable arguments = new LuaTable();
+
+  ScriptCommands(
+      ScriptRunner runner, RedisLibrary redis, LuaHost host, ScriptCache cache, ScriptPort port) {
+    this.runner = runner;
+    this.redis = redis;
+    this.host = host;
+    this.cache = cache;
+    this.port = port;
+  }
+
+  void register(Commands commands) {
+    commands
+        .register("eval", x -> eval(x, false))
+        .register("eval_ro", x -> eval(x, true))
+        .register("evalsha", x -> evalSha(x, false))
+        .register("evalsha_ro", x -> evalSha(x, true))
+        .register("script|load", this::load)
+        .register("vedette|script", this::learn)
+        .register("script|exists", this::exists)
+        .register("script|flush", this::flush)
+        .register("script|debug", ScriptCommands::debug)
+        .register("script|help", HelpText.handler(ScriptHelp.SCRIPT.toArray(String[]::new)));
+  }
+
+  private void eval(Execution x, boolean readOnly) {
+    port.show(x);
+    int behindKeys = ScriptRunner.behindKeys(x);
+    CachedScript script = cache.findSource(x.bytes(), x.offset(1), x.length(1));
+    call(x, script != null ? script : add(x, 1, false), behindKeys, readOnly);
+  }
+
+  private void evalSha(Execution x, boolean readOnly) {
+    port.show(x);
+    if (x.length(1) != DIGEST_LENGTH) {
+      throw NO_SCRIPT;
+    }
+    int behindKeys = ScriptRunner.behindKeys(x);
+    CachedScript script = cache.find(x.bytes(), x.offset(1), x.length(1));
+    if (script == null) {
+      throw NO_SCRIPT;
+    }
+    call(x, script, behindKeys, readOnly);
+  }
+
+  private void call(Execution x, CachedScript script, int behindKeys, boolean readOnly) {
+    Compiled compiled = compile(script);
+    keys.become(ScriptRunner.keys(x, behindKeys));
+    arguments.become(ScriptRunner.arguments(x, behindKeys));
+    try {
+      runner.call(x, compiled, readOnly, world, LuaFunction.NOTHING);
+    } finally {
+      keys.become(LuaFunction.NOTHING);
+      arguments.become(LuaFunction.NOTHING);
+    }
+  }
+
+  /** What a script that came from elsewhere lacks until it is called. */
+  private Compiled compile(CachedScript script) {
+    if (script.compiled() instanceof Compiled compiled) {
+      return compiled;
+    }
+    ScriptHeader header = ScriptHeader.of(script.source());
+    if (world == null) {
+      world = new LuaEnvironment(host);
+      RedisLibrary.complete(world, redis.ofScripts());
+      world.globals().set((Object) KEYS, keys);
+      world.globals().set((Object) ARGV, arguments);
+    }
+    try {
+      Compiled compiled =
+          new Compiled(script.sha(), header.flags(), world.compile(header.code(), CHUNK));
+      script.compiled(compiled);
+      return compiled;
+    } catch (LuaError e) {
+      throw new CommandError("ERR Error compiling script (new function): " + e.getMessage());
+    }
+  }
+
+  /** Adds a script that compiles; replicas hear of it as well. */
+  private CachedScript add(Execution x, int argument, boolean kept) {
+    CachedScript script = new CachedScript(x.copy(argument), kept);
+    compile(script);
+    cache.add(script);
+    port.learnt(script);
+    return script;
+  }
+
+  private void load(Execution x) {
+    CachedScript script = cache.findSource(x.bytes(), x.offset(2), x.length(2));
+    if (script == null) {
+      script = add(x, 2, true);
+    } else if (!script.isKept()) {
+      cache.keep(script);
+      port.learnt(script);
+    }
+    x.reply().bulk(script.sha());
+  }
+
+  /** Another shard's script, which was compiled there. */
+  private void learn(Execution x) {
+    if (cache.findSource(x.bytes(), x.offset(2), x.length(2)) == null) {
+      port.learnt(cache.add(x.copy(2), false));
+    }
+    x.reply().ok();
+  }
+
+  private void exists(Execution x) {
+    x.reply().array(x.argumentCount() - 2);
+    for (int i = 2; i < x.argumentCount(); i++) {
+      x.reply().integer(cache.has(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0);
+    }
+  }
+
+  private void flush(Execution x) {
+    if (x.argumentCount() > 3 || x.argumentCount() == 3 && !x.is(2, "SYNC") && !x.is(2, "ASYNC")) {
+      throw new CommandError("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+    }
+    cache.clear();
+    world = null;
+    port.forgotten();
+    x.reply().ok();
+  }
+
+  private static void debug(Execution x) {
+    if (x.is(2, "NO")) {
+      x.reply().ok();
+    } else if (x.is(2, "YES") || x.is(2, "SYNC")) {
+      throw new CommandError("ERR SCRIPT DEBUG is not supported: this server has no debugger");
+    } else {
+      throw new CommandError("ERR Use SCRIPT DEBUG YES/SYNC/NO");
+    }
+  }
+}

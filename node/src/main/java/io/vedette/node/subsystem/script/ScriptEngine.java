@@ -1,0 +1,126 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.RunningScripts;
+import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.ScriptCache;
+import io.vedette.store.script.ScriptFlag;
+import io.vedette.store.script.ScriptHeader;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/** The scripts and functions of a copy. Confined to the shard's thread. */
+public final class ScriptEngine implements RunningScripts {
+  private static final String SHUTDOWN = "shutdown";
+
+  private final ScriptRun run;
+  private final ScriptWatchdog watch;
+  private final ScriptCache cache;
+  private final FunctionRegistry functions;
+
+  private ScriptEngine(
+      ScriptRun run, ScriptWatchdog watch, ScriptCache cache, FunctionRegistry functions) {
+    this.run = run;
+    this.watch = watch;
+    this.cache = cache;
+    this.functions = functions;
+  }
+
+  /**
+   * Adds the commands to a copy.
+   *
+   * @param execution for the commands that scripts call, with a reply buffer of its own
+   * @param monotonicMs a clock that never goes back
+   */
+  public static ScriptEngine register(
+      Commands commands,
+      CopyState copy,
+      AccessGuard access,
+      ScriptPort port,
+      Speculation speculation,
+      Execution execution,
+      LongSupplier monotonicMs) {
+    ScriptRun run = new ScriptRun();
+    ScriptWatchdog watch = new ScriptWatchdog(run, speculation, monotonicMs);
+    ScriptCalls calls = new ScriptCalls(commands, copy, access, port, speculation, run, execution);
+    ScriptRunner runner = new ScriptRunner(copy, port, speculation, run, calls, watch);
+    RedisLibrary redis = new RedisLibrary(calls, run);
+    ScriptCache cache = execution.keyspace().scripts();
+    FunctionRegistry functions =
+        new FunctionRegistry(redis, watch, execution.keyspace().libraries());
+    commands.later(
+        CommandCategory.SCRIPTING,
+        all -> {
+          new ScriptCommands(runner, redis, watch, cache, port).register(all);
+          new FunctionCommands(runner, functions, port).register(all);
+          new BusyScript(run, watch, functions).register(all);
+        });
+    return new ScriptEngine(run, watch, cache, functions);
+  }
+
+  @Override
+  public void onInterval(Runnable action) {
+    watch.onInterval(action);
+  }
+
+  /** Sets {@code busy-reply-threshold}; 0 or less: others wait for as long as it takes. */
+  public void busyAfterMs(long thresholdMs) {
+    watch.busyAfterMs(thresholdMs);
+  }
+
+  @Override
+  public boolean isBusy() {
+    return watch.isBusy();
+  }
+
+  @Override
+  public String busyRefusal(CommandSpec spec, CommandBatch batch, int command) {
+    boolean may =
+        BusyScript.mayRun(spec) && !(spec.name().equals(SHUTDOWN) && saves(batch, command));
+    return may ? null : BusyScript.busy(run);
+  }
+
+  @Override
+  public boolean onlyReads(CommandSpec spec, CommandBatch batch, int command) {
+    if (batch.argumentCount(command) < 2) {
+      return false;
+    }
+    byte[] bytes = batch.bytes();
+    int offset = batch.offset(command, 1);
+    int length = batch.length(command, 1);
+    if (spec.name().startsWith("fcall")) {
+      FunctionLibrary.Function function = functions.find(bytes, offset, length);
+      return function != null && function.flags().contains(ScriptFlag.NO_WRITES);
+    }
+    byte[] source = Arrays.copyOfRange(bytes, offset, offset + length);
+    if (spec.name().startsWith("evalsha")) {
+      CachedScript script = cache.find(bytes, offset, length);
+      source = script == null ? source : script.source();
+    }
+    try {
+      Set<ScriptFlag> flags = ScriptHeader.of(source).flags();
+      return flags != null && flags.contains(ScriptFlag.NO_WRITES);
+    } catch (CommandError e) {
+      // Its caller hears of it when it is called.
+      return false;
+    }
+  }
+
+  private static boolean saves(CommandBatch batch, int command) {
+    for (int i = 1; i < batch.argumentCount(command); i++) {
+      if (BusyScript.isNoSave(batch, command, i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,20 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.runtime.LuaError;
+
+/** Somebody had the running script end. No script can catch it. */
+final class ScriptKilled extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** The same as an error, with the place where the script was. */
+  private final transient LuaError error;
+
+  ScriptKilled(String text) {
+    super(text, null, false, false);
+    this.error = RedisLibrary.raised(text);
+  }
+
+  LuaError error() {
+    return error;
+  }
+}

@@ -1,0 +1,194 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.LuaEnvironment;
+import io.vedette.lua.runtime.LuaError;
+import io.vedette.lua.runtime.LuaFunction;
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.command.ClientKind;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.script.ScriptFlag;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+/** Calls a script or function for a client, and answers what comes out. Shard's thread only. */
+final class ScriptRunner {
+  private static final int FIRST_KEY = 3;
+
+  /** A proxy takes these errors for a shard's refusal and sends the command again. */
+  private static final List<String> PROXY_ERRORS =
+      List.of(ProxyCommands.LOCKED, ProxyCommands.ELSEWHERE, ProxyCommands.STALE_PROXY);
+
+  /** So it does with these, which a script gets from its first write if the master steps down. */
+  private static final List<String> ROLE_ERRORS = List.of("READONLY", "LOADING", "MASTERDOWN");
+
+  private final CopyState copy;
+  private final ScriptPort port;
+  private final Speculation speculation;
+  private final ScriptRun run;
+  private final ScriptCalls calls;
+  private final ScriptWatchdog watch;
+  private final ScriptReply reply;
+
+  ScriptRunner(
+      CopyState copy,
+      ScriptPort port,
+      Speculation speculation,
+      ScriptRun run,
+      ScriptCalls calls,
+      ScriptWatchdog watch) {
+    this.copy = copy;
+    this.speculation = speculation;
+    this.port = port;
+    this.run = run;
+    this.calls = calls;
+    this.watch = watch;
+    this.reply =
+        new ScriptReply((error, counted) -> port.failed(run.caller().spec(), error, counted));
+  }
+
+  /** Index of the word behind a call's keys, of which there are as many as the third word says. */
+  static int behindKeys(Execution x) {
+    long keys = x.integer(2);
+    if (keys > x.argumentCount() - FIRST_KEY) {
+      throw new CommandError("ERR Number of keys can't be greater than number of args");
+    }
+    if (keys < 0) {
+      throw new CommandError("ERR Number of keys can't be negative");
+    }
+    return FIRST_KEY + (int) keys;
+  }
+
+  /** The keys of a call. */
+  static Object[] keys(Execution x, int behindKeys) {
+    return texts(x, FIRST_KEY, behindKeys);
+  }
+
+  /** The arguments of a call. */
+  static Object[] arguments(Execution x, int behindKeys) {
+    return texts(x, behindKeys, x.argumentCount());
+  }
+
+  private static Object[] texts(Execution x, int from, int to) {
+    if (from == to) {
+      return LuaFunction.NOTHING;
+    }
+    Object[] values = new Object[to - from];
+    for (int i = from; i < to; i++) {
+      values[i - from] = LuaString.copyOf(x.bytes(), x.offset(i), x.offset(i) + x.length(i));
+    }
+    return values;
+  }
+
+  /** A script or function that can be called. */
+  interface Callee {
+    /** The digest of a script, the name of a function. */
+    String name();
+
+    boolean isEval();
+
+    /** What it says of itself; null if nothing. */
+    Set<ScriptFlag> flags();
+
+    LuaFunction body();
+  }
+
+  /** Why a script or function may not run now; null if it may. */
+  private String refusal(Session client, Callee callee, boolean readOnly) {
+    Set<ScriptFlag> flags = callee.flags();
+    boolean writes = flags != null && !flags.contains(ScriptFlag.NO_WRITES);
+    if (writes) {
+      String refusal = copy.diskRefusal();
+      refusal = refusal == null ? copy.writeRefusal(client) : refusal;
+      if (copy.lacksMemory() && !flags.contains(ScriptFlag.ALLOW_OOM)) {
+        refusal = CommandPreconditions.OOM;
+      }
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    if (copy.isReplica() && (flags == null || !flags.contains(ScriptFlag.ALLOW_STALE))) {
+      String stale = copy.readRefusal(client);
+      if (stale != null) {
+        return stale;
+      }
+    }
+    return writes && readOnly
+        ? "ERR Can not execute a script with write flag using *_ro command."
+        : null;
+  }
+
+  /**
+   * Calls what lives in a world and answers its result.
+   *
+   * @param readOnly whether it may not write, whatever it says of itself
+   */
+  void call(
+      Execution x, Callee callee, boolean readOnly, LuaEnvironment world, Object[] arguments) {
+    String refusal =
+        x.session().kind() == ClientKind.MASTER ? null : refusal(x.session(), callee, readOnly);
+    if (refusal != null) {
+      throw new CommandError(refusal);
+    }
+    run.begin(x, callee, readOnly);
+    watch.begins();
+    calls.begin(x.session());
+    port.begin(x);
+    int before = x.reply().size();
+    CommandError failedAttempts;
+    try {
+      Object result = LuaFunction.first(world.call(callee.body(), arguments));
+      if (!speculation.isDoomed()) {
+        reply.write(x.reply(), result, run.protocol);
+      }
+    } catch (LuaError e) {
+      x.reply().truncate(before);
+      fail(x, e);
+    } catch (ScriptKilled e) {
+      x.reply().truncate(before);
+      fail(x, e.error());
+    } finally {
+      if (x.mayBlock() && x.session().proxy() != null) {
+        maskRefusal(x.reply(), before);
+      }
+      failedAttempts = port.end(x);
+      run.end();
+    }
+    if (failedAttempts != null) {
+      throw failedAttempts;
+    }
+  }
+
+  /** Keeps an error that the script made up from getting the script executed twice. */
+  private void maskRefusal(ReplyBuffer out, int start) {
+    if (out.size() <= start || out.bytes()[start] != '-') {
+      return;
+    }
+    String error = RespArrayBuilder.text(out.bytes(), start + 1, out.size() - start - 3);
+    if (PROXY_ERRORS.stream().anyMatch(error::startsWith)
+        || run.hasWritten && ROLE_ERRORS.stream().anyMatch(error::startsWith)) {
+      out.truncate(start);
+      out.line('-', RespArrayBuilder.bytes("ERR " + error));
+    }
+  }
+
+  private void fail(Execution x, LuaError error) {
+    if (speculation.isDoomed()) {
+      return;
+    }
+    if (calls.isForeign(error)) {
+      port.undo();
+    }
+    String text = ScriptErrors.placed(error, run.name());
+    x.reply().line('-', ScriptReply.errorLine(text.getBytes(StandardCharsets.ISO_8859_1)));
+    port.failed(x.spec(), text, ScriptErrors.isCounted(error));
+  }
+}

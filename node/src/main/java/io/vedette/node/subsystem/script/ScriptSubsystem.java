@@ -1,0 +1,58 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.auth.login.AccessGuard;
+import io.vedette.node.engine.CommandInvoker;
+import io.vedette.node.engine.RunningScripts;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.subsystem.transaction.KeyIsolation;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.command.Execution;
+import java.util.List;
+
+/** Scripts and functions, and their way to the commands of the copy. */
+public final class ScriptSubsystem implements Subsystem {
+  private static final Directive<Long> BUSY_REPLY_THRESHOLD =
+      Directive.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE).alias("lua-time-limit");
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(List.of(BUSY_REPLY_THRESHOLD));
+
+  private final ScriptEngine scripts;
+
+  public ScriptSubsystem(
+      ShardCopyContext copy,
+      WriteStream stream,
+      AccessGuard access,
+      CommandInvoker calls,
+      KeyIsolation isolation,
+      ShardClock clock) {
+    Execution execution =
+        new Execution(
+            copy.keyspace(),
+            copy.server(),
+            ReplyBuffer.limited(),
+            transaction -> {
+              throw new IllegalStateException("a script cannot start a transaction");
+            });
+    execution.events(copy.events());
+    this.scripts =
+        ScriptEngine.register(
+            copy.commands(),
+            copy.state(),
+            access,
+            new ScriptTransaction(copy, stream, calls, isolation.speculation(), isolation.guard()),
+            isolation.speculation(),
+            execution,
+            clock::monotonicMs);
+    copy.settings().follow(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
+  }
+
+  public RunningScripts scripts() {
+    return scripts;
+  }
+}

@@ -1,0 +1,136 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.node.engine.CommandInvoker;
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.PartialWriteError;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.stats.CopyStats;
+import io.vedette.node.subsystem.transaction.KeyAccessGuard;
+import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.script.ScriptReplication;
+
+/** The commands of scripts: executed as a client's, their effects as one transaction. */
+public final class ScriptTransaction implements ScriptPort {
+  private final CommandInvoker calls;
+  private final WriteStream stream;
+  private final CopyStats stats;
+  private final CopyState copy;
+
+  private final Speculation speculation;
+  private final KeyAccessGuard guard;
+
+  /** Where the present script began. */
+  private Speculation.Mark before;
+
+  public ScriptTransaction(
+      ShardCopyContext of,
+      WriteStream stream,
+      CommandInvoker calls,
+      Speculation speculation,
+      KeyAccessGuard guard) {
+    this.speculation = speculation;
+    this.guard = guard;
+    this.calls = calls;
+    this.copy = of.state();
+    this.stream = stream;
+    this.stats = of.stats();
+  }
+
+  /** Between MULTI and EXEC a transaction has begun already. */
+  private static boolean isOutermost(Execution caller) {
+    return caller.mayBlock();
+  }
+
+  @Override
+  public void show(Execution caller) {
+    calls.showCaller(caller);
+  }
+
+  @Override
+  public void begin(Execution caller) {
+    if (isOutermost(caller)) {
+      stream.beginTransaction();
+      speculation.begin(caller.session());
+      before = speculation.start();
+    } else {
+      before = speculation.mark();
+    }
+  }
+
+  @Override
+  public void call(
+      Execution x,
+      Session session,
+      CommandBatch batch,
+      CommandSpec spec,
+      long nowMs,
+      boolean replicates) {
+    calls.call(x, session, batch, 0, spec, nowMs, replicates);
+  }
+
+  @Override
+  public boolean hasKeysOf(CommandSpec spec, CommandBatch batch) {
+    return guard.hasKeysOf(spec, batch, 0);
+  }
+
+  @Override
+  public void undo() {
+    speculation.rollBack(before);
+  }
+
+  @Override
+  public CommandError end(Execution caller) {
+    if (!isOutermost(caller)) {
+      return null;
+    }
+    long before = stream.offset();
+    CommandError failure = speculation.end(caller.session());
+    try {
+      stream.endTransaction();
+    } catch (RuntimeException | VirtualMachineError e) {
+      throw PartialWriteError.of(caller.spec().name(), e);
+    }
+    if (stream.offset() != before) {
+      caller.session().lastWriteOffset(stream.offset());
+    }
+    return failure;
+  }
+
+  @Override
+  public void learnt(CachedScript script) {
+    tell(ScriptReplication.of(script));
+  }
+
+  @Override
+  public void forgotten() {
+    tell(ScriptReplication.FORGOTTEN);
+  }
+
+  /** A master that must not write to its stream leaves its replicas without the news. */
+  private void tell(byte[] news) {
+    if (stream.isMaster() && !copy.keepsExpired()) {
+      stream.log().appendRaw(news, 0, news.length);
+    }
+  }
+
+  @Override
+  public void rejected(CommandSpec spec, String error) {
+    stats.rejected(spec, error);
+  }
+
+  @Override
+  public void failed(CommandSpec spec, String error, boolean counted) {
+    if (counted) {
+      stats.failedAgain(spec);
+    } else {
+      stats.failed(spec, error);
+    }
+  }
+}

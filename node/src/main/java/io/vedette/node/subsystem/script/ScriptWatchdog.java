@@ -1,0 +1,96 @@
+package io.vedette.node.subsystem.script;
+
+import io.vedette.lua.runtime.LuaHost;
+import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.protocol.resp.ProxyCommands;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks after a script that runs long: ends it if somebody wants that, and lets others in. */
+final class ScriptWatchdog implements LuaHost {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long LOADING_MS = 500;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final ScriptRun run;
+  private final Speculation speculation;
+  private final LongSupplier monotonicMs;
+  private Runnable onInterval = () -> {};
+  private long busyAfterMs = 5000;
+  private long startedMs;
+  private long loadingEndsMs = NEVER;
+  private boolean warned;
+
+  ScriptWatchdog(ScriptRun run, Speculation speculation, LongSupplier monotonicMs) {
+    this.run = run;
+    this.speculation = speculation;
+    this.monotonicMs = monotonicMs;
+  }
+
+  void onInterval(Runnable action) {
+    onInterval = action;
+  }
+
+  void busyAfterMs(long thresholdMs) {
+    busyAfterMs = thresholdMs;
+  }
+
+  /** A script or function is called. Its start is taken when it turns out to run long. */
+  void begins() {
+    startedMs = NEVER;
+    warned = false;
+  }
+
+  /** A library is loaded: it has half a second. */
+  void loadingBegins() {
+    loadingEndsMs = monotonicMs.getAsLong() + LOADING_MS;
+  }
+
+  void loadingEnds() {
+    loadingEndsMs = NEVER;
+  }
+
+  @Override
+  public void onInterval() {
+    long now = monotonicMs.getAsLong();
+    if (now >= loadingEndsMs) {
+      throw new ScriptKilled("ERR FUNCTION LOAD timeout");
+    }
+    if (!run.isRunning()) {
+      return;
+    }
+    if (speculation.isDoomed()) {
+      throw new ScriptKilled("ERR " + ProxyCommands.FOREIGN_KEY);
+    }
+    startedMs = Math.min(startedMs, now);
+    onInterval.run();
+    // Or a script that waits for a time would wait for ever.
+    run.timeMoved = isBusy();
+    if (run.killed) {
+      LOG.info("Lua script killed by user with SCRIPT KILL.");
+      throw new ScriptKilled("ERR Script killed by user with SCRIPT KILL...");
+    }
+  }
+
+  /** Milliseconds since the script began to run long. */
+  long elapsedMs() {
+    return Math.max(0, monotonicMs.getAsLong() - startedMs);
+  }
+
+  boolean isBusy() {
+    if (!run.isRunning() || busyAfterMs <= 0 || elapsedMs() < busyAfterMs) {
+      return false;
+    }
+    if (!warned) {
+      warned = true;
+      LOG.warn(
+          "Slow script detected: still in execution after {} milliseconds. You can try killing the"
+              + " script using the {} command. Script name is: {}.",
+          elapsedMs(),
+          run.isEval() ? "SCRIPT KILL" : "FUNCTION KILL",
+          run.name());
+    }
+    return true;
+  }
+}

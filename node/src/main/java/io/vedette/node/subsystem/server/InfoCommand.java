@@ -1,0 +1,67 @@
+package io.vedette.node.subsystem.server;
+
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.InfoText;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** INFO: sections in Redis's order, in each of which every part of the copy tells of itself. */
+public final class InfoCommand {
+  private final ShardCopyContext copy;
+
+  private InfoCommand(ShardCopyContext copy) {
+    this.copy = copy;
+  }
+
+  /** Adds the handler. */
+  static void register(Commands commands, ShardCopyContext copy) {
+    commands.register("info", new InfoCommand(copy)::info);
+  }
+
+  /**
+   * Tells everything to whoever wants it in another form, and what the copy may do at present; on
+   * the shard's thread.
+   */
+  public static void tellAll(ShardCopyContext copy, StatsSink out) {
+    for (InfoSection section : InfoSection.values()) {
+      tell(copy, section, out);
+    }
+    CopyState state = copy.state();
+    out.flag("accepts_reads", !state.isLoading() && state.readRefusal(null) == null)
+        .flag("accepts_writes", !state.isLoading() && state.writeRefusal(null) == null)
+        .flag("has_lease", state.mayAcknowledge());
+  }
+
+  private static void tell(ShardCopyContext copy, InfoSection section, StatsSink out) {
+    out.section(section.title());
+    copy.subsystems().forEach(part -> part.tell(section, out));
+  }
+
+  private void info(Execution x) {
+    Set<InfoSection> wanted = EnumSet.noneOf(InfoSection.class);
+    for (int i = 1; i < x.argumentCount(); i++) {
+      want(x.text(i), wanted);
+    }
+    if (x.argumentCount() == 1) {
+      want("default", wanted);
+    }
+    InfoText out = new InfoText();
+    wanted.forEach(section -> tell(copy, section, out));
+    x.reply().verbatim(out.toString());
+  }
+
+  private static void want(String word, Set<InfoSection> wanted) {
+    boolean all = word.equalsIgnoreCase("all") || word.equalsIgnoreCase("everything");
+    boolean usual = word.equalsIgnoreCase("default");
+    for (InfoSection section : InfoSection.values()) {
+      if (all || usual && !section.isOnRequest() || word.equalsIgnoreCase(section.word())) {
+        wanted.add(section);
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** How a copy makes ready for the end of its process. */
+package io.vedette.node.subsystem.shutdown;

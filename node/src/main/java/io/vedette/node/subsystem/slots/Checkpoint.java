@@ -1,0 +1,85 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ShardPersistence;
+
+/**
+ * Persists everything that a master has written so far, on the master and on enough replicas for a
+ * majority. After a crash of all nodes, sentinels hear from at least half of the copies and promote
+ * the most advanced one, so the new master has these writes. Shard's thread only.
+ */
+final class Checkpoint {
+  /** The request is repeated for replicas that have restarted and for saves that have failed. */
+  private static final long REPEAT_MS = 1_000;
+
+  /** After this time, the wait is reported even if no disk has returned an error. */
+  private static final long SLOW_MS = 30_000;
+
+  private final ShardCopyContext copy;
+  private final SlotMigrationState moving;
+  private final ShardPersistence persistence;
+  private final long offset;
+  private final long startedMs;
+  private long requestAtMs;
+  private boolean isSnapshotRequired;
+
+  /** Creates a checkpoint at the master's last write. */
+  Checkpoint(ShardCopyContext copy, SlotMigrationState moving, Replication replication) {
+    this.copy = copy;
+    this.moving = moving;
+    this.persistence = replication.persistence();
+    this.offset = replication.writtenOffset();
+    this.startedMs = copy.clock().monotonicMs();
+    this.requestAtMs = startedMs;
+  }
+
+  /** Makes copies save a snapshot even if this shard has kept nothing on disk so far. */
+  void requireSnapshot() {
+    isSnapshotRequired = true;
+  }
+
+  /** An existing snapshot must be replaced too: it may hold outdated keys of the moving slots. */
+  private boolean needsSnapshot() {
+    return isSnapshotRequired || persistence.isInUse();
+  }
+
+  /** Sends or repeats the requests. */
+  void tick() {
+    long nowMs = copy.clock().monotonicMs();
+    if (nowMs >= requestAtMs && !isComplete()) {
+      requestAtMs = nowMs + REPEAT_MS;
+      if (needsSnapshot()) {
+        persistence.requestSnapshot(offset);
+      }
+      persistence.requestFsync(offset);
+    }
+  }
+
+  boolean isComplete() {
+    return isCompleteUpTo(offset);
+  }
+
+  /**
+   * Whether it is complete, and the same copies also have the writes up to a later offset: fsynced
+   * if they have an append-only file, otherwise in memory.
+   */
+  boolean isCompleteUpTo(long laterOffset) {
+    int replicas = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
+    return persistence.isPersisted(laterOffset, needsSnapshot() ? offset : -1, replicas);
+  }
+
+  /** Why it does not complete, for the move's progress; empty if there is no problem. */
+  String trouble() {
+    if (isComplete()) {
+      return "";
+    }
+    long waitedMs = copy.clock().monotonicMs() - startedMs;
+    return persistence
+        .failure()
+        .orElse(
+            waitedMs < SLOW_MS
+                ? ""
+                : "waiting " + waitedMs / 1000 + " s for a majority of copies to write to disk");
+  }
+}

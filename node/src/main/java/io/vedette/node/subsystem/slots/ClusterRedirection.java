@@ -1,0 +1,163 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.CopyState;
+import io.vedette.node.engine.ShardClock;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
+
+/**
+ * What clients of Redis Cluster are told who ask the wrong copy, in Redis's words: all keys of a
+ * command are of one slot, and that slot's master is the one to ask. Shard's thread only.
+ */
+final class ClusterRedirection {
+  private static final int NO_KEY = -1;
+  private static final int SEVERAL = -2;
+
+  private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
+  private static final String DOWN = "CLUSTERDOWN The cluster is down";
+  private static final String UNBOUND = "CLUSTERDOWN Hash slot not served";
+
+  private final CopyRoleController control;
+  private final CopyState state;
+  private final ShardClock clock;
+  private final SlotMigrationState moving;
+
+  ClusterRedirection(ShardCopyContext copy, CopyRoleController control, SlotMigrationState moving) {
+    this.control = control;
+    this.state = copy.state();
+    this.clock = copy.clock();
+    this.moving = moving;
+  }
+
+  /** The error, code word first; null if the command is served here. */
+  String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    Transaction transaction = session.transaction();
+    if (transaction != null && spec.name().equals(Transaction.EXEC)) {
+      return refusalOf(transaction, session);
+    }
+    int slot = slotOf(spec, batch, command, NO_KEY);
+    String refusal = slot == NO_KEY ? null : refusal(slot, spec, session, spec.isWrite());
+    return refusal == null ? wrongDatabase(spec, batch, command) : refusal;
+  }
+
+  private String refusalOf(Transaction transaction, Session session) {
+    int slot = NO_KEY;
+    CommandSpec last = null;
+    CommandBatch queued = transaction.commands();
+    for (int i = 0; i < transaction.size() && slot != SEVERAL; i++) {
+      last = transaction.spec(i);
+      slot = slotOf(last, queued, i, slot);
+    }
+    return slot == NO_KEY ? null : refusal(slot, last, session, transaction.writes());
+  }
+
+  private String refusal(int slot, CommandSpec spec, Session session, boolean writes) {
+    if (slot == SEVERAL) {
+      return CROSS_SLOT;
+    }
+    Shard own = moving.shard().orElse(null);
+    if (own == null || !own.slots().contains(slot)) {
+      Shard owner = moving.topology().shardOfSlot(slot).orElse(null);
+      if (owner != null) {
+        return moved(slot, owner);
+      }
+      // A copy that has just started says that it loads.
+      return state.isLoading() ? null : UNBOUND;
+    }
+    return switch (control.role()) {
+      case MASTER -> mayServe(writes) ? null : DOWN;
+      case REPLICA -> isForReplicas(spec, session, writes) ? null : moved(slot, own);
+      case NONE -> control.isAppointed(own) ? DOWN : moved(slot, own);
+    };
+  }
+
+  private boolean mayServe(boolean writes) {
+    return control.awaitsFirstLease(clock)
+        || (control.isHandingOver() ? !writes : control.mayAcknowledge(clock.lastLeaseMs()));
+  }
+
+  /** Messages come to replicas in the stream, but do not leave them. */
+  private static boolean isForReplicas(CommandSpec spec, Session session, boolean writes) {
+    return spec.has(CommandFlag.PUBSUB)
+        ? !spec.has(CommandFlag.PUBLISHES)
+        : session.readsReplicas() && !writes;
+  }
+
+  /** As Redis writes it, which puts no brackets around addresses. */
+  static String moved(int slot, Shard owner) {
+    Endpoint master = owner.masterCopy().endpoint();
+    return "MOVED " + slot + " " + master.host() + ":" + master.port();
+  }
+
+  /** The slot of all keys so far; {@link #NO_KEY}, {@link #SEVERAL}. */
+  private static int slotOf(CommandSpec spec, CommandBatch batch, int command, int before) {
+    if (spec.keySpecs().isEmpty() || beginsScan(spec, batch, command)) {
+      return before;
+    }
+    if (spec.firstKey() > 0 && spec.firstKey() == spec.lastKey() && spec.keySpecs().size() == 1) {
+      return joined(before, slotOf(batch, command, spec.firstKey()));
+    }
+    int slot = before;
+    for (int key : spec.keysIn(batch, command, 0)) {
+      slot = joined(slot, slotOf(batch, command, key));
+    }
+    return slot;
+  }
+
+  private static int slotOf(CommandBatch batch, int command, int argument) {
+    return Slots.slotOf(
+        batch.bytes(), batch.offset(command, argument), batch.length(command, argument));
+  }
+
+  /** Any copy answers the cursor 0, which is the only one that is so short. */
+  private static boolean beginsScan(CommandSpec spec, CommandBatch batch, int command) {
+    return spec.has(CommandFlag.ABSENT)
+        && spec.name().equals("clusterscan")
+        && batch.length(command, 1) == 1;
+  }
+
+  private static int joined(int before, int slot) {
+    return before == NO_KEY || before == slot ? slot : SEVERAL;
+  }
+
+  /** There is one database for these clients. */
+  private static String wrongDatabase(CommandSpec spec, CommandBatch batch, int command) {
+    return switch (spec.name()) {
+      case "select" ->
+          isOther(batch, command, 1) ? "ERR SELECT is not allowed in cluster mode" : null;
+      case "move" -> "ERR MOVE is not allowed in cluster mode";
+      case "swapdb" -> "ERR SWAPDB is not allowed in cluster mode";
+      case "copy" -> {
+        boolean isElsewhere = false;
+        for (int i = 3; i < batch.argumentCount(command) - 1; i++) {
+          isElsewhere |= isDb(batch, command, i) && isOther(batch, command, i + 1);
+        }
+        yield isElsewhere ? "ERR DB index is out of range" : null;
+      }
+      default -> null;
+    };
+  }
+
+  private static boolean isDb(CommandBatch batch, int command, int argument) {
+    int at = batch.offset(command, argument);
+    return batch.length(command, argument) == 2
+        && (batch.bytes()[at] | 0x20) == 'd'
+        && (batch.bytes()[at + 1] | 0x20) == 'b';
+  }
+
+  private static boolean isOther(CommandBatch batch, int command, int argument) {
+    int offset = batch.offset(command, argument);
+    int length = batch.length(command, argument);
+    return Decimal.isLong(batch.bytes(), offset, length)
+        && Decimal.parse(batch.bytes(), offset, length) != 0;
+  }
+}

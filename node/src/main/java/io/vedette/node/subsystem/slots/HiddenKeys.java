@@ -1,0 +1,211 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.control.message.SlotMoveProgress.Stage;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.store.keyspace.MigratingKeys;
+import io.vedette.store.keyspace.MigratingKeys.Fate;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keys here of slots that move: they are counted, hidden from clients while they are another
+ * shard's, and deleted by the master once they are of no use. Shard's thread only.
+ */
+final class HiddenKeys {
+  private static final long SLICE_NS = 500_000;
+  private static final long PAUSE_MS = 1;
+
+  private final ShardCopyContext copy;
+  private final BooleanSupplier scriptPaused;
+  private final Replication replication;
+  private final SlotMigrationState moving;
+  private final ForeignKeyCleaner cleaning;
+
+  /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
+  private ForeignKeyCleaner rest;
+
+  /**
+   * Whether the data may contain keys of other shards. A snapshot can be older than the deletion
+   * that ended a move, and a promoted replica may not have received that deletion.
+   */
+  private boolean mayHaveStaleKeys = true;
+
+  private long exchanges;
+  private boolean wasReplica;
+
+  /** Persists the deletion after a cancelled first move; otherwise null. */
+  private Checkpoint deletion;
+
+  private boolean counting;
+
+  /** The moves after which keys are being deleted, and the epoch in which that began. */
+  private List<TopologyVersion> cleaned = List.of();
+
+  private long cleanedEpoch;
+
+  /** Where the last deletion stands in the stream; -1 before it is known. */
+  private long cleanOffset;
+
+  HiddenKeys(
+      ShardCopyContext copy,
+      SlotMigrationState moving,
+      Replication replication,
+      BooleanSupplier scriptPaused) {
+    this.copy = copy;
+    this.scriptPaused = scriptPaused;
+    this.replication = replication;
+    this.moving = moving;
+    this.cleaning = new ForeignKeyCleaner(copy, replication, scriptPaused);
+  }
+
+  /** Another topology holds, or another role. */
+  void onTopology() {
+    checkForStaleData();
+    copy.keyspace().moving(present());
+    List<SlotMove> toClean = replication.isMaster() ? moving.toClean() : List.of();
+    List<TopologyVersion> names = toClean.stream().map(SlotMove::since).toList();
+    long epoch = moving.shard().map(Shard::epoch).orElse(0L);
+    if (names.isEmpty()) {
+      cleaning.end();
+      deletion = null;
+    } else if (!names.equals(cleaned) || epoch != cleanedEpoch) {
+      cleanOffset = -1;
+      deletion = null;
+      cleaning.begin(toClean.stream().map(SlotMove::slots).reduce(SlotSet.NONE, SlotSet::with));
+    }
+    cleanRest(epoch != cleanedEpoch);
+    cleaned = names;
+    cleanedEpoch = epoch;
+    count();
+  }
+
+  /** A shard without slots has no keys, but copies of an earlier one may not have heard of that. */
+  private void cleanRest(boolean isAppointed) {
+    SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
+    boolean isMaster = replication.isMaster() && moving.shard().isPresent();
+    boolean begins =
+        (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
+    if (rest != null && (!isMaster || rest.isDone())) {
+      rest.end();
+      rest = null;
+    }
+    if (isMaster && (begins || rest != null)) {
+      rest = rest == null ? new ForeignKeyCleaner(copy, replication, scriptPaused) : rest;
+      rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
+    }
+  }
+
+  /** Starts a search for stale keys after a full resynchronization or a promotion. */
+  private void checkForStaleData() {
+    long now = copy.keyspace().exchanges();
+    mayHaveStaleKeys |= wasReplica && (now != exchanges || replication.isMaster());
+    exchanges = now;
+    wasReplica = !replication.isMaster();
+    // Until slots have moved, direct clients may store any key on any shard.
+    if (moving.shard().isPresent() && !moving.topology().hasMoved()) {
+      mayHaveStaleKeys = false;
+    }
+  }
+
+  private SlotSet hiddenSlots() {
+    return moving
+        .shard()
+        .filter(_ -> mayHaveStaleKeys)
+        .map(shard -> SlotSet.even(0, 1).without(shard.slots()))
+        .orElse(moving.hidden());
+  }
+
+  private MigratingKeys present() {
+    SlotSet hidden = hiddenSlots();
+    if (!hidden.isEmpty()) {
+      boolean arrives = moving.arriving().isPresent();
+      return new MigratingKeys(hidden, arrives ? Fate.ARRIVING : Fate.LEFT);
+    }
+    return moving.leaving().isEmpty() ? null : new MigratingKeys(moving.leaving(), Fate.LEAVING);
+  }
+
+  /** Counts on, if other data were loaded since. */
+  void tick() {
+    checkForStaleData();
+    if (mayHaveStaleKeys && moving.shard().isPresent()) {
+      copy.keyspace().moving(present());
+      count();
+      if (!counting && copy.keyspace().movingKeys() == 0) {
+        mayHaveStaleKeys = false;
+        copy.keyspace().moving(present());
+      }
+    }
+    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
+      count();
+    }
+    if (deletion != null) {
+      deletion.tick();
+    }
+  }
+
+  private void count() {
+    if (!counting) {
+      countOn();
+    }
+  }
+
+  private void countOn() {
+    counting = !copy.keyspace().countMoving(copy.clock()::monotonicNs, SLICE_NS);
+    if (counting) {
+      copy.ports().timer().after(PAUSE_MS, this::countOn);
+    }
+  }
+
+  /** How far the master is with deleting. */
+  List<SlotMoveProgress> progress() {
+    boolean isClean = isClean();
+    return cleaned.stream()
+        .map(
+            move ->
+                new SlotMoveProgress(
+                    move,
+                    isClean ? Stage.CLEAN : Stage.DELETING,
+                    copy.keyspace().movingKeys(),
+                    0,
+                    -1,
+                    deletion == null ? "" : deletion.trouble()))
+        .toList();
+  }
+
+  /**
+   * Whether the master and its connected replicas have deleted the keys. A disconnected replica
+   * does not delay the move: it deletes the keys itself if it is promoted.
+   */
+  private boolean isClean() {
+    if (!cleaning.isDone()) {
+      return false;
+    }
+    if (cleanOffset < 0) {
+      cleanOffset = replication.writtenOffset();
+      // Until slots have moved, a restart cannot tell imported keys from those of direct clients.
+      boolean hasSlots = moving.shard().filter(shard -> !shard.slots().isEmpty()).isPresent();
+      if (hasSlots && !moving.topology().hasMoved()) {
+        deletion = new Checkpoint(copy, moving, replication);
+      }
+    }
+    return replication.replicas().allHave(cleanOffset)
+        && (deletion == null || deletion.isComplete());
+  }
+
+  /** What INFO says while slots move. */
+  void tell(StatsSink out) {
+    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
+      out.count("moving_slots_hidden", moving.hidden().size())
+          .count("moving_slots_leaving", moving.leaving().size())
+          .count("moving_keys", copy.keyspace().movingKeys())
+          .count("moving_keys_deleted", cleaning.keysDeleted());
+    }
+  }
+}

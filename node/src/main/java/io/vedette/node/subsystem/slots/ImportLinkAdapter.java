@@ -1,0 +1,138 @@
+package io.vedette.node.subsystem.slots;
+
+import akka.actor.typed.DispatcherSelector;
+import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.replication.LinkEvent;
+import io.vedette.node.subsystem.replication.MasterConnector;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.MasterTarget;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationPortAdapter;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects a {@link SlotImport} with the master that it copies from; on the shard's thread. */
+final class ImportLinkAdapter implements SlotImport.Surroundings {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  /** How far copied keys may run ahead of replicas: a fraction of what these may lack at most. */
+  private static final long MAX_AHEAD_BYTES = 16L << 20;
+
+  private final ShardCopyContext copy;
+  private final Replication replication;
+  private final MasterLink.Sockets sockets;
+  private final Optional<MasterConnector> connector;
+  private final SlotMigrationState moving;
+  private final Supplier<SlotImport> present;
+  private final Runnable gotOn;
+  private ChildrenAdapter.Child<MasterLink.Message> link;
+
+  /**
+   * @param present the import under way; null: none is
+   * @param gotOn told when something has come
+   */
+  ImportLinkAdapter(
+      ShardCopyContext copy,
+      Replication replication,
+      MasterLink.Sockets sockets,
+      Optional<MasterConnector> connector,
+      SlotMigrationState moving,
+      Supplier<SlotImport> present,
+      Runnable gotOn) {
+    this.copy = copy;
+    this.replication = replication;
+    this.sockets = sockets;
+    this.connector = connector;
+    this.moving = moving;
+    this.present = present;
+    this.gotOn = gotOn;
+  }
+
+  private void onLink(LinkEvent event) {
+    SlotImport now = present.get();
+    if (now != null) {
+      now.onLink(event, copy.clock().monotonicMs());
+      gotOn.run();
+    } else if (event instanceof LinkEvent.Stream stream) {
+      stream.recycler().accept(stream.batch());
+    }
+  }
+
+  @Override
+  public void connect(int number, SlotMove move, Endpoint master, String historyId, long nextByte) {
+    disconnect();
+    long epoch = moving.topology().shard(move.from()).map(Shard::epoch).orElse(0L);
+    MasterTarget target =
+        new MasterTarget(
+            number,
+            master,
+            replication.handshake(epoch, move.slots(), ""),
+            historyId,
+            nextByte,
+            false,
+            replication.settings().timeoutMs);
+    link =
+        connector
+            .map(replacement -> replacement.connect(target, this::onLink))
+            .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
+  }
+
+  private ChildrenAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
+    MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, this::onLink);
+    return copy.ports()
+        .children()
+        .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());
+  }
+
+  @Override
+  public void disconnect() {
+    if (link != null) {
+      link.tell(new MasterLink.Stop());
+      link = null;
+    }
+  }
+
+  @Override
+  public void sayAlive() {
+    if (link != null) {
+      link.tell(new MasterLink.Acknowledge(0, -1));
+    }
+  }
+
+  @Override
+  public void sliceSoon() {
+    // A timer of the loop, so that the sockets come first.
+    copy.ports()
+        .loop()
+        .schedule(() -> copy.ports().shard().execute(this::slice), 0, TimeUnit.MILLISECONDS);
+  }
+
+  private void slice() {
+    SlotImport now = present.get();
+    if (now != null) {
+      now.slice();
+    }
+  }
+
+  @Override
+  public boolean lacksMemory() {
+    return copy.state().lacksMemory();
+  }
+
+  @Override
+  public boolean areReplicasBehind() {
+    return replication.replicas().isAnyBehind(MAX_AHEAD_BYTES);
+  }
+
+  @Override
+  public void note(String text) {
+    LOG.info("{}", text);
+  }
+}

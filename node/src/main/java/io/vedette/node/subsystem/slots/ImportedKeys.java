@@ -1,0 +1,116 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.ChunkedWrite;
+import io.vedette.node.engine.KeyRestoreEffect;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.StreamExecutor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.stats.CopyStats;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.script.ScriptReplication;
+import io.vedette.store.type.string.StringBytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Writes what another shard's master has into this one's data and stream, so that replicas and
+ * files have it as well. No client asked for it, so none hears of it, and no key ends by this
+ * copy's own clock meanwhile. Shard's thread only.
+ */
+final class ImportedKeys {
+  private static final byte[] SET = ascii("SET");
+  private static final byte[] PXAT = ascii("PXAT");
+
+  private final Keyspace keyspace;
+  private final WriteStream stream;
+  private final StreamExecutor executor;
+
+  /** Imported writes count as changes, so that save points apply to them. */
+  private final CopyStats stats;
+
+  ImportedKeys(ShardCopyContext copy, WriteStream stream) {
+    this.keyspace = copy.keyspace();
+    this.stats = copy.stats();
+    this.stream = stream;
+    this.executor = new StreamExecutor(keyspace, copy.commands(), copy.server(), copy.clock());
+  }
+
+  private static byte[] ascii(String word) {
+    return word.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Takes a key out of what was loaded, and has it here; false if it is not there. */
+  boolean take(Database from, byte[] key) {
+    Object entry = from.remove(key, 0, key.length);
+    if (entry == null) {
+      return false;
+    }
+    long expiresAtMs = Entry.expiresAtMs(entry);
+    int database = from.index();
+    if (StringBytes.isString(entry)) {
+      StringBytes bytes = StringBytes.of(entry);
+      byte[] value =
+          Arrays.copyOfRange(bytes.array(), bytes.offset(), bytes.offset() + bytes.length());
+      if (expiresAtMs == Database.NO_EXPIRY) {
+        stream.appendCommand(database, SET, key, value);
+      } else {
+        stream.appendCommand(database, SET, key, value, PXAT, decimal(expiresAtMs));
+      }
+    } else {
+      KeyRestoreEffect.append(stream, database, key, entry);
+    }
+    keyspace.database(database).putMoved(entry, key, 0, key.length, expiresAtMs);
+    stats.changed(1);
+    return true;
+  }
+
+  private static byte[] decimal(long number) {
+    return ascii(Long.toString(number));
+  }
+
+  /** Executes a command of the other master's stream, and has it in ours. */
+  void execute(CommandBatch batch, int command, int database) {
+    executor.executeWithoutExpiry(batch, command, database);
+    stats.changed(1);
+    int start = batch.rawStart(command);
+    int end = batch.rawEnd(command);
+    if (start == end) {
+      ReplyBuffer encoded = new ReplyBuffer();
+      encoded.array(batch.argumentCount(command));
+      for (int i = 0; i < batch.argumentCount(command); i++) {
+        encoded.bulk(batch, command, i);
+      }
+      stream.append(database, encoded.bytes(), 0, encoded.size());
+    } else {
+      batch.visit(start, end, new ChunkedWrite(stream, database));
+    }
+  }
+
+  /** Adds a script of the other shard to the script cache, and passes it to replicas and files. */
+  void takeScript(CachedScript script) {
+    if (ScriptReplication.learn(keyspace.scripts(), script)) {
+      byte[] news = ScriptReplication.of(script);
+      stream.log().appendRaw(news, 0, news.length);
+    }
+  }
+
+  /** Libraries of functions that this shard, being new, does not have. */
+  void takeLibraries(Keyspace from) {
+    for (String name : from.libraries().names()) {
+      if (!keyspace.libraries().names().contains(name)) {
+        CommandBatch load = new CommandBatch();
+        List<byte[]> words = new ArrayList<>(List.of(ascii("FUNCTION"), ascii("LOAD")));
+        words.add(from.libraries().source(name));
+        load.addCommand(words);
+        execute(load, 0, 0);
+      }
+    }
+  }
+}

@@ -1,0 +1,477 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.node.engine.SlotStreamFilter;
+import io.vedette.node.subsystem.replication.LinkEvent;
+import io.vedette.node.subsystem.replication.MasterView;
+import io.vedette.node.subsystem.replication.PsyncDecision;
+import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.KeySpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ReplyVisitor;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.store.command.Commands;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.script.ScriptReplication;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Copies the keys of some slots from the master that has them, and follows what it writes, until
+ * the slots change hands. A link that breaks goes on where it was if the other side, whoever it is
+ * by then, still knows; else all begins anew.
+ *
+ * <pre>
+ * CLEANING --no key of an earlier try is left--> LOADING --snapshot--> TAKING --taken--> FOLLOWING
+ * any --link lost--> the same, and another link         any --the other side begins anew--> CLEANING
+ * </pre>
+ *
+ * <p>Once the leader of an epoch has heard that everything is here, the slots may become this
+ * shard's at any moment: until a topology says what became of it, nothing begins anew. Pure but for
+ * what it is given; shard's thread only.
+ */
+final class SlotImport {
+  private enum Stage {
+    CLEANING,
+    LOADING,
+    TAKING,
+    FOLLOWING
+  }
+
+  /** The way to the other master, and what else is not this class's. */
+  interface Surroundings {
+    /**
+     * Connects, and ends the link before.
+     *
+     * @param number marks its events
+     * @param historyId to continue, or {@link PsyncDecision#NO_HISTORY}
+     * @param nextByte wanted next, counted from 1; -1 without a history
+     */
+    void connect(int number, SlotMove move, Endpoint master, String historyId, long nextByte);
+
+    void disconnect();
+
+    /** Says that we live, which a master wants to hear of whoever follows its stream. */
+    void sayAlive();
+
+    /** Has {@link #slice} called soon, behind what clients want. */
+    void sliceSoon();
+
+    /** Whether there is no memory for more keys. */
+    boolean lacksMemory();
+
+    /** Whether this shard's own replicas have to catch up first, lest they be cut off. */
+    boolean areReplicasBehind();
+
+    void note(String text);
+  }
+
+  private static final String SELECT = "select";
+  private static final String REPLCONF = "replconf";
+  private static final String FUNCTION = "function";
+  private static final int SLICE_NS = 1_000_000;
+  private static final int KEYS_AT_ONCE = 64;
+  private static final long RETRY_MS = 100;
+  private static final long ALIVE_MS = 1_000;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final SlotMove move;
+  private final Surroundings surroundings;
+  private final ForeignKeyCleaner cleaning;
+  private final ImportedKeys keys;
+  private final SlotStreamFilter stream;
+  private final Commands commands;
+  private final LongSupplier clockNs;
+
+  private Endpoint master;
+  private Stage stage = Stage.CLEANING;
+  private int link;
+  private long retryAtMs = NEVER;
+  private long aliveAtMs;
+  private String historyId = PsyncDecision.NO_HISTORY;
+  private long reachedOffset = -1;
+  private int database;
+  private SourcePersistence sourcePersistence = SourcePersistence.UNKNOWN;
+
+  /**
+   * What a snapshot brought and is not taken yet; null without one. The stream goes on meanwhile,
+   * or the other master would have to keep all of it: keys that it names are taken before.
+   */
+  private Keyspace loaded;
+
+  private int takingDatabase;
+  private long cursor;
+  private long taken;
+  private long expected;
+
+  /** No more keys are taken until there is memory for them. */
+  private boolean paused;
+
+  /** No more keys are taken until replicas have more of those before. */
+  private boolean waits;
+
+  /** The former owner was sealed in this epoch, and its leader told that all is here; 0: none. */
+  private long promisedEpoch;
+
+  /** Somebody flushed databases here, and with them what was copied. */
+  private boolean isFlushed;
+
+  SlotImport(
+      SlotMove move,
+      Endpoint master,
+      Surroundings surroundings,
+      ForeignKeyCleaner cleaning,
+      ImportedKeys keys,
+      Commands commands,
+      LongSupplier clockNs) {
+    this.move = move;
+    this.master = master;
+    this.surroundings = surroundings;
+    this.cleaning = cleaning;
+    this.keys = keys;
+    this.stream = new SlotStreamFilter(move.slots());
+    this.commands = commands;
+    this.clockNs = clockNs;
+    cleaning.begin(move.slots());
+  }
+
+  SlotMove move() {
+    return move;
+  }
+
+  /**
+   * A topology came in which the slots are still on their way.
+   *
+   * @param epoch in which the other shard's master was appointed
+   */
+  void follow(Endpoint now, long epoch, long nowMs) {
+    if (epoch >= promisedEpoch) {
+      promisedEpoch = 0;
+    }
+    if (!now.equals(master)) {
+      master = now;
+      if (stage != Stage.CLEANING) {
+        connect();
+      }
+    }
+    if (isFlushed && promisedEpoch == 0) {
+      startOver();
+    }
+  }
+
+  /**
+   * Whole databases were flushed here, or exchanged. Once the slots are about to change hands that
+   * concerns their keys as well: then it counts only if they do not.
+   */
+  void flushed() {
+    if (stage != Stage.CLEANING) {
+      isFlushed = true;
+      if (promisedEpoch == 0) {
+        surroundings.note(
+            "Restarting the copy of slots " + move.slots() + ": databases were flushed");
+        startOver();
+      }
+    }
+  }
+
+  /** The slots are this shard's, or stay where they were; or this is no master any more. */
+  void end() {
+    link++;
+    loaded = null;
+    // An unfinished cleanup would resume after a promotion, when the shard may own the slots.
+    cleaning.end();
+    surroundings.disconnect();
+  }
+
+  void tick(long nowMs) {
+    if (stage == Stage.CLEANING) {
+      if (cleaning.isDone()) {
+        stage = Stage.LOADING;
+        connect();
+      }
+    } else if (nowMs >= retryAtMs) {
+      connect();
+    } else if (nowMs >= aliveAtMs) {
+      aliveAtMs = nowMs + ALIVE_MS;
+      surroundings.sayAlive();
+    }
+    if (waits && !surroundings.areReplicasBehind()) {
+      waits = false;
+      surroundings.sliceSoon();
+    }
+    if (paused && !surroundings.lacksMemory()) {
+      paused = false;
+      surroundings.sliceSoon();
+    }
+  }
+
+  private void connect() {
+    retryAtMs = NEVER;
+    boolean known = reachedOffset >= 0;
+    surroundings.connect(
+        ++link,
+        move,
+        master,
+        known ? historyId : PsyncDecision.NO_HISTORY,
+        known ? reachedOffset + 1 : -1);
+  }
+
+  private void startOver() {
+    link++;
+    surroundings.disconnect();
+    retryAtMs = NEVER;
+    loaded = null;
+    isFlushed = false;
+    reachedOffset = -1;
+    taken = 0;
+    expected = 0;
+    stage = Stage.CLEANING;
+    cleaning.begin(move.slots());
+  }
+
+  // ---- what the link brings
+
+  void onLink(LinkEvent event, long nowMs) {
+    if (event.linkNumber() != link) {
+      if (event instanceof LinkEvent.Stream old) {
+        old.recycler().accept(old.batch());
+      }
+      return;
+    }
+    switch (event) {
+      case LinkEvent.Changed changed -> {
+        if (changed.link() == MasterView.Link.SYNC && reachedOffset >= 0) {
+          mustStartOver(nowMs);
+        }
+      }
+      case LinkEvent.Loaded snapshot -> onLoaded(snapshot, nowMs);
+      case LinkEvent.Continued continued -> {
+        historyId = continued.replicationId() == null ? historyId : continued.replicationId();
+        aliveAtMs = nowMs;
+      }
+      case LinkEvent.Stream piece -> onStream(piece);
+      case LinkEvent.Lost lost -> {
+        surroundings.note(
+            "Link to " + master + " for slots " + move.slots() + " down: " + lost.reason());
+        retryAtMs = nowMs + RETRY_MS;
+      }
+      case LinkEvent.Connected _, LinkEvent.Receiving _ -> {}
+    }
+  }
+
+  /** The other side does not know any more where we were. */
+  private void mustStartOver(long nowMs) {
+    if (promisedEpoch == 0) {
+      surroundings.note("Restarting the copy of slots " + move.slots() + " from " + master);
+      startOver();
+    } else {
+      link++;
+      surroundings.disconnect();
+      retryAtMs = nowMs + RETRY_MS;
+    }
+  }
+
+  private void onLoaded(LinkEvent.Loaded snapshot, long nowMs) {
+    loaded = snapshot.data();
+    loaded.expiryPolicy(ExpiryPolicy.KEEP);
+    historyId = snapshot.identity().replicationId();
+    reachedOffset = snapshot.identity().offsetBytes();
+    database = snapshot.identity().database();
+    expected = loaded.size();
+    takingDatabase = 0;
+    cursor = 0;
+    stage = Stage.TAKING;
+    aliveAtMs = nowMs;
+    keys.takeLibraries(loaded);
+    loaded.scripts().all().forEach(keys::takeScript);
+    surroundings.sliceSoon();
+  }
+
+  /** Takes some of the keys that were loaded. */
+  void slice() {
+    if (loaded == null) {
+      return;
+    }
+    if (surroundings.lacksMemory()) {
+      paused = true;
+      return;
+    }
+    if (surroundings.areReplicasBehind()) {
+      waits = true;
+      return;
+    }
+    long untilNs = clockNs.getAsLong() + SLICE_NS;
+    List<byte[]> found = new ArrayList<>(KEYS_AT_ONCE);
+    while (takingDatabase < loaded.databases()) {
+      Database from = loaded.database(takingDatabase);
+      cursor = from.scan(cursor, KEYS_AT_ONCE, entry -> found.add(Entry.copyKey(entry)));
+      found.forEach(key -> take(from, key));
+      found.clear();
+      if (cursor == 0) {
+        takingDatabase++;
+      }
+      if (clockNs.getAsLong() - untilNs >= 0) {
+        surroundings.sliceSoon();
+        return;
+      }
+    }
+    if (loaded.size() > 0) {
+      // Keys may change their places while others are taken away.
+      takingDatabase = 0;
+      surroundings.sliceSoon();
+      return;
+    }
+    loaded = null;
+    stage = Stage.FOLLOWING;
+    surroundings.note("Copied " + taken + " keys of slots " + move.slots() + " from " + master);
+  }
+
+  private void take(Database from, byte[] key) {
+    if (keys.take(from, key)) {
+      taken++;
+    }
+  }
+
+  private void onStream(LinkEvent.Stream piece) {
+    CommandBatch batch = piece.batch();
+    long bytes = length(batch);
+    boolean translated = true;
+    for (int i = 0; i < batch.size() && translated; i++) {
+      translated = apply(batch, i);
+    }
+    piece.recycler().accept(batch);
+    if (translated) {
+      reachedOffset += bytes;
+    } else {
+      surroundings.note(
+          "Restarting the copy of slots " + move.slots() + ": a command changed a whole database");
+      startOver();
+    }
+  }
+
+  /** Whether the command could be understood for these slots alone. */
+  private boolean apply(CommandBatch batch, int command) {
+    CommandSpec spec = commands.resolve(batch, command);
+    if (spec == null) {
+      return false;
+    }
+    if (spec.name().equals(SELECT)) {
+      database =
+          (int) Decimal.parse(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
+      return true;
+    }
+    if (spec.name().equals(REPLCONF)) {
+      sourcePersistence = sourcePersistence.after(batch, command);
+      // SCRIPT FLUSH is not followed: the proxy sends it to this shard as well.
+      ScriptReplication.scriptOf(batch, command).ifPresent(keys::takeScript);
+      return true;
+    }
+    if (SlotStreamFilter.isWhole(spec)) {
+      // Every shard is told of functions by whoever loads them.
+      return spec.name().startsWith(FUNCTION);
+    }
+    CommandBatch ours = stream.filter(batch, command, spec);
+    if (ours != null) {
+      int its = ours == batch ? command : 0;
+      if (loaded != null) {
+        takeKeysOf(ours, its, spec);
+      }
+      keys.execute(ours, its, database);
+    }
+    return true;
+  }
+
+  /** From all databases, as COPY and MOVE write to another one than that of the stream. */
+  private void takeKeysOf(CommandBatch batch, int command, CommandSpec spec) {
+    for (KeySpec names : spec.keySpecs()) {
+      for (int name : names.place().in(batch, command, 0)) {
+        byte[] key = batch.copy(command, name, Integer.MAX_VALUE);
+        for (int i = 0; i < loaded.databases(); i++) {
+          take(loaded.database(i), key);
+        }
+      }
+    }
+  }
+
+  private static long length(CommandBatch batch) {
+    long[] sum = new long[1];
+    if (batch.size() > 0) {
+      batch.visit(
+          batch.rawStart(0),
+          batch.rawEnd(batch.size() - 1),
+          new ReplyVisitor() {
+            @Override
+            public void bytes(byte[] bytes, int offset, int length) {
+              sum[0] += length;
+            }
+
+            @Override
+            public void pages(PagedBytes pages, int from, int length) {
+              sum[0] += length;
+            }
+          });
+    }
+    return sum[0];
+  }
+
+  // ---- what others want to know
+
+  /**
+   * Whether everything up to there is here; from then on nothing begins anew before it is known
+   * what became of it.
+   */
+  boolean promise(String ofHistory, long offset, long epoch) {
+    boolean has =
+        stage == Stage.FOLLOWING
+            && !isFlushed
+            && historyId.equals(ofHistory)
+            && reachedOffset >= offset;
+    if (has) {
+      promisedEpoch = epoch;
+    }
+    return has;
+  }
+
+  /** Whether all keys of the snapshot are copied, so that only the stream remains. */
+  boolean hasAllKeys() {
+    return stage == Stage.FOLLOWING;
+  }
+
+  SourcePersistence sourcePersistence() {
+    return sourcePersistence;
+  }
+
+  long reachedOffset() {
+    return reachedOffset;
+  }
+
+  long keysTaken() {
+    return taken;
+  }
+
+  /**
+   * How far it is.
+   *
+   * @param safe whether a majority has nearly all of it, and has persisted the copied keys
+   * @param diskTrouble why the keys are not persisted; empty if there is no problem
+   */
+  SlotMoveProgress progress(boolean safe, String diskTrouble) {
+    return new SlotMoveProgress(
+        move.since(),
+        stage == Stage.FOLLOWING && safe
+            ? SlotMoveProgress.Stage.FOLLOWING
+            : SlotMoveProgress.Stage.COPYING,
+        taken,
+        expected,
+        reachedOffset,
+        paused ? "not enough memory for more keys; check maxmemory" : diskTrouble);
+  }
+}

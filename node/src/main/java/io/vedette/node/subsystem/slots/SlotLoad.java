@@ -1,0 +1,56 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.CommandSampler;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotRange;
+
+/** How many commands each slot gets, from a sample of them. What is older than a minute fades. */
+final class SlotLoad implements CommandSampler {
+  /** Enough to tell busy slots from others, few enough to cost nothing. */
+  private static final int SAMPLES_PER_SECOND = 100;
+
+  private static final long HALF_LIFE_MS = 60_000;
+
+  private final float[] commands = new float[SlotRange.SLOTS];
+  private double countedMs;
+  private long lookedAtMs;
+  private long fadesAtMs;
+
+  SlotLoad(long nowMs) {
+    lookedAtMs = nowMs;
+    fadesAtMs = nowMs + HALF_LIFE_MS;
+  }
+
+  /** One command in so many is to be sampled where so many are executed a second. */
+  static int interval(long commandsPerSecond) {
+    return Math.clamp(commandsPerSecond / SAMPLES_PER_SECOND, 1, 100_000);
+  }
+
+  /** It is charged to the slot of its first key: all the others are mostly there as well. */
+  @Override
+  public void sampled(CommandSpec spec, CommandBatch batch, int command, int standsFor) {
+    int[] keys = spec.keysIn(batch, command, 0);
+    if (keys.length > 0) {
+      int offset = batch.offset(command, keys[0]);
+      commands[Slots.slotOf(batch.bytes(), offset, batch.length(command, keys[0]))] += standsFor;
+    }
+  }
+
+  void tick(long nowMs) {
+    countedMs += nowMs - lookedAtMs;
+    lookedAtMs = nowMs;
+    if (nowMs >= fadesAtMs) {
+      fadesAtMs = nowMs + HALF_LIFE_MS;
+      countedMs /= 2;
+      for (int slot = 0; slot < commands.length; slot++) {
+        commands[slot] /= 2;
+      }
+    }
+  }
+
+  double perMinute(int slot) {
+    return countedMs < 1 ? 0 : commands[slot] * 60_000 / countedMs;
+  }
+}

@@ -1,0 +1,86 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.SlotMove.Phase;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a copy knows of slots that move: which keys it has that are not its shard's, and which will
+ * not be for long. Pure; shard's thread.
+ */
+public final class SlotMigrationState {
+  private final String shard;
+  private Topology topology = Topology.none();
+  private SlotSet hidden = SlotSet.NONE;
+  private SlotSet leaving = SlotSet.NONE;
+
+  SlotMigrationState(String shard) {
+    this.shard = shard;
+  }
+
+  void onTopology(Topology now) {
+    topology = now;
+    hidden = SlotSet.NONE;
+    leaving = SlotSet.NONE;
+    for (SlotMove move : now.moves()) {
+      if (move.isHiddenAt(shard)) {
+        hidden = hidden.with(move.slots());
+      }
+      if (move.phase() == Phase.COPYING && move.from().equals(shard)) {
+        leaving = leaving.with(move.slots());
+      }
+    }
+  }
+
+  /** What the copy knows of the whole database. */
+  public Topology topology() {
+    return topology;
+  }
+
+  /** Slots whose keys may be here though they are another shard's: no client may see them. */
+  public SlotSet hidden() {
+    return hidden;
+  }
+
+  /** Slots that another shard copies from here: it must understand what the stream says of them. */
+  public SlotSet leaving() {
+    return leaving;
+  }
+
+  /** Whether keys are refused that are not this shard's. */
+  boolean isGuarded() {
+    return topology.hasMoved() && topology.shards().size() > 1 || !hidden.isEmpty();
+  }
+
+  /** The move that brings slots here at present. */
+  Optional<SlotMove> arriving() {
+    return topology.moves().stream()
+        .filter(move -> move.phase() == Phase.COPYING && move.to().equals(shard))
+        .findFirst();
+  }
+
+  /** The move that has given slots to this shard and is not over yet. */
+  Optional<TopologyVersion> received() {
+    return topology.moves().stream()
+        .filter(move -> move.phase() == Phase.CLEANING && move.to().equals(shard))
+        .map(SlotMove::since)
+        .findFirst();
+  }
+
+  /** Moves after which keys are to be deleted here. */
+  List<SlotMove> toClean() {
+    return topology.moves().stream()
+        .filter(move -> move.isHiddenAt(shard) && move.phase() != Phase.COPYING)
+        .toList();
+  }
+
+  /** The shard itself; empty if the topology has none of this name. */
+  public Optional<Shard> shard() {
+    return topology.shard(shard);
+  }
+}

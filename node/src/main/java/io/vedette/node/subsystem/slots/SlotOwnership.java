@@ -1,0 +1,113 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.subsystem.pubsub.PubSub;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.Session;
+import io.vedette.store.command.Transaction;
+import java.util.function.Consumer;
+
+/**
+ * Whose keys are whose: clients that speak to this copy directly are told where to ask for another
+ * shard's, and those who wait for a key, watch it or keep a copy of it hear that it has left.
+ */
+final class SlotOwnership implements SlotGuard {
+  private final ShardCopyContext copy;
+  private final PubSub pubSub;
+  private final Consumer<SlotGuard> slotsLeft;
+  private final SlotMigrationState moving;
+  private SlotSet own = SlotSet.NONE;
+
+  /** Every command asks. */
+  private boolean isOn;
+
+  /** What clients of Redis Cluster are told; null: there are none. */
+  private ClusterRedirection redirection;
+
+  SlotOwnership(
+      ShardCopyContext copy,
+      SlotMigrationState moving,
+      PubSub pubSub,
+      Consumer<SlotGuard> slotsLeft) {
+    this.copy = copy;
+    this.pubSub = pubSub;
+    this.slotsLeft = slotsLeft;
+    this.moving = moving;
+  }
+
+  /** Has clients guided as Redis Cluster does; null: not any more. */
+  void redirect(ClusterRedirection by) {
+    redirection = by;
+    isOn = moving.isGuarded() || by != null;
+  }
+
+  /** Another topology holds. */
+  void onTopology() {
+    SlotSet before = own;
+    own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
+    isOn = moving.isGuarded() || redirection != null;
+    SlotSet left = before.without(own);
+    if (!left.isEmpty() || redirection != null) {
+      slotsLeft.accept(this);
+    }
+    if (!left.isEmpty() && redirection != null) {
+      pubSub.endShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
+    }
+    if (!left.isEmpty()) {
+      copy.keyspace().leave(left);
+    }
+  }
+
+  @Override
+  public boolean isOn() {
+    return isOn;
+  }
+
+  @Override
+  public boolean guidesClients() {
+    return redirection != null;
+  }
+
+  @Override
+  public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    if (redirection != null) {
+      return redirection.refusal(spec, session, batch, command);
+    }
+    Transaction transaction = session.transaction();
+    String refusal = moved(spec, batch, command);
+    if (transaction != null && spec.name().equals(Transaction.EXEC)) {
+      // Slots may have left since its commands were queued.
+      CommandBatch queued = transaction.commands();
+      for (int i = 0; i < transaction.size() && refusal == null; i++) {
+        refusal = moved(transaction.spec(i), queued, i);
+      }
+    }
+    return refusal;
+  }
+
+  @Override
+  public String moved(CommandSpec spec, CommandBatch batch, int command) {
+    // Channels have slots, too, but a message is nobody's.
+    if (spec.keySpecs().isEmpty() || spec.has(CommandFlag.PUBSUB)) {
+      return null;
+    }
+    for (int key : spec.keysIn(batch, command, 0)) {
+      int slot =
+          Slots.slotOf(batch.bytes(), batch.offset(command, key), batch.length(command, key));
+      if (!own.contains(slot)) {
+        return moving
+            .topology()
+            .shardOfSlot(slot)
+            .map(owner -> ClusterRedirection.moved(slot, owner))
+            .orElse(null);
+      }
+    }
+    return null;
+  }
+}

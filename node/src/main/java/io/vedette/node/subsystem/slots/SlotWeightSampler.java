@@ -1,0 +1,60 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotBands;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.diagnostics.CommandRecorder;
+import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.keyspace.SlotBytes;
+
+/** Finds out what the slots of this copy weigh, a little at each tick. Shard's thread only. */
+final class SlotWeightSampler {
+  /** Of each tick's 100 ms. */
+  private static final long SLICE_NS = 100_000;
+
+  private static final long PAUSE_MS = 10_000;
+
+  private final ShardCopyContext copy;
+  private final CommandRecorder observation;
+  private final MemoryLimit memory;
+  private final SlotBytes bytes;
+  private final SlotLoad load;
+  private long walksAtMs;
+
+  SlotWeightSampler(ShardCopyContext copy, CommandRecorder observation, MemoryLimit memory) {
+    this.copy = copy;
+    this.observation = observation;
+    this.memory = memory;
+    this.bytes = new SlotBytes(copy.keyspace());
+    this.load = new SlotLoad(copy.clock().monotonicMs());
+  }
+
+  void tick() {
+    long nowMs = copy.clock().monotonicMs();
+    load.tick(nowMs);
+    observation.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
+    if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, SLICE_NS)) {
+      walksAtMs = nowMs + PAUSE_MS;
+    }
+  }
+
+  /**
+   * What the copy weighs now.
+   *
+   * @param slots whose weights are to be told
+   */
+  CopyWeight weight(SlotSet slots) {
+    // There may be keys of other slots, too, which arrive or have left.
+    double seen = 0;
+    for (int slot = 0; slot < SlotRange.SLOTS; slot++) {
+      seen += bytes.of(slot);
+    }
+    double each = seen == 0 ? 0 : copy.keyspace().memoryBytes() / seen;
+    return new CopyWeight(
+        memory.usedBytes(),
+        memory.evicts() ? CopyWeight.EVICTS : memory.limitBytes(),
+        SlotBands.of(slots, slot -> bytes.of(slot) * each, load::perMinute));
+  }
+}

@@ -1,0 +1,328 @@
+package io.vedette.node.subsystem.slots;
+
+import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.CopyWeight;
+import io.vedette.control.message.SlotMoveProgress;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.SlotGuard;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.NodeIdentity;
+import io.vedette.node.subsystem.control.SlotMigrationControl;
+import io.vedette.node.subsystem.diagnostics.CommandRecorder;
+import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.pubsub.PubSub;
+import io.vedette.node.subsystem.replication.MasterConnector;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.SourcePersistence;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.config.Directive;
+import io.vedette.store.command.ClientKind;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Slots that move between shards, as far as they concern this copy. */
+public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
+  /** Its numbers in Prometheus. */
+  private static final String METRICS =
+      """
+      moving_keys vedette_moving_keys 1 Keys on this copy in slots that are being migrated
+      moving_keys_copied vedette_moving_keys_copied 1 \
+      Keys copied from another shard by slot migration
+      moving_keys_deleted vedette_moving_keys_deleted 1 \
+      Keys deleted because their slots belong to another shard
+      """;
+
+  /** Whether clients are those of Redis Cluster. */
+  public static final Directive<Boolean> CLUSTER_CLIENTS =
+      Directive.yesNo("cluster-clients", false);
+
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
+
+  /** What replicas may lack of the copied keys when these are said to be here. */
+  private static final long MAX_BEHIND_BYTES = 4L << 20;
+
+  private final ShardCopyContext copy;
+  private final ControlSubsystem control;
+  private final MasterLink.Sockets sockets;
+  private final Optional<MasterConnector> connector;
+  private final CommandPath commandPath;
+  private final CopyMembership membership;
+  private final SlotMigrationState moving;
+  private final Replication replication;
+
+  private final SlotOwnership own;
+  private final HiddenKeys hidden;
+  private final SlotWeightSampler weighing;
+  private final ImportDurability durability;
+
+  /** Slots that are copied from another master; null: none are. */
+  private SlotImport arriving;
+
+  /** What a leader waits for to hand slots over; null: nothing. */
+  private CatchUp asked;
+
+  /** How often databases had been flushed or exchanged when that was last looked at. */
+  private long exchanges;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param connector replaces the link to the source shard of a slot migration, if present
+   */
+  public SlotsSubsystem(
+      ShardCopyContext copy,
+      CopyMembership membership,
+      Replication replication,
+      ControlSubsystem control,
+      PubSub pubSub,
+      CommandRecorder observation,
+      MemoryLimit memory,
+      MasterLink.Sockets sockets,
+      Optional<MasterConnector> connector,
+      CommandPath commandPath) {
+    this.copy = copy;
+    this.control = control;
+    this.sockets = sockets;
+    this.connector = connector;
+    this.commandPath = commandPath;
+    this.membership = membership;
+    this.moving = new SlotMigrationState(membership.shard());
+    this.replication = replication;
+    this.own = new SlotOwnership(copy, moving, pubSub, commandPath::onSlotsLeft);
+    this.hidden = new HiddenKeys(copy, moving, replication, commandPath::isScriptPaused);
+    this.weighing = new SlotWeightSampler(copy, observation, memory);
+    this.durability = new ImportDurability(copy, moving, replication);
+    replication.gives(moving::leaving);
+    control.slots(this);
+  }
+
+  public SlotMigrationState moving() {
+    return moving;
+  }
+
+  public SlotGuard guard() {
+    return own;
+  }
+
+  // ---- as part of a copy
+
+  /**
+   * Starts to follow {@code cluster-clients}. Called once, after the copy's state is bound: the
+   * state depends on this subsystem, and redirections depend on the state.
+   */
+  public void connect() {
+    ClusterRedirection redirection = new ClusterRedirection(copy, control.control(), moving);
+    copy.settings()
+        .follow(
+            CLUSTER_CLIENTS,
+            isOn -> {
+              own.redirect(isOn ? redirection : null);
+              if (isOn) {
+                closeOtherDatabases();
+              }
+            });
+  }
+
+  /** Clients of Redis Cluster know one database only: whoever uses another one is none. */
+  private void closeOtherDatabases() {
+    copy.clients().sessions().stream()
+        .filter(session -> session.kind() == ClientKind.NORMAL && session.proxy() == null)
+        .filter(session -> session.db() != 0)
+        .forEach(session -> session.socket().close());
+  }
+
+  @Override
+  public void follows(Optional<Endpoint> master) {
+    if (master.isPresent()) {
+      endImport();
+    }
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.CLUSTER) {
+      hidden.tell(out);
+      if (arriving != null) {
+        out.count("moving_keys_copied", arriving.keysTaken());
+      }
+    }
+  }
+
+  @Override
+  public void tick() {
+    hidden.tick();
+    weighing.tick();
+    lookAtData();
+    if (arriving != null) {
+      arriving.tick(copy.clock().monotonicMs());
+    }
+    durability.tick(
+        arriving != null && arriving.hasAllKeys(),
+        arriving == null ? SourcePersistence.UNKNOWN : arriving.sourcePersistence());
+    if (!moving.leaving().isEmpty()) {
+      replication.persistence().announceIfChanged();
+    }
+  }
+
+  @Override
+  public Runnable behindEach() {
+    return durability::replyIfConfirmed;
+  }
+
+  private void lookAtData() {
+    long now = copy.keyspace().exchanges();
+    if (now != exchanges) {
+      exchanges = now;
+      if (arriving != null) {
+        arriving.flushed();
+      }
+    }
+  }
+
+  // ---- what sentinels want
+
+  @Override
+  public void onTopology(Topology topology) {
+    moving.onTopology(topology);
+    if (moving.shard().isEmpty()) {
+      endImport();
+      rest();
+    }
+    own.onTopology();
+    hidden.onTopology();
+    durability.onTopology();
+    commandPath.setLeaving(moving.leaving());
+    boolean isHere =
+        moving.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
+    Optional<SlotMove> wanted =
+        isHere && replication.isMaster() ? moving.arriving() : Optional.empty();
+    if (arriving != null
+        && wanted.filter(move -> move.since().equals(arriving.move().since())).isEmpty()) {
+      endImport();
+    }
+    if (wanted.isPresent()) {
+      Shard from = topology.shard(wanted.get().from()).orElseThrow();
+      Endpoint master = from.masterCopy().endpoint();
+      if (arriving == null) {
+        lookAtData();
+        arriving = begin(wanted.get(), master);
+      }
+      arriving.follow(master, from.epoch(), copy.clock().monotonicMs());
+    }
+  }
+
+  /** The shard is gone: it had no key any more, and one of that name later shall have none. */
+  private void rest() {
+    if (replication.isMaster()) {
+      CommandBatch last = new CommandBatch();
+      last.addCommand(List.of(ascii("FLUSHALL")));
+      last.addCommand(List.of(ascii("FUNCTION"), ascii("FLUSH")));
+      ImportedKeys keys = new ImportedKeys(copy, replication);
+      keys.execute(last, 0, 0);
+      keys.execute(last, 1, 0);
+    }
+    replication.cutLink();
+    copy.clients().sendAway(own.guidesClients());
+  }
+
+  private static byte[] ascii(String word) {
+    return word.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private SlotImport begin(SlotMove move, Endpoint master) {
+    return new SlotImport(
+        move,
+        master,
+        new ImportLinkAdapter(
+            copy, replication, sockets, connector, moving, () -> arriving, this::answer),
+        new ForeignKeyCleaner(copy, replication, commandPath::isScriptPaused),
+        new ImportedKeys(copy, replication),
+        copy.commands(),
+        copy.clock()::monotonicNs);
+  }
+
+  private void endImport() {
+    if (arriving != null) {
+      arriving.end();
+      durability.resetImport();
+      arriving = null;
+      asked = null;
+    }
+  }
+
+  @Override
+  public void onCatchUp(CatchUp wanted) {
+    lookAtData();
+    asked = wanted;
+    answer();
+  }
+
+  /** More of the other master's stream is here, which a leader may be waiting for. */
+  private void answer() {
+    // A pending FLUSHALL that the old owner has already applied would delete the later writes too.
+    if (asked == null
+        || copy.keyspace().locks().hasWholeShardLock()
+        || arriving == null
+        || !arriving.move().since().equals(asked.move())
+        || !arriving.promise(asked.replicationId(), asked.offset(), asked.epoch())) {
+      return;
+    }
+    CatchUp request = asked;
+    asked = null;
+    NodeIdentity node = membership.node();
+    CaughtUp reply =
+        new CaughtUp(
+            node.control(),
+            membership.shard(),
+            node.name(),
+            node.incarnation(),
+            request.move(),
+            request.replicationId(),
+            arriving.reachedOffset());
+    durability.onSource(arriving.sourcePersistence());
+    durability.confirm(request.epoch(), () -> control.send(request.from(), reply));
+  }
+
+  /** Slots change hands only when a majority has their keys: until then writes would wait. */
+  private boolean areReplicasNear() {
+    int others = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
+    return others == 0
+        || replication.offset() - replication.replicas().heldBy(others, false) <= MAX_BEHIND_BYTES;
+  }
+
+  @Override
+  public boolean mayHandOver() {
+    return commandPath.drainTransactions(moving.leaving());
+  }
+
+  @Override
+  public CopyWeight weight() {
+    SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
+    return weighing.weight(replication.isMaster() ? own : SlotSet.NONE);
+  }
+
+  @Override
+  public List<SlotMoveProgress> progress() {
+    List<SlotMoveProgress> all = new ArrayList<>(hidden.progress());
+    if (arriving != null) {
+      boolean isSafe = areReplicasNear() && durability.isReadyForHandover();
+      all.add(arriving.progress(isSafe, durability.trouble()));
+    }
+    durability.progressAfterHandover().ifPresent(all::add);
+    return all;
+  }
+}

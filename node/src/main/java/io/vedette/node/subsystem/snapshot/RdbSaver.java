@@ -1,0 +1,279 @@
+package io.vedette.node.subsystem.snapshot;
+
+import io.vedette.store.command.CommandError;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Saves the data set: by itself at its save points, when asked in the background, and when asked in
+ * the foreground, which here means that the clients' commands wait and not that the thread does.
+ * Confined to the shard's thread.
+ */
+public final class RdbSaver implements SnapshotSaver {
+  private static final String ANOTHER_CHILD =
+      "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in"
+          + " order to schedule a BGSAVE whenever possible.";
+  private static final String IN_PROGRESS = "ERR Background save already in progress";
+  private static final String MISCONF =
+      "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to"
+          + " disk. Commands that may modify the data set are disabled, because this instance is"
+          + " configured to report errors during writes if RDB snapshotting fails"
+          + " (stop-writes-on-bgsave-error option). Please check the Redis logs for details about"
+          + " the RDB error.";
+
+  /**
+   * What saving must know of the copy.
+   *
+   * @param identity of the data as they are now
+   * @param changes keys changed since the start
+   * @param monotonicMs milliseconds that never go back
+   * @param wallMs Unix milliseconds
+   * @param log an operator should read this
+   */
+  public record Copy(
+      Supplier<SnapshotIdentity> identity,
+      LongSupplier changes,
+      LongSupplier monotonicMs,
+      LongSupplier wallMs,
+      Consumer<String> log) {}
+
+  private final FileSnapshots snapshots;
+  private final SaveSettings settings;
+  private final Copy copy;
+  private final SaveSchedule saving;
+
+  /** Who waits for a save in the foreground; the first one's has begun if one is in progress. */
+  private final Queue<Consumer<Optional<String>>> waiting = new ArrayDeque<>();
+
+  /** What the running save covers, and the last completed one; null before the first. */
+  private SnapshotIdentity started;
+
+  private SnapshotIdentity saved;
+  private String lastFailure = "";
+  private boolean isRecovered;
+
+  public RdbSaver(FileSnapshots snapshots, SaveSettings settings, Copy copy) {
+    this.snapshots = snapshots;
+    this.settings = settings;
+    this.copy = copy;
+    this.saving = new SaveSchedule(copy.monotonicMs.getAsLong(), copy.wallMs.getAsLong());
+  }
+
+  /** What became of the saves so far. */
+  public SaveSchedule saving() {
+    return saving;
+  }
+
+  public SaveSettings settings() {
+    return settings;
+  }
+
+  /** Changes that no save holds yet. */
+  public long unsavedChanges() {
+    return saving.unsaved(copy.changes.getAsLong());
+  }
+
+  /**
+   * BGSAVE.
+   *
+   * @param schedule whether to wait for a rewrite of the append-only file
+   * @param inTransaction whether EXEC runs it
+   * @return the status to reply
+   * @throws CommandError if it is impossible now
+   */
+  public String background(boolean schedule, boolean inTransaction) {
+    if (saving.isInProgress()) {
+      throw new CommandError(IN_PROGRESS);
+    }
+    if (snapshots.isOpen() || inTransaction) {
+      if (!schedule && !inTransaction) {
+        throw new CommandError(ANOTHER_CHILD);
+      }
+      saving.schedule();
+      return "Background saving scheduled";
+    }
+    if (!begin(true)) {
+      // A snapshot is on its way to a replica; in Redis that is a background save as well.
+      throw new CommandError(IN_PROGRESS);
+    }
+    copy.log.accept("Background saving started");
+    return "Background saving started";
+  }
+
+  /**
+   * Saves in the foreground: from now on {@link #holdsCommands}, until the listener is told.
+   *
+   * @param done gets the reason if it failed
+   */
+  public void foreground(Consumer<Optional<String>> done) {
+    waiting.add(done);
+    snapshots.urgent(true);
+    tryForeground();
+  }
+
+  /** SAVE is refused during one, and while a replica is sent a snapshot, which may take long. */
+  public void requireNoneInProgress() {
+    if (saving.isInProgress() || snapshots.isTakenElsewhere()) {
+      throw new CommandError(IN_PROGRESS);
+    }
+  }
+
+  private void tryForeground() {
+    if (!waiting.isEmpty() && !saving.isInProgress()) {
+      begin(false);
+    }
+  }
+
+  private boolean begin(boolean background) {
+    SnapshotIdentity identity = copy.identity.get();
+    boolean begun =
+        snapshots.begin(
+            new SnapshotTarget(settings.path(), false), identity, new Ending(background));
+    if (begun) {
+      started = identity;
+      saving.begins(background, copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
+    }
+    return begun;
+  }
+
+  @Override
+  public boolean isInUse() {
+    return !saving.points().isNone() || saved != null || isRecovered;
+  }
+
+  @Override
+  public long savedOffset(String historyId) {
+    return offsetOf(saved, historyId);
+  }
+
+  @Override
+  public void saveUpTo(String historyId, long offset) {
+    boolean isRunning = saving.isInProgress() && offsetOf(started, historyId) >= offset;
+    if (!isRunning && savedOffset(historyId) < offset) {
+      saving.schedule();
+    }
+  }
+
+  private static long offsetOf(SnapshotIdentity snapshot, String historyId) {
+    return snapshot != null && snapshot.replicationId().equals(historyId)
+        ? snapshot.offsetBytes()
+        : NOTHING;
+  }
+
+  @Override
+  public String lastFailure() {
+    return lastFailure;
+  }
+
+  /** Gives up the save in progress, if there is one. */
+  public void abort(String reason) {
+    if (saving.isInProgress()) {
+      saving.aborted();
+      snapshots.abort(reason);
+    }
+  }
+
+  /**
+   * All data were deleted: where saving is on, the deleted shall not come back with a restart, and
+   * a save of them is of no use any more.
+   */
+  public void flushed() {
+    if (!saving.points().isNone()) {
+      if (saving.isBackground()) {
+        abort("FLUSHALL");
+      }
+      saving.schedule();
+    }
+  }
+
+  /** The data were just read from disk: there is nothing to save. */
+  public void loaded() {
+    saving.loaded(copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
+  }
+
+  /** Records that the copy has started from files. */
+  void markRecovered() {
+    isRecovered = true;
+  }
+
+  /** Does what time asks for. */
+  public void tick() {
+    if (!waiting.isEmpty()) {
+      tryForeground();
+      return;
+    }
+    long nowMs = copy.monotonicMs.getAsLong();
+    if (snapshots.isOpen()) {
+      return;
+    }
+    if (saving.scheduledIsDue(nowMs)) {
+      begin(true);
+      return;
+    }
+    saving
+        .due(copy.changes.getAsLong(), nowMs)
+        .ifPresent(
+            point -> {
+              if (begin(true)) {
+                copy.log.accept(
+                    point.changes() + " changes in " + point.seconds() + " seconds. Saving...");
+              }
+            });
+  }
+
+  /** Whether commands of clients wait for a save in the foreground. */
+  public boolean holdsCommands() {
+    return !waiting.isEmpty();
+  }
+
+  /** Why writes are refused, {@code MISCONF ...}, or null. */
+  public String writeRefusal() {
+    return !saving.lastWasOk() && settings.stopWritesOnError && !saving.points().isNone()
+        ? MISCONF
+        : null;
+  }
+
+  private final class Ending implements FileSnapshots.Listener {
+    private final boolean background;
+
+    Ending(boolean background) {
+      this.background = background;
+    }
+
+    @Override
+    public void completed(long bytes, long entries) {
+      saved = started;
+      lastFailure = "";
+      saving.completed(
+          snapshots.peakUnwrittenBytes(), copy.monotonicMs.getAsLong(), copy.wallMs.getAsLong());
+      copy.log.accept("DB saved on disk: " + entries + " keys, " + bytes + " bytes");
+      ended(Optional.empty());
+    }
+
+    @Override
+    public void failed(String reason) {
+      if (saving.isInProgress()) {
+        lastFailure = reason;
+        saving.failed(copy.monotonicMs.getAsLong());
+        copy.log.accept("Error trying to save the DB to " + settings.path() + ": " + reason);
+      } else {
+        copy.log.accept("Saving the DB was aborted: " + reason);
+      }
+      ended(Optional.of(reason));
+    }
+
+    private void ended(Optional<String> failure) {
+      if (!background) {
+        Consumer<Optional<String>> done = waiting.poll();
+        snapshots.urgent(!waiting.isEmpty());
+        done.accept(failure);
+      }
+      tryForeground();
+    }
+  }
+}

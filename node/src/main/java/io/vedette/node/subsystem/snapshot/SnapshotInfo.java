@@ -1,0 +1,50 @@
+package io.vedette.node.subsystem.snapshot;
+
+import io.vedette.node.stats.StatsSink;
+
+/** What INFO says about snapshots, in Redis's words. */
+final class SnapshotInfo {
+  /** Its numbers in Prometheus. */
+  static final String METRICS =
+      """
+      loading redis_loading_dump_file 1 Whether the dataset is being loaded
+      rdb_changes_since_last_save redis_rdb_changes_since_last_save 1 Changes since the last save
+      rdb_bgsave_in_progress redis_rdb_bgsave_in_progress 1 Whether a background save is running
+      rdb_last_save_time redis_rdb_last_save_timestamp_seconds 1 \
+      Unix time of the last successful save
+      rdb_current_bgsave_time_sec redis_rdb_current_bgsave_duration_sec 1 \
+      Duration of the running save; -1 if none
+      rdb_last_bgsave_time_sec redis_rdb_last_bgsave_duration_sec 1 Duration of the last save
+      """;
+
+  private SnapshotInfo() {}
+
+  /**
+   * The fields about snapshots of INFO's section Persistence. What Redis calls copy-on-write memory
+   * is here the memory of a snapshot that waits for the disk.
+   */
+  static void tell(StatsSink out, FileSnapshots snapshots, RdbSaver saves, long nowMs) {
+    SaveSchedule saving = saves.saving();
+    long total = snapshots.entriesTotal();
+    long done = snapshots.entriesDone();
+    boolean open = snapshots.isOpen();
+    out.count("current_cow_peak", open ? snapshots.peakUnwrittenBytes() : 0);
+    out.count("current_cow_size", snapshots.unwrittenBytes());
+    out.count("current_cow_size_age", 0);
+    out.measure("current_fork_perc", total == 0 ? 0 : 100.0 * done / total, 2);
+    out.count("current_save_keys_processed", done);
+    out.count("current_save_keys_total", total);
+    out.count("rdb_changes_since_last_save", saves.unsavedChanges());
+    out.count("rdb_bgsave_in_progress", saving.isBackground() ? 1 : 0);
+    out.count("rdb_last_save_time", saving.savedWallMs() / 1000);
+    out.text("rdb_last_bgsave_status", saving.lastWasOk() ? "ok" : "err");
+    out.count("rdb_last_bgsave_time_sec", seconds(saving.lastTookMs()));
+    out.count("rdb_current_bgsave_time_sec", seconds(saving.takesMs(nowMs)));
+    out.count("rdb_saves", saving.saves());
+    out.count("rdb_last_cow_size", saving.lastPeakBytes());
+  }
+
+  private static long seconds(long ms) {
+    return ms < 0 ? -1 : ms / 1000;
+  }
+}

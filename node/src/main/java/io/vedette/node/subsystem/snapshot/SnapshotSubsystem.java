@@ -1,0 +1,110 @@
+package io.vedette.node.subsystem.snapshot;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.CopySettings;
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.store.snapshot.KeyspaceSnapshots;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Snapshots of the data in files: SAVE, BGSAVE, and by itself at save points. */
+public final class SnapshotSubsystem implements Subsystem {
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(SnapshotDirectives.all(), SnapshotInfo.METRICS);
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private final ShardCopyContext copy;
+  private final SaveSettings own = new SaveSettings();
+  private final FileSnapshots snapshots;
+  private final RdbSaver saves;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param files replaces the actors that write snapshot files, if present
+   */
+  public SnapshotSubsystem(
+      ShardCopyContext copy,
+      CopyDescriptor place,
+      WriteStream stream,
+      KeyspaceSnapshots source,
+      Optional<SnapshotPorts> files) {
+    this.copy = copy;
+    own.directory = place.directory();
+    this.snapshots =
+        new FileSnapshots(
+            source,
+            files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), this::onFile, this::slice)),
+            () -> own.file,
+            copy.clock()::monotonicNs);
+    this.saves =
+        new RdbSaver(
+            snapshots,
+            own,
+            new RdbSaver.Copy(
+                stream::identity,
+                copy.stats()::changes,
+                copy.clock()::monotonicMs,
+                copy.clock()::wallMs,
+                text -> LOG.info("{}", text)));
+    copy.commands()
+        .later(CommandCategory.ADMIN, all -> SaveCommands.register(all, saves))
+        .after("flushall", saves::flushed);
+    follow(copy.settings());
+  }
+
+  public FileSnapshots snapshots() {
+    return snapshots;
+  }
+
+  public RdbSaver saves() {
+    return saves;
+  }
+
+  private void follow(CopySettings settings) {
+    settings.follow(SnapshotDirectives.SAVE, saves.saving()::points);
+    settings.follow(SnapshotDirectives.DBFILENAME, value -> own.fileName = value);
+    settings.follow(
+        SnapshotDirectives.STOP_WRITES_ON_BGSAVE_ERROR, on -> own.stopWritesOnError = on);
+    settings.follow(
+        SnapshotDirectives.RDB_SAVE_INCREMENTAL_FSYNC,
+        on -> own.file = new SnapshotSettings(settings.get(SnapshotDirectives.RDBCHECKSUM), on));
+  }
+
+  private void onFile(SnapshotFileEvent event) {
+    snapshots.onEvent(event);
+  }
+
+  private void slice() {
+    snapshots.slice();
+  }
+
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    data.ifPresent(_ -> saves.markRecovered());
+  }
+
+  @Override
+  public void tick() {
+    if (!copy.state().isLoading()) {
+      saves.tick();
+    }
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.PERSISTENCE) {
+      out.flag("loading", copy.state().isLoading()).count("async_loading", 0);
+      SnapshotInfo.tell(out, snapshots, saves, copy.clock().monotonicMs());
+    }
+  }
+}

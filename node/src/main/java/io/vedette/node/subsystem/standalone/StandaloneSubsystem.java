@@ -1,0 +1,54 @@
+package io.vedette.node.subsystem.standalone;
+
+import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.snapshot.RdbSaver;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.transport.tls.TlsDirectives;
+import java.util.List;
+import java.util.Optional;
+
+/** What a server decides by its own configuration, and a cluster's sentinels for its copies. */
+public final class StandaloneSubsystem implements Subsystem {
+  private final ShardCopyContext copy;
+  private final ConfigSet config;
+  private final Replication replication;
+  private boolean hasRole;
+
+  public StandaloneSubsystem(ShardCopyContext copy, Replication replication, RdbSaver saves) {
+    this.copy = copy;
+    this.config = copy.settings().config();
+    this.replication = replication;
+    copy.commands().rename(config.get(ServerDirectives.RENAME_COMMAND));
+    copy.settings().follow(ServerDirectives.DIR, path -> saves.settings().directory = path);
+    for (Directive<?> said :
+        List.of(ServerDirectives.PORT, TlsDirectives.PORT, TlsDirectives.REPLICATION)) {
+      copy.settings()
+          .follow(
+              said,
+              _ -> replication.settings().listeningPort = ServerDirectives.announcedPort(config));
+    }
+  }
+
+  /** {@code replicaof}, from the start on; it shows and keeps what REPLICAOF says later. */
+  @Override
+  public void begins(Optional<RecoveredState> data) {
+    config
+        .get(ServerDirectives.REPLICAOF)
+        .ifPresentOrElse(
+            master -> replication.follow(master, 0, copy.clock().monotonicMs()),
+            replication::beMasterAgain);
+    hasRole = true;
+  }
+
+  @Override
+  public void follows(Optional<Endpoint> master) {
+    if (hasRole) {
+      config.put(ServerDirectives.REPLICAOF, master);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.vedette.node.subsystem.tracking;
+
+import io.vedette.store.command.Tracker;
+import io.vedette.store.keyspace.HashedBytes;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/** Clients that hear of all keys with a prefix, and what changed since they were told last. */
+final class BroadcastTracking {
+  private static final class Group {
+    final Set<Tracker> hearers = new LinkedHashSet<>();
+
+    /** The keys, each with who changed it last: null for nobody who tracks. */
+    Map<HashedBytes, Tracker> changed = new TreeMap<>();
+  }
+
+  private final Map<HashedBytes, Group> groups = new TreeMap<>();
+
+  /** The lengths that prefixes have, each once, the shortest first. */
+  private int[] lengths = {};
+
+  /** Number of prefixes. */
+  int size() {
+    return groups.size();
+  }
+
+  void join(Tracker hearer, HashedBytes prefix) {
+    groups.computeIfAbsent(prefix, key -> new Group()).hearers.add(hearer);
+    measure();
+  }
+
+  /** The client wants to hear of none of its prefixes any more. */
+  void leave(Tracker hearer) {
+    for (HashedBytes prefix : hearer.prefixes) {
+      Group group = groups.get(prefix);
+      if (group != null && group.hearers.remove(hearer) && group.hearers.isEmpty()) {
+        groups.remove(prefix);
+      }
+    }
+    measure();
+  }
+
+  private void measure() {
+    lengths = groups.keySet().stream().mapToInt(HashedBytes::length).distinct().sorted().toArray();
+  }
+
+  /**
+   * A key was changed.
+   *
+   * @param by the client that did it, if it tracks
+   * @return whether somebody is to be told
+   */
+  boolean changed(byte[] bytes, int offset, int length, Tracker by) {
+    HashedBytes key = null;
+    for (int i = 0; i < lengths.length && lengths[i] <= length; i++) {
+      Group group = groups.get(new HashedBytes(bytes, offset, lengths[i]));
+      if (group != null) {
+        if (key == null) {
+          key = new HashedBytes(Arrays.copyOfRange(bytes, offset, offset + length));
+        }
+        group.changed.put(key, by);
+      }
+    }
+    return key != null;
+  }
+
+  /** Hands each client, group by group, the keys that it is to hear of. */
+  void drain(BiConsumer<Tracker, Set<HashedBytes>> telling) {
+    for (Group group : groups.values()) {
+      if (!group.changed.isEmpty()) {
+        Map<HashedBytes, Tracker> changed = group.changed;
+        group.changed = new TreeMap<>();
+        for (Tracker hearer : List.copyOf(group.hearers)) {
+          Set<HashedBytes> keys = hearer.noLoop ? byOthers(changed, hearer) : changed.keySet();
+          if (!keys.isEmpty()) {
+            telling.accept(hearer, keys);
+          }
+        }
+      }
+    }
+  }
+
+  private static Set<HashedBytes> byOthers(Map<HashedBytes, Tracker> changed, Tracker self) {
+    Map<HashedBytes, Tracker> others = new TreeMap<>(changed);
+    others.values().removeIf(by -> by == self);
+    return others.keySet();
+  }
+}

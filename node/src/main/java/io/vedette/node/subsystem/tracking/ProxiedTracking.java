@@ -1,0 +1,77 @@
+package io.vedette.node.subsystem.tracking;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Tracker;
+import io.vedette.store.command.TrackingMode.Mode;
+import io.vedette.store.keyspace.HashedBytes;
+
+/**
+ * What proxies say of their clients that track: whose the next command is, and who wants to hear of
+ * prefixes. See {@link ProxyCommands}.
+ */
+public final class ProxiedTracking {
+  private final CacheInvalidation tracking;
+
+  private ProxiedTracking(CacheInvalidation tracking) {
+    this.tracking = tracking;
+  }
+
+  /** Adds the commands to a copy that sentinels control. */
+  public static void register(Commands commands, CacheInvalidation tracking) {
+    ProxiedTracking own = new ProxiedTracking(tracking);
+    commands
+        .register("vedette|as", own::nextIsOf)
+        .register("vedette|track", own::track)
+        .register("vedette|untrack", own::untrack);
+  }
+
+  /** Whether a command only says something about the one behind it. */
+  static boolean isPreface(CommandSpec spec) {
+    return spec.name().equals("vedette|as") || spec.name().equals("vedette|block");
+  }
+
+  private static void checkHandshake(Execution x) {
+    if (x.session().proxy() == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+  }
+
+  private void nextIsOf(Execution x) {
+    checkHandshake(x);
+    Tracker tracker = tracking.of(x.session(), x.integer(2));
+    if (tracker.mode != Mode.BCAST) {
+      tracker.mode = Mode.OPTIN;
+      tracker.caching = x.integer(3) != 0;
+      tracker.noLoop = x.integer(4) != 0;
+      tracking.begin(tracker);
+    }
+    x.session().tracker(tracker);
+    x.reply().ok();
+  }
+
+  private void track(Execution x) {
+    checkHandshake(x);
+    long client = x.integer(2);
+    tracking.end(x.session(), client);
+    Tracker tracker = tracking.of(x.session(), client);
+    tracker.mode = Mode.BCAST;
+    tracker.noLoop = x.integer(3) != 0;
+    for (int i = 5; i < x.argumentCount(); i++) {
+      tracker.prefixes.add(new HashedBytes(x.copy(i)));
+    }
+    tracking.begin(tracker);
+    x.reply().ok();
+    if (x.integer(4) != 0) {
+      tracking.tellOfAll(tracker);
+    }
+  }
+
+  private void untrack(Execution x) {
+    tracking.end(x.session(), x.integer(2));
+    x.reply().ok();
+  }
+}

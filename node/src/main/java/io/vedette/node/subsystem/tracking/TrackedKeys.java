@@ -1,0 +1,114 @@
+package io.vedette.node.subsystem.tracking;
+
+import io.vedette.store.command.Tracker;
+import io.vedette.store.keyspace.HashedBytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Which clients have read which keys since these changed last. Most keys have one reader, which
+ * then needs no set of its own.
+ */
+final class TrackedKeys {
+  private static final class Row {
+    final HashedBytes key;
+    int index;
+
+    /** A {@link Tracker}, or a set of them. */
+    Object readers;
+
+    public Row(HashedBytes key, int index, Tracker reader) {
+      this.key = key;
+      this.index = index;
+      this.readers = reader;
+    }
+  }
+
+  private final RandomGenerator random;
+  private final Map<HashedBytes, Row> byKey = new HashMap<>();
+
+  /** The same rows in any order, so that a random one is found at once. */
+  private final List<Row> rows = new ArrayList<>();
+
+  private long items;
+
+  TrackedKeys(RandomGenerator random) {
+    this.random = random;
+  }
+
+  /** Number of keys. */
+  int size() {
+    return rows.size();
+  }
+
+  /** Number of keys, each counted once for each of its readers. */
+  long items() {
+    return items;
+  }
+
+  /** A client read a key. */
+  void add(byte[] bytes, int offset, int length, Tracker reader) {
+    Row row = byKey.get(new HashedBytes(bytes, offset, length));
+    if (row == null) {
+      HashedBytes key = new HashedBytes(Arrays.copyOfRange(bytes, offset, offset + length));
+      row = new Row(key, rows.size(), reader);
+      byKey.put(key, row);
+      rows.add(row);
+      items++;
+    } else if (row.readers instanceof Tracker only) {
+      if (only != reader) {
+        Set<Tracker> both = Collections.newSetFromMap(new IdentityHashMap<>());
+        both.add(only);
+        both.add(reader);
+        row.readers = both;
+        items++;
+      }
+    } else if (readersOf(row).add(reader)) {
+      items++;
+    }
+  }
+
+  /** Forgets a key; answers who has read it. */
+  Iterable<Tracker> remove(byte[] bytes, int offset, int length) {
+    Row row = byKey.isEmpty() ? null : byKey.remove(new HashedBytes(bytes, offset, length));
+    return row == null ? List.of() : taken(row);
+  }
+
+  /** A random key; there must be one. */
+  HashedBytes any() {
+    return rows.get(random.nextInt(rows.size())).key;
+  }
+
+  private Iterable<Tracker> taken(Row row) {
+    Row last = rows.removeLast();
+    if (last != row) {
+      last.index = row.index;
+      rows.set(row.index, last);
+    }
+    if (row.readers instanceof Tracker only) {
+      items--;
+      return List.of(only);
+    }
+    Set<Tracker> readers = readersOf(row);
+    items -= readers.size();
+    return readers;
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Set<Tracker> readersOf(Row row) {
+    return (Set<Tracker>) row.readers;
+  }
+
+  void clear() {
+    byKey.clear();
+    rows.clear();
+    items = 0;
+  }
+}

@@ -1,0 +1,45 @@
+package io.vedette.node.subsystem.tracking;
+
+import io.vedette.node.engine.CopyDescriptor;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.runtime.config.Directive;
+import java.util.List;
+
+/** CLIENT TRACKING: clients that keep what they read are told when it changes. */
+public final class TrackingSubsystem implements Subsystem {
+  private static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
+      Directive.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
+
+  public static final SubsystemDescriptor DESCRIPTOR =
+      new SubsystemDescriptor(List.of(TRACKING_TABLE_MAX_KEYS));
+
+  private final CacheInvalidation tracking;
+
+  public TrackingSubsystem(ShardCopyContext copy, CopyDescriptor place) {
+    this.tracking =
+        new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().shard()::execute);
+    copy.commands()
+        .later(CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
+    copy.clients().onLeave(tracking::end);
+    copy.settings().follow(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
+    if (place.isMember()) {
+      ProxiedTracking.register(copy.commands(), tracking);
+    }
+  }
+
+  public CacheInvalidation tracking() {
+    return tracking;
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.STATS) {
+      tracking.tell(out);
+    }
+  }
+}

@@ -1,0 +1,422 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.PeerMessage.Commit;
+import io.vedette.node.subsystem.transaction.PeerMessage.Committed;
+import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
+import io.vedette.node.subsystem.transaction.PeerMessage.Refused;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Session;
+import io.vedette.store.transaction.CommitRecord;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.Lock;
+import io.vedette.store.transaction.Operation;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One transaction on its coordinator.
+ *
+ * <pre>
+ * NEW --Start--> LOCKING --all locks held--> EXECUTING --complete--> COMMITTING
+ * EXECUTING --keys are missing--> LOCKING
+ * COMMITTING --Durable--> COLLECTING --all participants have replied--> DONE
+ * LOCKING, EXECUTING --refusal, timeout, handover--> DONE        aborted: no effect anywhere
+ * COMMITTING, COLLECTING --timeout, demotion--> DONE             the client gets UNKNOWN
+ * </pre>
+ *
+ * <p>From COMMITTING on, a transaction that writes is decided by its commit record, which {@link
+ * CommitDelivery} delivers whatever becomes of this object. One that only reads has no record and
+ * can still be retried. Confined to the shard's thread.
+ */
+final class CoordinatedTransaction {
+  /** How often scripts may turn out to need more keys. */
+  private static final int MAX_ROUNDS = 100;
+
+  private static final int MAX_UNDECLARED_KEYS = 10_000;
+
+  /** How long whole shards stay locked while one shard does not answer. There is no retry. */
+  private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
+
+  private enum State {
+    NEW,
+    LOCKING,
+    EXECUTING,
+    COMMITTING,
+    COLLECTING,
+    DONE
+  }
+
+  /** What happens to a transaction. */
+  sealed interface Event {
+    record Start() implements Event {}
+
+    /** The coordinator holds its own lock for this attempt. */
+    record OwnLockGranted(String id) implements Event {}
+
+    record Received(String shard, PeerMessage message) implements Event {}
+
+    /** The local steps have run, and the commit record is logged if there is one. */
+    record Executed() implements Event {}
+
+    /** What the coordinator has logged or read is durable enough. */
+    record Durable() implements Event {}
+
+    /** Messages to or from a shard may have been lost. */
+    record Unreachable(String shard) implements Event {}
+
+    /** A handover waits for running transactions. */
+    record Drain() implements Event {}
+
+    /** This copy is no longer the master. */
+    record Demoted() implements Event {}
+
+    record Tick() implements Event {}
+  }
+
+  private final Coordinator coordinator;
+  private final TransactionContext context;
+  private final ClientCall call;
+  private final TransactionSteps steps;
+  private final Set<DatabaseKey> undeclared = new LinkedHashSet<>();
+  private final List<String> writtenShards = new ArrayList<>();
+
+  /** The participants whose reply is outstanding. */
+  private final Set<String> awaited = new LinkedHashSet<>();
+
+  private State state = State.NEW;
+  private String id;
+  private TransactionPlan plan;
+  private TransactionLocks locks;
+  private LocalExecution execution;
+  private CommitRecord.Current record;
+  private int rounds;
+  private long deadlineMs;
+
+  CoordinatedTransaction(Coordinator coordinator, ClientCall call, TransactionSteps steps) {
+    this.coordinator = coordinator;
+    this.context = coordinator.context;
+    this.call = call;
+    this.steps = steps;
+    call.request()
+        .undeclaredKeys()
+        .forEach(key -> undeclared.add(new DatabaseKey(call.database(), key)));
+  }
+
+  /** The only way in which the state changes. */
+  void on(Event event) {
+    try {
+      switch (state) {
+        case NEW -> beginAttempt();
+        case LOCKING -> whileLocking(event);
+        case EXECUTING -> {
+          if (event instanceof Event.Executed) {
+            onExecuted();
+          }
+        }
+        case COMMITTING, COLLECTING -> whileCommitting(event);
+        case DONE -> {}
+      }
+    } catch (CommandError e) {
+      fail(e.getMessage());
+    }
+  }
+
+  private void enter(State next) {
+    state = next;
+    long transferMs = record == null ? 0 : record.payloadBytes() / PeerLinks.MIN_BYTES_PER_MS;
+    boolean blocksShards = next == State.LOCKING && steps.needsAllShards();
+    deadlineMs =
+        blocksShards
+            ? context.nowMs() + WHOLE_SHARD_TIMEOUT_MS
+            : context.stepDeadlineMs() + transferMs;
+  }
+
+  // ---- locking
+
+  private void beginAttempt() {
+    if (locks != null) {
+      locks.releaseExcept(List.of());
+      coordinator.unregister(id);
+    }
+    id = coordinator.register(this);
+    locks = new TransactionLocks(context, id, call);
+    beginRound();
+  }
+
+  private void beginRound() {
+    plan = new TransactionPlan(steps, context.shard(), undeclared, call.request().watchedKeys());
+    checkAdmission();
+    // A shard that gave a watched key away has broken the watch, but may not be asked any more.
+    if (plan.watchedShardCount() != call.request().watchConnections()) {
+      throw new CommandError(TransactionErrors.WATCH_BROKEN);
+    }
+    locks.beginRound(plan);
+    lockNext();
+  }
+
+  private void checkAdmission() {
+    boolean isCrossShard = plan.shards().size() > (plan.shareOf(context.shard()) == null ? 0 : 1);
+    String refusal = context.refusal(steps.isWrite(), isCrossShard, call.policy());
+    if (refusal != null) {
+      throw new CommandError(refusal);
+    }
+    if (context.topology().handovers() != steps.topology().handovers()) {
+      throw new CommandError(TransactionErrors.retry("slots are moving"));
+    }
+  }
+
+  private void lockNext() {
+    enter(State.LOCKING);
+    Event granted = new Event.OwnLockGranted(id);
+    if (!locks.requestNext(steps.topology().handovers(), () -> on(granted))) {
+      execute();
+    }
+  }
+
+  private void whileLocking(Event event) {
+    switch (event) {
+      case Event.OwnLockGranted granted when granted.id().equals(id) -> {
+        if (plan.shareOf(context.shard()).isWatched()
+            && !context.watches.isIntact(call.request().watchToken())) {
+          throw new CommandError(TransactionErrors.WATCH_BROKEN);
+        }
+        lockNext();
+      }
+      case Event.Received(String shard, Prepared vote) when locks.awaits(shard) -> {
+        locks.onPrepared(shard, vote);
+        lockNext();
+      }
+      case Event.Received(String _, Refused refused)
+          when refused.error().equals(TransactionErrors.CONFLICT) ->
+          beginAttempt();
+      case Event.Received(String _, Refused refused) -> fail(refused.error());
+      case Event.Unreachable(String shard) when locks.awaits(shard) ->
+          fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
+      case Event.Drain _, Event.Demoted _ ->
+          fail(TransactionErrors.retry(context.shard() + " is handing over"));
+      case Event.Tick _ when context.nowMs() >= deadlineMs && steps.needsAllShards() ->
+          fail(
+              "MASTERDOWN "
+                  + locks.awaited()
+                  + " could not be locked in time: the transaction was not executed.");
+      case Event.Tick _ when context.nowMs() >= deadlineMs ->
+          fail(
+              TransactionErrors.retry(
+                  "keys on " + locks.awaited() + " stayed locked, or its replicas did not answer"));
+      default -> {}
+    }
+  }
+
+  // ---- executing
+
+  private void execute() {
+    long shippedBytes = ValueShipping.payloadBytes(locks.shipped().values());
+    if (shippedBytes > TransactionErrors.MAX_SHIPPED_BYTES) {
+      throw new CommandError(TransactionErrors.TOO_LARGE);
+    }
+    checkAdmission();
+    if (steps.isWrite() && coordinator.runner.lacksMemory(shippedBytes) && needsMemory()) {
+      throw new CommandError(CommandPreconditions.OOM);
+    }
+    enter(State.EXECUTING);
+    Session proxy = call.proxy();
+    Session session =
+        InternalCommands.newSession(proxy.id(), proxy.remoteAddress(), proxy.localAddress());
+    session.protocol(call.protocol());
+    session.account(steps.actor());
+    session.confirmedBy(call.policy());
+    WriteStream stream = context.stream;
+    long offsetBefore = stream.offset();
+    context.commands.run(
+        session,
+        steps.runsScript(),
+        () -> runSteps(session),
+        () -> {
+          if (execution.result().isComplete() && stream.offset() != offsetBefore) {
+            writtenShards.add(context.shard());
+          }
+          on(new Event.Executed());
+          context.wake();
+        });
+  }
+
+  private boolean needsMemory() {
+    for (int i = 0; i < steps.all().size(); i++) {
+      if (plan.isOnCoordinator(i) && steps.all().get(i).spec().has(CommandFlag.DENYOOM)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Nothing else runs on this shard meanwhile, so the own lock can make way for the steps. */
+  private void runSteps(Session session) {
+    Lock own = context.locks.get(id);
+    context.unlock(id);
+    execution =
+        LocalExecution.run(context, session, steps, plan, locks.shipped(), locks.fullShards());
+    if (!execution.result().isComplete()) {
+      locks.relockOwn(own, execution.writtenKeys());
+    } else if (steps.isWrite() && !execution.operations().isEmpty()) {
+      Map<String, byte[]> operations = new LinkedHashMap<>();
+      execution
+          .operations()
+          .forEach((shard, list) -> operations.put(shard, Operation.encode(list)));
+      record = new CommitRecord.Current(id, operations);
+      coordinator.delivery.log(record);
+    }
+  }
+
+  private void onExecuted() {
+    if (execution.result().error() != null) {
+      fail(execution.result().error());
+    } else if (!execution.result().isComplete()) {
+      onMissing(execution.result().missing());
+    } else {
+      commit();
+    }
+  }
+
+  private void onMissing(List<DatabaseKey> missing) {
+    if (!undeclared.addAll(missing)) {
+      fail(TransactionErrors.retry("slots are moving"));
+    } else if (++rounds > MAX_ROUNDS || undeclared.size() > MAX_UNDECLARED_KEYS) {
+      fail("ERR " + ProxyCommands.FOREIGN_KEY);
+    } else if (missing.stream()
+        .anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))) {
+      // Another transaction holds a key here, which can only be waited for in shard order.
+      beginAttempt();
+    } else {
+      beginRound();
+    }
+  }
+
+  // ---- committing
+
+  private void commit() {
+    enter(State.COMMITTING);
+    // A read lock is not durable, so every participant must confirm that it still held its lock.
+    awaited.addAll(steps.isWrite() ? execution.operations().keySet() : locks.participants());
+    locks.releaseExcept(awaited);
+    Runnable durable =
+        context.durability.afterPolicy(
+            call.policy(), !writtenShards.isEmpty(), deadlineMs, () -> on(new Event.Durable()));
+    if (record != null) {
+      writtenShards.addAll(awaited);
+      coordinator.delivery.start(record, call.protocol(), call.policy(), durable);
+    } else if (!context.copy.state().mayAcknowledge()) {
+      giveUp(context.shard() + " lost its lease");
+    } else {
+      durable.run();
+    }
+  }
+
+  private void whileCommitting(Event event) {
+    switch (event) {
+      case Event.Durable _ -> {
+        enter(State.COLLECTING);
+        if (!steps.isWrite()) {
+          awaited.forEach(this::finishRead);
+        }
+        answerIfComplete();
+      }
+      case Event.Received(String shard, Committed result) when awaited.remove(shard) -> {
+        Iterator<byte[]> replies = result.replies().iterator();
+        for (int i = 0; i < execution.replies().length && replies.hasNext(); i++) {
+          if (!plan.isOnCoordinator(i) && shard.equals(steps.all().get(i).shard())) {
+            execution.replies()[i] = replies.next();
+          }
+        }
+        answerIfComplete();
+      }
+      // The participant has committed, but its replies were lost with a connection or a master.
+      case Event.Received(String shard, Acknowledged _) when awaited.remove(shard) ->
+          answerIfComplete();
+      case Event.Received(String _, Refused refused) when !steps.isWrite() -> fail(refused.error());
+      case Event.Unreachable(String shard) when !steps.isWrite() && awaited.contains(shard) ->
+          giveUp(shard + " is unreachable");
+      case Event.Demoted _ -> giveUp(context.shard() + " has a new master");
+      case Event.Tick _ when context.nowMs() >= deadlineMs -> {
+        if (state == State.COLLECTING && steps.isWrite()) {
+          answer();
+        } else {
+          giveUp("replicas or disks did not confirm it in time");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void finishRead(String shard) {
+    byte[] operations = Operation.encode(execution.operations().getOrDefault(shard, List.of()));
+    context.peers.send(shard, new Commit(id, false, call.protocol(), call.policy(), operations));
+  }
+
+  // ---- the end
+
+  private void answerIfComplete() {
+    if (state == State.COLLECTING && awaited.isEmpty()) {
+      answer();
+    }
+  }
+
+  private void answer() {
+    for (byte[] reply : execution.replies()) {
+      if (reply == null) {
+        giveUp("a shard did not return its replies");
+        return;
+      }
+    }
+    ReplyBuffer out = result();
+    steps.merge(execution.replies(), call.request().isMulti(), out);
+    finish(out);
+  }
+
+  /** Writes the head of a result; the client's reply follows. */
+  private ReplyBuffer result() {
+    ReplyBuffer out = new ReplyBuffer();
+    out.protocol(call.protocol());
+    out.array(3);
+    out.integer(undeclared.isEmpty() ? 0 : 1);
+    out.array(writtenShards.size());
+    writtenShards.forEach(out::bulk);
+    return out;
+  }
+
+  /** Ends a transaction that has run, without its reply. */
+  private void giveUp(String reason) {
+    fail(steps.isWrite() ? TransactionErrors.unknown(reason) : TransactionErrors.retry(reason));
+  }
+
+  private void fail(String error) {
+    if (record == null && locks != null) {
+      locks.releaseExcept(List.of());
+    }
+    boolean isNull = error.equals(TransactionErrors.WATCH_BROKEN);
+    ReplyBuffer out = isNull ? result() : new ReplyBuffer();
+    if (isNull) {
+      out.nullArray();
+    } else {
+      out.error(error);
+    }
+    finish(out);
+  }
+
+  private void finish(ReplyBuffer result) {
+    state = State.DONE;
+    coordinator.unregister(id);
+    coordinator.results.send(call.proxy(), call.waitId(), result.toByteArray());
+  }
+}

@@ -1,0 +1,132 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.subsystem.transaction.CoordinatedTransaction.Event;
+import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
+import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.TransactionRequest;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import java.io.ByteArrayOutputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Accepts transactions from proxies and passes events to those that are running. Confined to the
+ * shard's thread.
+ */
+final class Coordinator {
+  private static final int WAIT_ID = 2;
+  private static final int FIRST_CHUNK = 3;
+
+  final TransactionContext context;
+  final CommitDelivery delivery;
+  final OperationRunner runner;
+  final ProxyResults results;
+  private final WriteConfirmation confirmation;
+
+  private final Map<String, CoordinatedTransaction> running = new LinkedHashMap<>();
+
+  /** Makes ids unique across shards and restarts. */
+  private final String idPrefix;
+
+  private long lastId;
+
+  Coordinator(
+      TransactionContext context,
+      CommitDelivery delivery,
+      OperationRunner runner,
+      ProxyResults results,
+      WriteConfirmation confirmation) {
+    this.context = context;
+    this.delivery = delivery;
+    this.runner = runner;
+    this.results = results;
+    this.confirmation = confirmation;
+    this.idPrefix =
+        Long.toUnsignedString(context.copy.random().nextLong(), Character.MAX_RADIX) + '.';
+  }
+
+  /** Handles {@code VEDETTE TRANSACT}. */
+  void accept(Execution x) {
+    ProxyResults.requireProxy(x);
+    TransactionContext.requireUnlimitedUser(x);
+    Session proxy = x.session();
+    long waitId = x.integer(WAIT_ID);
+    TransactionRequest request = decode(x);
+    // Refused here and not by a push frame, which the proxy might miss during a handover.
+    String refusal = context.refusal(false, false, null);
+    if (refusal != null) {
+      throw new CommandError(refusal);
+    }
+    if (context.topology().shard(context.shard()).filter(own -> !own.slots().isEmpty()).isEmpty()) {
+      throw new CommandError(TransactionErrors.retry(context.shard() + " has no slots"));
+    }
+    TransactionSteps steps =
+        new TransactionSteps(
+            request.commands(),
+            proxy.db(),
+            x.keyspace().databases(),
+            context.copy.commands(),
+            context.topology());
+    ClientCall call =
+        new ClientCall(
+            proxy,
+            waitId,
+            proxy.db(),
+            proxy.protocol(),
+            steps.isWrite() ? confirmation.ofWrites(proxy) : confirmation.ofReads(proxy),
+            request);
+    CoordinatedTransaction transaction = new CoordinatedTransaction(this, call, steps);
+    context.post(() -> transaction.on(new Event.Start()));
+    x.reply().simple(ProxyCommands.WAITING);
+  }
+
+  private static TransactionRequest decode(Execution x) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(x.length(FIRST_CHUNK));
+    for (int i = FIRST_CHUNK; i < x.argumentCount(); i++) {
+      bytes.write(x.bytes(), x.offset(i), x.length(i));
+    }
+    try {
+      return TransactionRequest.decode(bytes.toByteArray());
+    } catch (IllegalArgumentException e) {
+      throw new CommandError("ERR malformed transaction request");
+    }
+  }
+
+  /** Registers an attempt and returns its id. */
+  String register(CoordinatedTransaction transaction) {
+    String id = idPrefix + Long.toString(++lastId, Character.MAX_RADIX);
+    running.put(id, transaction);
+    return id;
+  }
+
+  void unregister(String id) {
+    running.remove(id);
+  }
+
+  boolean isIdle() {
+    return running.isEmpty();
+  }
+
+  /** Handles a participant's message. */
+  void on(String participant, PeerMessage message) {
+    CoordinatedTransaction transaction = running.get(message.id());
+    if (message instanceof Acknowledged) {
+      delivery.onAcknowledged(participant, message.id());
+    }
+    if (transaction != null) {
+      transaction.on(new Event.Received(participant, message));
+    } else if (message instanceof Inquire) {
+      delivery.onInquire(participant, message.id());
+    }
+  }
+
+  /** Passes an event to every running transaction. */
+  void broadcast(Event event) {
+    List.copyOf(running.values()).forEach(transaction -> transaction.on(event));
+  }
+}

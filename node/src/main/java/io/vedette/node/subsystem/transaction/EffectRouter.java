@@ -1,0 +1,165 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.CommandPreconditions;
+import io.vedette.node.engine.KeyRestoreEffect;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.command.Execution;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.Operation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Collects the operations for each participant while the coordinator executes a transaction.
+ *
+ * <p>The effect of a command that accessed one participant's keys goes to that participant as it
+ * is. A command that accessed keys of several shards cannot be repeated on any of them, so each
+ * gets the new values of its keys instead. Moving an element is the exception: it is split into a
+ * removal and an insertion.
+ */
+final class EffectRouter implements ShippedKeys {
+  private final TransactionContext context;
+  private final TransactionSteps steps;
+  private final Set<DatabaseKey> shipped;
+  private final Set<String> fullShards;
+  private final Map<String, List<Operation>> operations = new LinkedHashMap<>();
+  private long bytes;
+
+  // Of the running command.
+  private final Set<String> accessedShards = new LinkedHashSet<>();
+  private final Set<DatabaseKey> writtenKeys = new LinkedHashSet<>();
+
+  /**
+   * Starts with no operations.
+   *
+   * @param fullShards the participants that are out of memory
+   */
+  EffectRouter(
+      TransactionContext context,
+      TransactionSteps steps,
+      Set<DatabaseKey> shipped,
+      Set<String> fullShards) {
+    this.context = context;
+    this.steps = steps;
+    this.shipped = shipped;
+    this.fullShards = fullShards;
+  }
+
+  /** Returns the operations by participant. */
+  Map<String, List<Operation>> operations() {
+    return operations;
+  }
+
+  /** Adds a step that its shard executes by itself. */
+  void addStep(TransactionStep step) {
+    checkMemory(step.shard(), step.spec());
+    add(step.shard(), false, step.database(), step.encode());
+  }
+
+  @Override
+  public boolean contains(DatabaseKey key) {
+    return shipped.contains(key);
+  }
+
+  @Override
+  public void beginCommand() {
+    accessedShards.clear();
+    writtenKeys.clear();
+  }
+
+  @Override
+  public void onAccess(DatabaseKey key, boolean isWrite) {
+    accessedShards.add(ownerOf(key));
+    if (isWrite) {
+      writtenKeys.add(key);
+    }
+  }
+
+  private String ownerOf(DatabaseKey key) {
+    return shipped.contains(key) ? steps.ownerOf(key.name()) : context.shard();
+  }
+
+  @Override
+  public boolean forward(Execution x) {
+    int database = x.session().db();
+    String first = accessedShards.isEmpty() ? context.shard() : accessedShards.iterator().next();
+    if (accessedShards.size() <= 1 && first.equals(context.shard())) {
+      return false;
+    }
+    writtenKeys.forEach(key -> checkMemory(ownerOf(key), x.spec()));
+    // A command can change data without an effect, as XREADGROUP does with delivery counts.
+    byte[] effect = accessedShards.size() == 1 ? effectOf(x) : new byte[0];
+    if (effect.length > 0) {
+      add(first, true, database, effect);
+    } else if (ElementMove.isMove(x.spec())) {
+      ElementMove move = ElementMove.of(x);
+      add(ownerOf(x, ElementMove.SOURCE), true, database, move.remove());
+      add(ownerOf(x, ElementMove.DESTINATION), true, database, move.add());
+    } else {
+      for (DatabaseKey key : writtenKeys) {
+        add(
+            ownerOf(key),
+            true,
+            key.database(),
+            KeyRestoreEffect.read(x.keyspace(), key).toCommand());
+      }
+    }
+    return true;
+  }
+
+  private String ownerOf(Execution x, int argument) {
+    return ownerOf(
+        new DatabaseKey(x.session().db(), x.bytes(), x.offset(argument), x.length(argument)));
+  }
+
+  private byte[] effectOf(Execution x) {
+    if (x.hasOwnEffects()) {
+      return x.effects().written().toByteArray();
+    }
+    // The stream knows a renamed command by its original name.
+    String name = context.copy.commands().originalName(x.spec());
+    RespArrayBuilder words =
+        name == null ? new RespArrayBuilder().add(x.copy(0)) : new RespArrayBuilder().add(name);
+    for (int i = 1; i < x.argumentCount(); i++) {
+      words.add(x.copy(i));
+    }
+    return words.toBytes();
+  }
+
+  @Override
+  public void forwardExpiry(DatabaseKey key, byte[] command) {
+    // A transaction that only reads holds no lock that allows a deletion.
+    if (steps.isWrite()) {
+      add(ownerOf(key), true, key.database(), command);
+    }
+  }
+
+  private void checkMemory(String shard, CommandSpec spec) {
+    if (fullShards.contains(shard) && spec.has(CommandFlag.DENYOOM)) {
+      fail(CommandPreconditions.OOM);
+    }
+  }
+
+  private void add(String shard, boolean isEffect, int database, byte[] commands) {
+    bytes += commands.length;
+    if (bytes > TransactionErrors.MAX_SHIPPED_BYTES) {
+      fail(TransactionErrors.TOO_LARGE);
+    } else if (shard.equals(context.shard())) {
+      context.stream.append(database, commands, 0, commands.length);
+    } else {
+      operations
+          .computeIfAbsent(shard, _ -> new ArrayList<>())
+          .add(new Operation(isEffect, database, commands));
+    }
+  }
+
+  private void fail(String error) {
+    context.speculation.fail(error);
+  }
+}

@@ -1,0 +1,43 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.TransactionHooks;
+import io.vedette.node.engine.WriteStream;
+import io.vedette.node.subsystem.pubsub.HeldMessages;
+import io.vedette.store.transaction.LockQueue;
+
+/**
+ * Creates the objects that isolate ordinary commands from cross-shard transactions: lock waits, key
+ * access checks and rollback. Every shard copy has them; outside a cluster no key is ever locked.
+ */
+public final class KeyIsolation {
+  private final Speculation speculation;
+  private final KeyAccessGuard guard;
+  private final LockQueue queue;
+  private final LockAdmission admission;
+
+  /** The copy's state must be bound. */
+  public KeyIsolation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
+    this.speculation = new Speculation(copy, stream, messages);
+    this.guard = new KeyAccessGuard(copy, stream, speculation);
+    this.queue = new LockQueue(copy.keyspace().locks());
+    this.admission = new LockAdmission(copy, stream, queue);
+  }
+
+  /** Returns the engine's view of these objects. */
+  public TransactionHooks hooks() {
+    return new TransactionHooks(admission, guard, speculation);
+  }
+
+  public Speculation speculation() {
+    return speculation;
+  }
+
+  public KeyAccessGuard guard() {
+    return guard;
+  }
+
+  LockQueue queue() {
+    return queue;
+  }
+}

@@ -1,0 +1,177 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.protocol.rdb.DumpPayload;
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Entry;
+import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.FrozenValue;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.ObjectEntry;
+import io.vedette.store.keyspace.PartlyExpiring;
+import io.vedette.store.keyspace.Value;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.type.Types;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Keeps the state of keys before their first write, so that a {@link Speculation} can be rolled
+ * back. A large value is kept as a view that shares its content. Confined to the shard's thread.
+ */
+final class KeyUndo {
+  /** Whose key is written. */
+  enum Kind {
+    OWN,
+    /** Another shard's key, which is removed again even if the run completes. */
+    SHIPPED,
+    /** A key that is not available, so that the run is rolled back. */
+    MISSING
+  }
+
+  /** How much was written at a moment. */
+  record Mark(int keys, int irreversibleWrites) {}
+
+  private record Saved(DatabaseKey key, Kind kind, Before before) {}
+
+  /**
+   * One key.
+   *
+   * @param packed a copy of its entry, if that is all there is
+   * @param copy of its value, with which it shares what does not change
+   * @param frozen its value, if parts of that expire: a copy would take a step for each; all null:
+   *     there was no such key
+   */
+  private record Before(
+      Database database,
+      byte[] key,
+      byte[] packed,
+      Value copy,
+      FrozenValue frozen,
+      long expiresAtMs) {}
+
+  private final Keyspace keyspace;
+  private final List<Saved> saved = new ArrayList<>();
+  private final Set<DatabaseKey> seen = new HashSet<>();
+  private int irreversibleWrites;
+
+  KeyUndo(Keyspace keyspace) {
+    this.keyspace = keyspace;
+  }
+
+  /** Forgets everything. */
+  void clear() {
+    irreversibleWrites = 0;
+    if (!saved.isEmpty()) {
+      saved.clear();
+      seen.clear();
+    }
+  }
+
+  /** Returns a point to which later writes can be undone. */
+  Mark mark() {
+    seen.clear();
+    return new Mark(saved.size(), irreversibleWrites);
+  }
+
+  /** Saves a key that is about to be written, unless it was saved since the last mark. */
+  void save(Database database, DatabaseKey key, Kind kind) {
+    if (!seen.add(key)) {
+      return;
+    }
+    if (kind == Kind.OWN) {
+      saved.add(new Saved(key, kind, now(database, key.bytes())));
+    } else {
+      withoutExpiry(() -> saved.add(new Saved(key, kind, now(database, key.bytes()))));
+    }
+  }
+
+  /** An expired entry that this shard may not delete must be saved and restored like any other. */
+  private void withoutExpiry(Runnable access) {
+    ExpiryPolicy policy = keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+    try {
+      access.run();
+    } finally {
+      keyspace.expiryPolicy(policy);
+    }
+  }
+
+  /** Notes a write to a whole database, which cannot be undone. */
+  void markIrreversible() {
+    irreversibleWrites++;
+  }
+
+  /** Whether everything since the mark can be undone. */
+  boolean canUndo(Mark mark) {
+    return irreversibleWrites == mark.irreversibleWrites;
+  }
+
+  /** Returns the keys of this shard that were written. */
+  List<DatabaseKey> ownKeys() {
+    return saved.stream().filter(each -> each.kind == Kind.OWN).map(Saved::key).toList();
+  }
+
+  private static Before now(Database database, byte[] key) {
+    return switch (database.peek(key, 0, key.length)) {
+      case null -> new Before(database, key, null, null, null, 0);
+      case byte[] packed ->
+          new Before(database, key, packed.clone(), null, null, Entry.expiresAtMs(packed));
+      case ObjectEntry entry when !(entry.value() instanceof PartlyExpiring) ->
+          new Before(database, key, null, entry.value().copy(), null, Entry.expiresAtMs(entry));
+      case ObjectEntry entry ->
+          new Before(database, key, null, null, entry.value().freeze(), Entry.expiresAtMs(entry));
+      case Object other ->
+          throw new IllegalStateException("unexpected entry type: " + other.getClass());
+    };
+  }
+
+  /** Undoes every write since the mark. */
+  void undo(Mark mark) {
+    List<Saved> since = saved.subList(mark.keys, saved.size());
+    withoutExpiry(() -> since.reversed().forEach(each -> restore(each.before)));
+    since.clear();
+    seen.clear();
+  }
+
+  /** Puts back what this shard had under the names of shipped keys. */
+  void removeShipped() {
+    withoutExpiry(
+        () ->
+            saved.stream()
+                .filter(each -> each.kind == Kind.SHIPPED)
+                .forEach(each -> restore(each.before)));
+  }
+
+  private void restore(Before was) {
+    byte[] key = was.key;
+    if (was.packed != null) {
+      was.database.putMoved(was.packed, key, 0, key.length, was.expiresAtMs);
+    } else if (was.copy != null || was.frozen != null) {
+      Value value = was.copy != null ? was.copy : thaw(was.frozen);
+      was.database.putValue(key, 0, key.length, value, was.expiresAtMs);
+    } else {
+      was.database.delete(key, 0, key.length);
+    }
+  }
+
+  private Value thaw(FrozenValue frozen) {
+    byte[] payload =
+        DumpPayload.of(
+            frozen.rdbType(),
+            out -> {
+              boolean more = true;
+              while (more) {
+                more = frozen.writeSome(out, Integer.MAX_VALUE);
+              }
+            });
+    try {
+      return (Value)
+          DumpPayload.read(
+              payload, 0, payload.length, type -> Types.decoder(type, keyspace.limits()));
+    } catch (RdbException e) {
+      throw new IllegalStateException("cannot decode a value that was just serialized", e);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.InternalCommands;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.command.Commands;
+import io.vedette.store.command.Session;
+import io.vedette.store.transaction.Lock;
+import io.vedette.store.transaction.Operation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Performs a participant's operations when their transaction commits. */
+final class OperationRunner {
+  private static final byte[] NOT_PERFORMED =
+      RespArrayBuilder.bytes(
+          "-ERR the shard could not execute this command of the transaction\r\n");
+
+  private final TransactionContext context;
+  private final Commands commands;
+  private final Evictor room;
+  private final Session session = InternalCommands.newSession(0, "coordinator", "");
+
+  OperationRunner(TransactionContext context, Evictor room) {
+    this.context = context;
+    this.commands = context.copy.commands();
+    this.room = room;
+  }
+
+  /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
+  boolean lacksMemory(long bytes) {
+    room.makeRoom();
+    room.makeRoomFor((int) Math.min(bytes, Integer.MAX_VALUE));
+    return context.copy.state().lacksMemory();
+  }
+
+  /**
+   * Releases a lock and performs the operations, as one entry of the replication stream.
+   *
+   * @return the reply to each command of the client
+   */
+  List<byte[]> commit(Lock lock, int protocol, byte[] operations) {
+    List<byte[]> replies = new ArrayList<>();
+    session.protocol(protocol);
+    context.commands.run(
+        session,
+        false,
+        () -> {
+          context.unlock(lock.id());
+          Operation.decode(operations).forEach(operation -> perform(lock, operation, replies));
+        },
+        () -> {});
+    return replies;
+  }
+
+  private void perform(Lock lock, Operation operation, List<byte[]> replies) {
+    int database =
+        operation.database() == Operation.DATABASE_OF_LOCK ? lock.database() : operation.database();
+    CommandBatch batch = InternalCommands.parse(operation.commands());
+    for (int i = 0; i < batch.size(); i++) {
+      CommandSpec spec =
+          operation.isEffect() ? commands.resolve(batch, i) : commands.resolveNamed(batch, i);
+      boolean isPossible =
+          database < context.copy.keyspace().databases() && isForThisShard(spec, batch, i);
+      if (!operation.isEffect()) {
+        session.select(isPossible ? database : 0);
+        replies.add(isPossible ? context.commands.call(session, batch, i, spec) : NOT_PERFORMED);
+      } else if (isPossible) {
+        context.commands.applyAndLog(database, batch, i);
+      }
+    }
+  }
+
+  /** A commit record of format 3 goes to every shard, with the keys of all of them. */
+  private boolean isForThisShard(CommandSpec spec, CommandBatch batch, int command) {
+    if (spec == null || commands.handler(spec) == null) {
+      return false;
+    }
+    int[] keys = spec.keysIn(batch, command, 0);
+    return keys.length == 0
+        || context.owns(
+            RespArrayBuilder.text(
+                batch.bytes(), batch.offset(command, keys[0]), batch.length(command, keys[0])));
+  }
+}

@@ -1,0 +1,39 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Execution;
+import io.vedette.store.command.Session;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** Sends results to proxies as push frames, with one flush per connection and turn. */
+final class ProxyResults {
+  private final ReplyBuffer frame = new ReplyBuffer();
+  private final Set<Session> unflushed = new LinkedHashSet<>();
+
+  static void requireProxy(Execution x) {
+    if (x.session().proxy() == null) {
+      throw new CommandError(ProxyCommands.STALE_PROXY + " no handshake on this connection");
+    }
+  }
+
+  /** Ends the wait with this id. */
+  void send(Session connection, long id, byte[] result) {
+    frame.pushFrame(3);
+    frame.bulk(ProxyCommands.WAIT_PUSH);
+    frame.integer(id);
+    frame.raw(result);
+    connection.socket().sendLater(frame.bytes(), 0, frame.size());
+    frame.clear();
+    unflushed.add(connection);
+  }
+
+  void flush() {
+    if (!unflushed.isEmpty()) {
+      unflushed.forEach(connection -> connection.socket().flush());
+      unflushed.clear();
+    }
+  }
+}

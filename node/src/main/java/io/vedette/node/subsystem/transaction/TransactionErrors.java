@@ -1,0 +1,36 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.protocol.resp.ProxyCommands;
+
+/** The errors with which a transaction ends, code word first. */
+final class TransactionErrors {
+  /** A watched key has changed. The client gets a null reply. */
+  static final String WATCH_BROKEN = "WATCHBROKEN";
+
+  /** A lock that may not be waited for is taken. The coordinator starts again in shard order. */
+  static final String CONFLICT = "CONFLICT";
+
+  /** The most bytes of values and commands that one transaction may send between shards. */
+  static final long MAX_SHIPPED_BYTES = 200L << 20;
+
+  static final String TOO_LARGE =
+      "ERR This command would send more than "
+          + (MAX_SHIPPED_BYTES >> 20)
+          + " MiB between shards and was not executed. Give its keys the same hash tag.";
+
+  private TransactionErrors() {}
+
+  /** Returns the error for an attempt that had no effect and that the proxy retries. */
+  static String retry(String reason) {
+    return ProxyCommands.AGAIN + " The cross-shard command was not executed: " + reason + ".";
+  }
+
+  /** Returns the error for a transaction that was applied entirely or not at all. */
+  static String unknown(String reason) {
+    return "UNKNOWN The cross-shard command may or may not have been executed: " + reason + ".";
+  }
+
+  static String redirect(String shard) {
+    return ProxyCommands.REDIRECT + " " + shard;
+  }
+}

@@ -1,0 +1,193 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.subsystem.transaction.PeerMessage.Abort;
+import io.vedette.node.subsystem.transaction.PeerMessage.Locking;
+import io.vedette.node.subsystem.transaction.PeerMessage.Prepare;
+import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
+import io.vedette.node.subsystem.transaction.TransactionPlan.Share;
+import io.vedette.store.transaction.DatabaseKey;
+import io.vedette.store.transaction.KeyValue;
+import io.vedette.store.transaction.Lock;
+import io.vedette.store.transaction.LockQueue;
+import io.vedette.store.transaction.LockScope;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Acquires the locks and values for one attempt of a transaction, one shard after another.
+ *
+ * <p>The first round waits for its locks, in shard order. Later rounds add the keys that a script
+ * turned out to need. They keep the locks already held, so that the script sees the same data
+ * again, and therefore must not wait. The coordinator's own lock is in memory only: its writes and
+ * the commit record are one entry of its stream.
+ */
+final class TransactionLocks {
+  /** Smaller values travel rather than cost another attempt on another coordinator. */
+  private static final long MIN_REDIRECT_BYTES = 64 * 1024;
+
+  private final TransactionContext context;
+  private final String id;
+  private final ClientCall call;
+  private final ArrayDeque<String> remaining = new ArrayDeque<>();
+  private final Set<String> participants = new LinkedHashSet<>();
+  private final Map<DatabaseKey, KeyValue> shipped = new LinkedHashMap<>();
+  private final Set<DatabaseKey> placeholders = new HashSet<>();
+  private final Set<String> fullShards = new HashSet<>();
+  private TransactionPlan plan;
+  private boolean isFirstRound;
+  private LockQueue.Request ownRequest;
+
+  /** The shard whose lock is being acquired; null between rounds. */
+  private String awaited;
+
+  TransactionLocks(TransactionContext context, String id, ClientCall call) {
+    this.context = context;
+    this.id = id;
+    this.call = call;
+  }
+
+  /** Begins a round that acquires what the plan needs and this attempt does not have yet. */
+  void beginRound(TransactionPlan next) {
+    isFirstRound = plan == null;
+    plan = next;
+    for (String shard : plan.shards()) {
+      if (isFirstRound || !shard.equals(context.shard()) && !missingValues(shard).isEmpty()) {
+        remaining.add(shard);
+      }
+    }
+  }
+
+  private Map<DatabaseKey, Boolean> missingValues(String shard) {
+    Map<DatabaseKey, Boolean> missing = new LinkedHashMap<>(plan.shareOf(shard).values());
+    missing
+        .entrySet()
+        .removeIf(
+            each ->
+                shipped.containsKey(each.getKey())
+                    && (each.getValue() || !placeholders.contains(each.getKey())));
+    return missing;
+  }
+
+  /**
+   * Asks for the next lock.
+   *
+   * @param ownGranted run later, when the coordinator's own lock is held
+   * @return false if the round is complete
+   */
+  boolean requestNext(int handovers, Runnable ownGranted) {
+    awaited = remaining.poll();
+    if (awaited == null) {
+      return false;
+    }
+    LockScope scope = plan.scopeOf(awaited);
+    if (awaited.equals(context.shard())) {
+      ownRequest =
+          context.queue.addLock(
+              scope,
+              () -> {
+                lockOwn(scope);
+                context.post(ownGranted);
+              });
+      return true;
+    }
+    boolean isHeld = !participants.add(awaited);
+    Locking locking = isFirstRound ? Locking.WAIT : isHeld ? Locking.EXTEND : Locking.TRY;
+    Map<DatabaseKey, Boolean> ship = missingValues(awaited);
+    ship.forEach(
+        (key, isType) -> {
+          if (isType) {
+            placeholders.add(key);
+          } else {
+            placeholders.remove(key);
+          }
+        });
+    String token = plan.shareOf(awaited).isWatched() && !isHeld ? call.request().watchToken() : "";
+    long redirectAbove = ship.isEmpty() ? Long.MAX_VALUE : redirectAboveBytes();
+    context.peers.send(
+        awaited,
+        new Prepare(id, scope, locking, call.policy(), ship, redirectAbove, token, handovers));
+    return true;
+  }
+
+  private long redirectAboveBytes() {
+    if (!isFirstRound || !call.request().mayRedirect()) {
+      return Long.MAX_VALUE;
+    }
+    Share own = plan.shareOf(context.shard());
+    long ownBytes =
+        own == null ? 0 : ValueShipping.memoryBytes(context.copy.keyspace(), own.values().keySet());
+    return Math.max(MIN_REDIRECT_BYTES, ownBytes);
+  }
+
+  private void lockOwn(LockScope scope) {
+    context.locks.put(new Lock(id, context.shard(), 0, scope, false));
+  }
+
+  /**
+   * Locks the coordinator's keys again after a run that was rolled back, together with the
+   * undeclared keys that the run wrote: those, such as a counter, decide what it needs next time.
+   */
+  void relockOwn(Lock before, List<DatabaseKey> written) {
+    if (before != null && before.scope().isWholeShard()) {
+      lockOwn(before.scope());
+      return;
+    }
+    Set<String> keys = new LinkedHashSet<>(before == null ? Set.of() : before.scope().keys());
+    written.forEach(key -> keys.add(key.name()));
+    if (!keys.isEmpty()) {
+      lockOwn(new LockScope(keys, !written.isEmpty() || before.scope().isExclusive()));
+    }
+  }
+
+  boolean awaits(String shard) {
+    return shard.equals(awaited);
+  }
+
+  String awaited() {
+    return awaited;
+  }
+
+  void onPrepared(String shard, Prepared vote) {
+    vote.values().forEach(value -> shipped.put(value.key(), value));
+    if (vote.lacksMemory()) {
+      fullShards.add(shard);
+    }
+  }
+
+  /** Returns the other shards that were asked for a lock. */
+  Set<String> participants() {
+    return participants;
+  }
+
+  Map<DatabaseKey, KeyValue> shipped() {
+    return shipped;
+  }
+
+  Set<String> fullShards() {
+    return fullShards;
+  }
+
+  /** Releases all locks but those of the given participants. */
+  void releaseExcept(Collection<String> kept) {
+    if (ownRequest != null) {
+      context.queue.remove(ownRequest);
+    }
+    if (context.locks.get(id) != null) {
+      context.unlock(id);
+      context.post(context.commands::serveBlocked);
+    }
+    for (String shard : participants) {
+      if (!kept.contains(shard)) {
+        context.peers.send(shard, new Abort(id));
+      }
+    }
+    participants.retainAll(kept);
+    shipped.clear();
+  }
+}

@@ -1,0 +1,33 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import java.util.List;
+
+/**
+ * A client's command, or the piece of it for one key or one shard.
+ *
+ * @param command the position of the client's command in the transaction
+ * @param index the position of this step's words in {@code batch}
+ * @param keys the keys that it names
+ * @param shard the shard that can execute it alone; null if the coordinator must
+ */
+record TransactionStep(
+    int command,
+    int database,
+    CommandSpec spec,
+    CommandBatch batch,
+    int index,
+    List<String> keys,
+    String shard) {
+
+  /** Returns the step as RESP. */
+  byte[] encode() {
+    RespArrayBuilder words = new RespArrayBuilder();
+    for (int i = 0; i < batch.argumentCount(index); i++) {
+      words.add(batch.copy(index, i, Integer.MAX_VALUE));
+    }
+    return words.toBytes();
+  }
+}

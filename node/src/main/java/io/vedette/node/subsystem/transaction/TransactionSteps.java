@@ -1,0 +1,276 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.auth.acl.Account;
+import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.ProxiedUsers;
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.Commands;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Splits the commands of a transaction into steps, and merges the steps' replies again. */
+final class TransactionSteps {
+  /** Commands that every shard executes. */
+  private static final Set<String> ON_ALL_SHARDS =
+      Set.of(
+          "dbsize",
+          "keys",
+          "flushdb",
+          "flushall",
+          "swapdb",
+          "script|load",
+          "script|flush",
+          "function|load",
+          "function|delete",
+          "function|flush",
+          "function|restore");
+
+  private final Topology topology;
+  private final List<TransactionStep> steps = new ArrayList<>();
+  private final int commandCount;
+  private Account actor;
+  private boolean isWrite;
+  private boolean runsScript;
+  private boolean hasUndeclaredKeys;
+  private boolean needsAllShards;
+
+  /** The words of split commands; null until there is one. */
+  private CommandBatch pieces;
+
+  /**
+   * Parses and splits commands; throws {@link CommandError} if one cannot be part of a transaction.
+   *
+   * @param database the selected database before the first command
+   * @param databases how many there are
+   */
+  TransactionSteps(byte[] resp, int database, int databases, Commands commands, Topology topology) {
+    this.topology = topology;
+    CommandBatch batch = InternalCommands.parse(resp);
+    commandCount = batch.size();
+    // Unwrapping a command makes the one before it unreadable, so each is copied out first.
+    CommandBatch plain = batch;
+    for (int i = 0; i < commandCount; i++) {
+      CommandSpec spec = commands.resolveNamed(batch, i);
+      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
+        plain = unwrap(batch, commands);
+        break;
+      }
+    }
+    int selected = database;
+    for (int i = 0; i < commandCount; i++) {
+      CommandSpec spec = commands.resolveNamed(plain, i);
+      check(spec, commands, plain.argumentCount(i));
+      add(i, selected, spec, plain);
+      if (spec.name().equals("select")) {
+        selected = selectedBy(plain, i, selected, databases);
+      }
+    }
+  }
+
+  private CommandBatch unwrap(CommandBatch batch, Commands commands) {
+    CommandBatch plain = new CommandBatch();
+    for (int i = 0; i < batch.size(); i++) {
+      CommandSpec spec = commands.resolveNamed(batch, i);
+      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
+        actor = ProxiedUsers.takeFrom(batch, i);
+      }
+      plain.addCopyOf(batch, i);
+    }
+    return plain;
+  }
+
+  private static void check(CommandSpec spec, Commands commands, int arguments) {
+    if (spec == null || commands.handler(spec) == null) {
+      throw new CommandError("ERR a command of this transaction is unknown to the shard");
+    }
+    if (!spec.accepts(arguments)) {
+      throw CommandError.wrongArity(spec.name());
+    }
+    boolean needsConnection =
+        spec.isInternal()
+            || spec.has(CommandFlag.NO_MULTI)
+            || spec.has(CommandFlag.PROTECTED)
+            || spec.has(CommandCategory.TRANSACTION)
+            || spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.NOSCRIPT)
+            || spec.name().equals("monitor")
+            || spec.name().startsWith("client|");
+    if (needsConnection) {
+      throw new CommandError(
+          "ERR "
+              + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
+              + " is not possible in a cross-shard transaction");
+    }
+  }
+
+  private static int selectedBy(CommandBatch batch, int command, int before, int databases) {
+    int offset = batch.offset(command, 1);
+    int length = batch.length(command, 1);
+    long index =
+        Decimal.isLong(batch.bytes(), offset, length)
+            ? Decimal.parse(batch.bytes(), offset, length)
+            : -1;
+    return index >= 0 && index < databases ? (int) index : before;
+  }
+
+  private void add(int command, int database, CommandSpec spec, CommandBatch batch) {
+    runsScript |= spec.runsScript();
+    hasUndeclaredKeys |= spec.hasUndeclaredKeys();
+    isWrite |= spec.mayReplicate() || spec.runsScript() && !spec.has(CommandFlag.READONLY);
+    if (ON_ALL_SHARDS.contains(spec.name())) {
+      needsAllShards = true;
+      isWrite |= !spec.has(CommandFlag.READONLY);
+      for (Shard shard : topology.shards()) {
+        steps.add(
+            new TransactionStep(command, database, spec, batch, command, List.of(), shard.name()));
+      }
+      return;
+    }
+    int[] positions = spec.keysIn(batch, command, 0);
+    List<String> keys = new ArrayList<>(positions.length);
+    String shard = null;
+    boolean isOneShard = true;
+    for (int position : positions) {
+      keys.add(
+          RespArrayBuilder.text(
+              batch.bytes(), batch.offset(command, position), batch.length(command, position)));
+      String owner = ownerOf(keys.getLast());
+      isOneShard &= shard == null || shard.equals(owner);
+      shard = owner;
+    }
+    if (!isOneShard && isSplittable(spec, batch.argumentCount(command))) {
+      split(command, database, spec, batch, positions, keys);
+    } else {
+      shard = isOneShard && !spec.hasUndeclaredKeys() ? shard : null;
+      steps.add(new TransactionStep(command, database, spec, batch, command, keys, shard));
+    }
+  }
+
+  /** MSET, DEL, MGET and the like treat each key by itself. */
+  private static boolean isSplittable(CommandSpec spec, int arguments) {
+    return spec.requestPolicy().equals("multi_shard")
+        && !spec.name().equals("msetnx")
+        && (arguments - spec.firstKey()) % spec.keyStep() == 0;
+  }
+
+  private void split(
+      int command,
+      int database,
+      CommandSpec spec,
+      CommandBatch batch,
+      int[] positions,
+      List<String> keys) {
+    pieces = pieces == null ? new CommandBatch() : pieces;
+    for (int key = 0; key < positions.length; key++) {
+      pieces.add(batch.copy(command, 0, Integer.MAX_VALUE));
+      for (int i = 0; i < spec.keyStep(); i++) {
+        pieces.add(batch.copy(command, positions[key] + i, Integer.MAX_VALUE));
+      }
+      pieces.complete();
+      String name = keys.get(key);
+      steps.add(
+          new TransactionStep(
+              command, database, spec, pieces, pieces.size() - 1, List.of(name), ownerOf(name)));
+    }
+  }
+
+  /** Returns the shard that owned a key when the transaction began. */
+  String ownerOf(String key) {
+    return topology.shardOfSlot(Slots.slotOf(RespArrayBuilder.bytes(key))).orElseThrow().name();
+  }
+
+  Topology topology() {
+    return topology;
+  }
+
+  List<TransactionStep> all() {
+    return steps;
+  }
+
+  /** Returns the user whose rights the commands have; null if they are unlimited. */
+  Account actor() {
+    return actor;
+  }
+
+  boolean isWrite() {
+    return isWrite;
+  }
+
+  boolean runsScript() {
+    return runsScript;
+  }
+
+  boolean hasUndeclaredKeys() {
+    return hasUndeclaredKeys;
+  }
+
+  /** Whether a command concerns every shard, so that each is locked as a whole. */
+  boolean needsAllShards() {
+    return needsAllShards;
+  }
+
+  /**
+   * Writes the client's reply.
+   *
+   * @param replies the reply of each step
+   */
+  void merge(byte[][] replies, boolean isMulti, ReplyBuffer out) {
+    if (isMulti) {
+      out.array(commandCount);
+    }
+    int from = 0;
+    for (int to = 1; to <= steps.size(); to++) {
+      if (to == steps.size() || steps.get(to).command() != steps.get(from).command()) {
+        merge(Arrays.asList(replies).subList(from, to), out);
+        from = to;
+      }
+    }
+  }
+
+  /**
+   * An error wins, integers add up, arrays concatenate, and anything else is the same everywhere.
+   */
+  private static void merge(List<byte[]> parts, ReplyBuffer out) {
+    byte[] first = parts.getFirst();
+    for (byte[] part : parts) {
+      first = first[0] != '-' && part[0] == '-' ? part : first;
+    }
+    if (parts.size() == 1 || first[0] != ':' && first[0] != '*') {
+      out.raw(first);
+      return;
+    }
+    long sum = 0;
+    for (byte[] part : parts) {
+      sum += Decimal.parse(part, 1, lineEnd(part) - 1);
+    }
+    if (first[0] == ':') {
+      out.integer(sum);
+      return;
+    }
+    out.array((int) sum);
+    for (byte[] part : parts) {
+      int elements = lineEnd(part) + 2;
+      out.raw(part, elements, part.length - elements);
+    }
+  }
+
+  private static int lineEnd(byte[] reply) {
+    int end = 1;
+    while (reply[end] != '\r') {
+      end++;
+    }
+    return end;
+  }
+}

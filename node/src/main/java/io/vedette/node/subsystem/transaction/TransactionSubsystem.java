@@ -1,0 +1,348 @@
+package io.vedette.node.subsystem.transaction;
+
+import io.vedette.node.engine.Durability;
+import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.InternalCommands;
+import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.engine.Subsystem;
+import io.vedette.node.engine.SubsystemDescriptor;
+import io.vedette.node.engine.WriteConfirmation;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.replication.MasterLink;
+import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationDirectives;
+import io.vedette.node.subsystem.transaction.CoordinatedTransaction.Event;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.store.transaction.CommitRecords;
+import io.vedette.store.transaction.Lock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Connects cross-shard transactions to a shard copy. Commands, messages and timers only queue work;
+ * one task then does all of it, so that many transactions share one write to each peer, one
+ * acknowledgement of the replicas and one fsync.
+ */
+public final class TransactionSubsystem implements Subsystem {
+  /** Its numbers in Prometheus. The last two keep the names of earlier releases. */
+  private static final String METRICS =
+      """
+      transaction_locks vedette_transaction_locks 1 Cross-shard transactions that hold a lock here
+      transaction_commit_records vedette_transaction_commit_records 1 Commit records that participants have not acknowledged
+      transaction_memory vedette_transaction_memory_bytes 1 Memory of locks and commit records
+      lent_keys_loans vedette_loans 1 Alias of vedette_transaction_locks
+      lent_keys_orphans vedette_loan_orphans_total 1 Inquiries about in-doubt transactions
+      """;
+
+  public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
+
+  /** The longest that transactions keep the shard from its sockets. */
+  private static final long SLICE_NS = 5_000_000;
+
+  /** How long new transactions are refused after a request to hand over. Sentinels repeat it. */
+  private static final long DRAIN_MS = 100;
+
+  /** How long a handover that moves no slots waits for running transactions. */
+  private static final long MAX_DRAIN_WAIT_MS = 400;
+
+  private final ShardCopyContext copy;
+  private final BooleanSupplier isAppointed;
+  private final ProxyResults results = new ProxyResults();
+  private final Runnable process = this::process;
+  private final TransactionContext context;
+  private final Participant participant;
+  private final Coordinator coordinator;
+  private final CommitDelivery delivery;
+  private final KeyReservations reservations;
+  private boolean isScheduled;
+  private boolean isTickPosted;
+  private boolean isDraining;
+  private long drainSinceMs;
+  private long drainUntilMs;
+
+  /**
+   * Creates the subsystem.
+   *
+   * @param isAppointed whether the sentinels have made this copy the master
+   */
+  public TransactionSubsystem(
+      ShardCopyContext copy,
+      String shard,
+      Replication replication,
+      Durability disk,
+      WriteConfirmation confirmation,
+      Evictor room,
+      KeyIsolation isolation,
+      InternalCommands commands,
+      PeerConnector connector,
+      BooleanSupplier isAppointed) {
+    this.copy = copy;
+    this.isAppointed = isAppointed;
+    PeerLinks peers =
+        new PeerLinks(
+            shard,
+            connector,
+            () -> login(replication),
+            copy.clock()::monotonicMs,
+            this::schedule,
+            this::onUnreachable);
+    context =
+        new TransactionContext(
+            copy, shard, replication, disk, isolation, commands, peers, this::schedule);
+    OperationRunner runner = new OperationRunner(context, room);
+    participant = new Participant(context, runner);
+    delivery = new CommitDelivery(context);
+    coordinator = new Coordinator(context, delivery, runner, results, confirmation);
+    reservations = new KeyReservations(context, results);
+    PeerInput input = new PeerInput(context, this::onMessage, this::onUnreachable);
+    copy.commands()
+        .register("vedette|transact", coordinator::accept)
+        .register("vedette|watched", context.watches::register)
+        .register("vedette|peer", input::handle)
+        .register("vedette|locks", KeyReservations::announce)
+        .register("vedette|reserve", reservations::reserve)
+        .register("vedette|release", reservations::release);
+    new LegacyCommands(context, participant).register(copy.commands());
+    copy.clients().onLeave(input::onClosed);
+    copy.clients().onLeave(context.watches::onClosed);
+    copy.clients().onLeave(reservations::onClosed);
+  }
+
+  /** Returns the connector that reaches the masters of other shards over the network. */
+  public static PeerConnector connector(
+      ShardCopyContext copy, MasterLink.Sockets sockets, Replication replication) {
+    return new PeerConnectorAdapter(
+        sockets,
+        () -> login(replication),
+        () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
+  }
+
+  private static byte[] login(Replication replication) {
+    return replication.handshake(0, SlotSet.NONE, "").login();
+  }
+
+  @Override
+  public void tell(InfoSection section, StatsSink out) {
+    if (section == InfoSection.CLUSTER) {
+      CommitRecords records = copy.keyspace().commitRecords();
+      out.count("transaction_locks", context.locks.all().size())
+          .count("transaction_commit_records", records.all().size())
+          .count("transaction_memory", context.locks.memoryBytes() + records.memoryBytes())
+          .count("lent_keys_loans", context.locks.all().size())
+          .count("lent_keys_orphans", participant.inquiries());
+    }
+  }
+
+  // ---- input
+
+  private void onMessage(String shard, PeerMessage message) {
+    context.post(
+        () -> {
+          if (!context.isMaster()) {
+            return;
+          }
+          switch (message) {
+            case PeerMessage.Prepare _, PeerMessage.Commit _, PeerMessage.Abort _ ->
+                participant.on(shard, message);
+            default -> coordinator.on(shard, message);
+          }
+        });
+  }
+
+  private void onUnreachable(String shard) {
+    context.post(
+        () -> {
+          coordinator.broadcast(new Event.Unreachable(shard));
+          participant.onUnreachable(shard);
+          delivery.onUnreachable(shard);
+        });
+  }
+
+  /** Takes a topology after the copy has taken its role in it. */
+  public void onTopology(Topology topology) {
+    if (!topology.version().isNewerThan(context.topology().version())) {
+      return;
+    }
+    context.onTopology(topology);
+    if (!isAppointed.getAsBoolean()) {
+      reset();
+    } else {
+      context.post(this::recover);
+    }
+  }
+
+  @Override
+  public void follows(Optional<Endpoint> master) {
+    if (master.isPresent()) {
+      reset();
+      copy.ports().resumeAll().run();
+    }
+  }
+
+  private void reset() {
+    coordinator.broadcast(new Event.Demoted());
+    participant.reset();
+    delivery.reset();
+    context.durability.clear();
+    context.peers.close();
+    results.flush();
+  }
+
+  @Override
+  public void tick() {
+    if (isDraining && context.nowMs() >= drainUntilMs) {
+      isDraining = false;
+      context.draining(false);
+    }
+    context.peers.tick();
+    if (!isTickPosted && !isAtRest()) {
+      isTickPosted = true;
+      context.post(this::onTick);
+    }
+  }
+
+  private boolean isAtRest() {
+    return context.queue.isEmpty()
+        && reservations.isEmpty()
+        && (!context.isMaster()
+            || context.locks.isEmpty()
+                && coordinator.isIdle()
+                && context.durability.isEmpty()
+                && copy.keyspace().commitRecords().all().isEmpty());
+  }
+
+  private void onTick() {
+    isTickPosted = false;
+    context.queue.tick();
+    reservations.tick();
+    if (context.isMaster()) {
+      context.locks.tick();
+      context.durability.tick();
+      coordinator.broadcast(new Event.Tick());
+      participant.tick();
+      recover();
+    }
+  }
+
+  private void recover() {
+    if (context.commands.mayRead()) {
+      delivery.tick();
+    }
+  }
+
+  // ---- handover
+
+  /**
+   * Refuses new transactions for a moment and returns whether the running ones allow a handover.
+   *
+   * <p>A new master inherits locks and commit records, so waiting only spares clients an error.
+   * Slots move without them: no key of those slots may be locked, and a shard that gives up its
+   * last slots, and may be removed next, must have no commit record.
+   *
+   * @param leaving the slots that may be about to move
+   */
+  public boolean drain(SlotSet leaving) {
+    if (!context.isMaster()) {
+      return true;
+    }
+    long nowMs = context.nowMs();
+    drainUntilMs = nowMs + DRAIN_MS;
+    if (!isDraining) {
+      isDraining = true;
+      drainSinceMs = nowMs;
+      context.draining(true);
+      coordinator.broadcast(new Event.Drain());
+      participant.refuseQueued(
+          _ -> true, TransactionErrors.retry(context.shard() + " is handing over"));
+    }
+    context.durability.tick();
+    schedule();
+    boolean isDurable = !context.durability.hasRecords() && !participant.hasDecisions();
+    boolean isIdle =
+        isDurable && context.durability.isEmpty() && coordinator.isIdle() && !context.hasTasks();
+    if (!isIdle && nowMs - drainSinceMs < MAX_DRAIN_WAIT_MS) {
+      return false;
+    }
+    return leaving.isEmpty() || isDurable && mayMove(leaving);
+  }
+
+  private boolean mayMove(SlotSet leaving) {
+    boolean areLastSlots =
+        context
+            .topology()
+            .shard(context.shard())
+            .filter(own -> own.slots().without(leaving).isEmpty())
+            .isPresent();
+    return (!areLastSlots || copy.keyspace().commitRecords().all().isEmpty())
+        && context.locks.all().stream().noneMatch(lock -> covers(lock, leaving));
+  }
+
+  private static boolean covers(Lock lock, SlotSet slots) {
+    return lock.scope().isWholeShard()
+        || lock.scope().keys().stream()
+            .anyMatch(key -> slots.contains(Slots.slotOf(RespArrayBuilder.bytes(key))));
+  }
+
+  // ---- work
+
+  @Override
+  public Runnable behindEach() {
+    return () -> {
+      if (!isScheduled && hasWork()) {
+        schedule();
+      }
+    };
+  }
+
+  private boolean hasWork() {
+    return (context.hasTasks()
+            || context.queue.hasWork()
+            || context.durability.hasReady()
+            || participant.hasDecisions() && context.commands.mayWrite())
+        && !context.commands.isScriptPaused();
+  }
+
+  private void schedule() {
+    if (!isScheduled) {
+      isScheduled = true;
+      copy.ports().shard().execute(process);
+    }
+  }
+
+  private void process() {
+    long untilNs = copy.clock().monotonicNs() + SLICE_NS;
+    boolean isCutShort = false;
+    while (!isCutShort && !context.commands.isScriptPaused() && step()) {
+      isCutShort = copy.clock().monotonicNs() - untilNs >= 0;
+    }
+    context.durability.ask();
+    context.peers.flush();
+    results.flush();
+    if (isCutShort) {
+      // A timer lets the sockets go first.
+      copy.ports().timer().after(0, process);
+    } else {
+      isScheduled = false;
+    }
+  }
+
+  /** Does one piece of work; returns false if there is none. Releasing locks goes first. */
+  private boolean step() {
+    if (participant.hasDecisions() && context.commands.mayWrite()) {
+      participant.applyDecision();
+    } else if (context.hasTasks()) {
+      context.pollTask().run();
+    } else if (context.queue.hasWork()) {
+      context.queue.grant();
+    } else {
+      return context.durability.release();
+    }
+    return true;
+  }
+}

@@ -1,0 +1,342 @@
+package io.vedette.node.proxy.blocking;
+
+import static io.vedette.node.proxy.ProxyHarness.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.SlotSet;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Pops that wait at two shards; {@code bar} is in the first of them, {@code foo} not. */
+class MultiShardWaitsTest {
+  private final ProxyHarness proxy = new ProxyHarness();
+  private final ProxyHarness.FakeClient client = proxy.client();
+
+  @BeforeEach
+  void twoShards() {
+    proxy.topology(topology(2, 1, 1));
+  }
+
+  private void wait(String command) {
+    client.send(command);
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE AWAIT 2 LIST bar");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 3 LIST foo");
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+WAITING");
+    assertThat(client.replies()).isEmpty();
+  }
+
+  private static SlotSet slotOfFoo() {
+    int slot = Slots.slotOf("foo".getBytes(StandardCharsets.US_ASCII), 0, 3);
+    return SlotSet.of(List.of(new SlotRange(slot, slot)));
+  }
+
+  private boolean isSeenToWait() {
+    return proxy
+        .client()
+        .send("CLIENT LIST ID " + client.session.info().id())
+        .replies()
+        .contains(" flags=b ");
+  }
+
+  @Test
+  void takesFromTheShardThatHasSomething() {
+    wait("BLPOP foo bar 0");
+    client.send("PING");
+    assertThat(isSeenToWait()).isTrue();
+    proxy.link(1).reply(">3|$4|wait|:3|:1");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNBLOCK 2 TIMEOUT");
+    assertThat(proxy.link(1).received())
+        .isEqualTo("MULTI, BLPOP foo 0, EXEC, VEDETTE UNBLOCK 3 TIMEOUT");
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
+    proxy.link(1).reply("+OK", "+QUEUED", "*1|*2|$3|foo|$1|a", "+OK");
+    assertThat(client.replies()).isEqualTo("*2|$3|foo|$1|a|+PONG");
+    assertThat(isSeenToWait()).isFalse();
+  }
+
+  @Test
+  void whoWasTooLateWaitsOn() {
+    wait("BLMPOP 0 2 foo bar LEFT COUNT 2");
+    proxy.link(1).reply(">3|$4|wait|:3|:1");
+    assertThat(proxy.link(1).received()).startsWith("MULTI, BLMPOP 0 1 foo LEFT COUNT 2, EXEC");
+    proxy.link(1).reply("+OK", "+QUEUED", "*1|*-1", "+OK");
+    assertThat(client.replies()).isEmpty();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 5 LIST foo");
+    proxy.link(0).received();
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE AWAIT 4 LIST bar");
+  }
+
+  @Test
+  void speaksTheVersionOfTheClient() {
+    client.send("HELLO 3");
+    client.replies();
+    client.send("BZMPOP 0.1 2 foo bar MIN");
+    proxy.accept();
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply(":1");
+    proxy.link(1).reply("+OK", "+QUEUED", "*1|_", "+OK");
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|_");
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+WAITING");
+    proxy.advance(95);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(10);
+    assertThat(client.replies()).isEqualTo("_");
+  }
+
+  @Test
+  void theFirstKeyGivesWhenSeveralHaveSomething() {
+    client.send("BZPOPMIN bar foo 0");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 3 ZSET foo");
+    proxy.link(1).reply(":1");
+    assertThat(proxy.link(1).received()).isEmpty();
+    proxy.link(0).received();
+    proxy.link(0).reply(":1");
+    assertThat(proxy.link(0).received()).startsWith("MULTI, BZPOPMIN bar 0, EXEC");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+  }
+
+  @Test
+  void aShardThatDoesNotAnswerHoldsUpLaterKeysOnce() {
+    client.send("BLPOP bar foo 0");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply(":1");
+    proxy.advance(MultiShardPop.WAIT_TIMEOUT_MS - 5);
+    assertThat(proxy.link(1).received()).isEmpty();
+    proxy.advance(10);
+    assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");
+    proxy.link(1).reply("+OK", "+QUEUED", "*1|*2|$3|foo|$1|a", "+OK");
+    assertThat(client.replies()).isEqualTo("*2|$3|foo|$1|a");
+    client.send("BLPOP bar foo 0");
+    proxy.link(1).received();
+    proxy.link(1).reply(":1");
+    assertThat(proxy.link(1).received()).startsWith("MULTI, BLPOP foo 0, EXEC");
+  }
+
+  @Test
+  void timeEndsAndClientsAreUnblocked() {
+    wait("BRPOP foo bar 0.5");
+    proxy.advance(495);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(10);
+    assertThat(client.replies()).isEqualTo("*-1");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNBLOCK 2 TIMEOUT");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
+    proxy.link(1).reply("+OK", ">3|$4|wait|:3|*-1");
+    client.send("BRPOP foo bar 0");
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+WAITING");
+    long id = client.session.info().id();
+    ProxyHarness.FakeClient other = proxy.client();
+    assertThat(other.send("CLIENT UNBLOCK " + id + " ERROR").replies()).isEqualTo(":1");
+    assertThat(client.replies()).isEqualTo("-UNBLOCKED client unblocked via CLIENT UNBLOCK");
+    assertThat(other.send("CLIENT UNBLOCK " + id).replies()).isEqualTo(":0");
+  }
+
+  @Test
+  void nothingIsAskedForAClientThatLeft() {
+    wait("BLPOP foo bar 0");
+    client.leave();
+    proxy.iterate();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNBLOCK 2 TIMEOUT");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+    proxy.link(1).reply(">3|$4|wait|:3|:1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+  }
+
+  @Test
+  void whoSendsNothingMoreGetsWhatIsThereAndDoesNotWait() {
+    client.send("BLPOP foo bar 0");
+    proxy.accept();
+    client.session.onInputEnded();
+    client.session.closeAfterReplies();
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply(":1");
+    proxy.link(1).reply("+OK", "+QUEUED", "*1|*2|$3|foo|$1|a", "+OK");
+    assertThat(client.replies()).isEqualTo("*2|$3|foo|$1|a");
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
+    ProxyHarness.FakeClient late = proxy.client().send("BLPOP foo bar 0");
+    late.session.onInputEnded();
+    late.session.closeAfterReplies();
+    proxy.link(0).received();
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+WAITING");
+    assertThat(late.closed).isTrue();
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNBLOCK 5 TIMEOUT");
+  }
+
+  @Test
+  void anotherMasterIsAskedInItsTurn() {
+    wait("BLPOP foo bar 0");
+    proxy.link(1).lose();
+    proxy.topology(topology(2, 2, 2));
+    proxy.advance(20);
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 4 LIST foo");
+    assertThat(client.replies()).isEmpty();
+  }
+
+  @Test
+  void aPopOfUnknownFateIsAnError() {
+    wait("BLPOP foo bar 0");
+    proxy.link(1).reply(">3|$4|wait|:3|:1");
+    proxy.link(1).lose();
+    proxy.topology(topology(2, 2, 2));
+    proxy.accept();
+    assertThat(client.replies()).startsWith("-UNKNOWN");
+  }
+
+  @Test
+  void whoWaitsFollowsItsKeys() {
+    wait("BLPOP foo bar 0");
+    proxy.topology(ProxyHarness.moved(topology(2, 1, 1), slotOfFoo(), 1, 0, 2));
+    proxy.link(1).reply(">3|$4|wait|:3|-STALEPROXY MOVED");
+    proxy.advance(20);
+    proxy.accept();
+    proxy.advance(20);
+    assertThat(proxy.link(0).received()).endsWith("VEDETTE AWAIT 4 LIST foo");
+  }
+
+  /** {@code a} and {@code foo} are in the second shard at first. */
+  @Test
+  void whoWaitsAtOneShardWaitsAtTwoOnceItsKeysPart() {
+    client.send("BLPOP a foo 10");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.advance(4000);
+    proxy.topology(ProxyHarness.moved(topology(2, 1, 1), slotOfFoo(), 1, 0, 2));
+    proxy.link(1).reply(">3|$4|wait|:1|-STALEPROXY MOVED");
+    proxy.accept();
+    proxy.advance(20);
+    proxy.accept();
+    assertThat(proxy.link(1).received())
+        .isEqualTo("VEDETTE UNBLOCK 1 ERROR, VEDETTE AWAIT 3 LIST a");
+    assertThat(proxy.link(0).received()).isEqualTo("VEDETTE AWAIT 2 LIST foo");
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+OK", "+WAITING");
+    assertThat(isSeenToWait()).isTrue();
+    proxy.advance(5900);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(200);
+    assertThat(client.replies()).isEqualTo("*-1");
+    assertThat(isSeenToWait()).isFalse();
+  }
+
+  @Test
+  void aBlockedMoveIsExecutedAfterItsDestinationMovesToAnotherShard() {
+    client.send("BLMOVE a foo LEFT RIGHT 10");
+    proxy.accept();
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.topology(ProxyHarness.moved(topology(2, 1, 1), slotOfFoo(), 1, 0, 2));
+    proxy.link(1).reply(">3|$4|wait|:1|-STALEPROXY MOVED");
+    proxy.accept();
+    proxy.advance(20);
+    proxy.accept();
+    assertThat(proxy.link(1).received()).endsWith("VEDETTE AWAIT 2 LIST a");
+    proxy.link(1).reply("+OK", ":1");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("BLMOVE");
+  }
+
+  @Test
+  void shardsOfAnEarlierReleaseRefuseIt() {
+    client.send("BLPOP foo bar 0");
+    proxy.accept();
+    proxy.link(0).reply("-ERR unknown subcommand 'AWAIT'. Try VEDETTE HELP.");
+    assertThat(client.replies())
+        .isEqualTo("-CROSSSLOT Keys in request don't hash to the same slot");
+    proxy.link(1).received();
+    proxy.link(1).reply("+WAITING");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+  }
+
+  /** Who reads at several shards gets all that they gave; {@code a} is in the second, too. */
+  @Test
+  void whoReadsStreamsWaitsAtAllShards() {
+    client.send("XREADGROUP GROUP g c COUNT 2 BLOCK 900 STREAMS foo bar a > > 0");
+    proxy.accept();
+    assertThat(proxy.link(0).received())
+        .isEqualTo("VEDETTE BLOCK 2, XREADGROUP GROUP g c COUNT 2 BLOCK 0 STREAMS bar >");
+    assertThat(proxy.link(1).received())
+        .isEqualTo("VEDETTE BLOCK 3, XREADGROUP GROUP g c COUNT 2 BLOCK 0 STREAMS foo a > 0");
+    proxy.link(0).reply("+OK", "+WAITING");
+    assertThat(isSeenToWait()).isFalse();
+    proxy.link(1).reply("+OK", "+WAITING");
+    assertThat(isSeenToWait()).isTrue();
+    proxy.link(0).reply(">3|$4|wait|:2|*1|*2|$3|bar|*0");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE UNBLOCK 3 TIMEOUT");
+    assertThat(client.replies()).isEmpty();
+    proxy.link(1).reply("+OK", ">3|$4|wait|:3|*2|*2|$3|foo|*0|*2|$1|a|*0");
+    assertThat(client.replies()).isEqualTo("*3|*2|$3|foo|*0|*2|$3|bar|*0|*2|$1|a|*0");
+    assertThat(isSeenToWait()).isFalse();
+  }
+
+  @Test
+  void aShardThatDoesNotAnswerHoldsUpAReaderOnce() {
+    client.send("XREAD BLOCK 0 STREAMS foo bar 0 0");
+    proxy.accept();
+    proxy.link(0).reply("+OK", "*1|*2|$3|bar|*0");
+    proxy.advance(150);
+    assertThat(client.replies()).isEmpty();
+    proxy.advance(300);
+    assertThat(client.replies()).isEqualTo("*1|*2|$3|bar|*0");
+    proxy.link(1).reply("+OK", "+WAITING");
+    assertThat(proxy.link(1).received()).endsWith("VEDETTE UNBLOCK 3 TIMEOUT");
+    proxy.link(1).reply("+OK", ">3|$4|wait|:3|*-1");
+  }
+
+  @Test
+  void aReadersTimeEndsAndErrorsAreAnswers() {
+    client.send("XREAD BLOCK 500 STREAMS foo bar 0 0");
+    proxy.accept();
+    proxy.link(0).reply("+OK", "+WAITING");
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.advance(510);
+    assertThat(proxy.link(0).received()).endsWith("VEDETTE UNBLOCK 2 TIMEOUT");
+    proxy.link(0).reply("+OK", ">3|$4|wait|:2|*-1");
+    proxy.link(1).reply("+OK", ">3|$4|wait|:3|*-1");
+    assertThat(client.replies()).isEqualTo("*-1");
+    client.send("XREAD BLOCK 500 STREAMS foo bar 0 0");
+    proxy.link(0).reply("+OK", "-WRONGTYPE no stream");
+    proxy.link(1).reply("+OK", "+WAITING");
+    proxy.link(1).reply("+OK", ">3|$4|wait|:6|*-1");
+    assertThat(client.replies()).isEqualTo("-WRONGTYPE no stream");
+  }
+
+  @Test
+  void wrongArgumentsAreRefusedAsByRedis() {
+    client.send(
+        "BLPOP foo bar x",
+        "BLPOP foo bar -1",
+        "BLMPOP 0 2 foo bar UP",
+        "BZMPOP 0 2 foo bar MIN COUNT 0",
+        "BLMPOP x 2 foo bar LEFT");
+    assertThat(client.replies())
+        .isEqualTo(
+            "-ERR timeout is not a float or out of range"
+                + "|-ERR timeout is negative"
+                + "|-ERR syntax error"
+                + "|-ERR count should be greater than 0"
+                + "|-ERR timeout is not a float or out of range");
+  }
+
+  @Test
+  void doesNotOvertakeEarlierCommands() {
+    client.send("RPUSH foo a", "BLPOP foo bar 0");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("RPUSH foo a");
+    proxy.link(1).reply(":1");
+    assertThat(proxy.link(1).received()).isEqualTo("VEDETTE AWAIT 3 LIST foo");
+  }
+}

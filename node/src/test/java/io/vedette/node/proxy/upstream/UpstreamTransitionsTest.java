@@ -1,0 +1,194 @@
+package io.vedette.node.proxy.upstream;
+
+import static io.vedette.node.proxy.ProxyHarness.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.node.proxy.ProxyHarness.FakeLink;
+import io.vedette.node.proxy.upstream.PendingCommand.Kind;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Events that reach an upstream connection while it is still handling an earlier one. */
+class UpstreamTransitionsTest {
+  private static final String READONLY = "-READONLY The lease has expired";
+
+  private final ProxyHarness proxy = new ProxyHarness();
+  private final FakeClient client = proxy.client();
+
+  @BeforeEach
+  void oneShard() {
+    proxy.topology(topology(1, 1, 1));
+  }
+
+  @Test
+  void aNewEpochDuringTheFirstHandshakeReplacesTheSocket() {
+    client.send("SET a 1");
+    FakeLink first = proxy.link(0);
+    newEpoch(2);
+    assertThat(first.closed).isTrue();
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("SET a 1");
+  }
+
+  @Test
+  void aNewEpochDuringARepeatedHandshakeKeepsTheSocket() {
+    FakeLink link = rehandshakeAfterAWrite();
+    newEpoch(3);
+    link.accept();
+    assertThat(link.received()).as("the accepted handshake was for epoch 2").isEmpty();
+    assertThat(link.target.epoch()).isEqualTo(3);
+    link.accept();
+    assertThat(link.received()).isEqualTo("GET a");
+    assertThat(hasLostWrites()).isFalse();
+  }
+
+  @Test
+  void aTemporarilyRefusedHandshakeIsRepeatedOnTheSameSocket() {
+    FakeLink link = rehandshakeAfterAWrite();
+    link.refuse();
+    proxy.advance(ReconnectBackoff.LAST_RETRY_MS);
+    proxy.accept();
+    assertThat(link.received()).isEqualTo("GET a");
+    assertThat(hasLostWrites()).isFalse();
+  }
+
+  @Test
+  void aRepeatedHandshakeThatTimesOutLosesUnconfirmedWrites() {
+    FakeLink link = rehandshakeAfterAWrite();
+    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2);
+    proxy.client().send("GET b");
+    assertThat(link.closed).isFalse();
+    proxy.advance(UpstreamConnection.CONNECT_TIMEOUT_MS / 2 + 10);
+    assertThat(link.closed).isTrue();
+    assertThat(hasLostWrites()).isTrue();
+  }
+
+  @Test
+  void aFailedFirstHandshakeDoesNotLoseWritesOfOtherConnections() {
+    send("SET a 1").reply("+OK");
+    proxy.client().send("HELLO 3", "GET a");
+    assertThat(proxy.links).hasSize(2);
+    proxy.link(0).lose();
+    assertThat(hasLostWrites()).isFalse();
+  }
+
+  @Test
+  void aStalledConnectionRepeatsTheHandshakeAfterANewEpoch() {
+    FakeLink link = send("SET a 1");
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
+    client.send("SET b 2");
+    assertThat(proxy.core.shard(0).awaitsMaster()).isFalse();
+    newEpoch(2);
+    assertThat(proxy.core.shard(0).awaitsMaster()).isTrue();
+    link.reply("+OK");
+    assertThat(link.received()).as("a late reply does not replace the handshake").isEmpty();
+    link.accept();
+    assertThat(link.received()).isEqualTo("SET b 2");
+    assertThat(proxy.core.parking().bytes()).isZero();
+  }
+
+  @Test
+  void aStalledConnectionStillQueuesInternalRequests() {
+    FakeLink link = send("SET a 1");
+    proxy.advance(UpstreamConnection.STALL_MS + 5);
+    client.send("SET b 2");
+    proxy.core.shard(0).tell(UpstreamHeartbeat.PING);
+    link.reply("+OK");
+    assertThat(link.received()).isEqualTo("SET b 2, PING");
+  }
+
+  @Test
+  void aRefusedConnectionDrainsWhenTheMasterChanges() {
+    FakeLink old = send("SET a 1", "SET b 2");
+    old.reply(READONLY);
+    proxy.topology(topology(1, 2, 2));
+    assertThat(old.closed).isFalse();
+    old.reply(READONLY);
+    assertThat(old.closed).isTrue();
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("SET a 1, SET b 2");
+  }
+
+  @Test
+  void aSecondMasterChangeEndsDraining() {
+    FakeLink old = send("SET a 1");
+    proxy.topology(topology(1, 2, 2));
+    assertThat(old.closed).isFalse();
+    proxy.topology(topology(1, 3, 3));
+    assertThat(old.closed).isTrue();
+    assertThat(client.replies()).startsWith("-UNKNOWN ");
+  }
+
+  @Test
+  void refusalsAndNewEpochsDoNotExtendDraining() {
+    FakeLink old = send("SET a 1", "SET b 2");
+    proxy.advance(100);
+    proxy.topology(topology(1, 2, 2));
+    proxy.advance(UpstreamConnection.DRAIN_TIMEOUT_MS - 5);
+    old.reply(READONLY);
+    proxy.topology(topology(1, 3, 2));
+    assertThat(old.closed).isFalse();
+    proxy.advance(5);
+    assertThat(old.closed).isTrue();
+  }
+
+  @Test
+  void lateEventsOfAReplacedSocketAreIgnored() {
+    FakeLink old = rehandshakeAfterAWrite();
+    proxy.topology(topology(1, 3, 2));
+    FakeLink current = proxy.link(0);
+    old.upstream.onReady(old);
+    old.upstream.onStillRefused(old);
+    old.upstream.onConnectFailed(old);
+    old.upstream.onSocketLost(old);
+    proxy.iterate();
+    assertThat(current.received()).isEmpty();
+    current.accept();
+    assertThat(current.received()).isEqualTo("GET a");
+  }
+
+  /** A dropped connection is not notified of new epochs, so it finds out from the handshake. */
+  @Test
+  void aClosedConnectionReconnectsAndRepeatsAnOutdatedHandshake() {
+    ShardState shard = proxy.core.shard(0);
+    UpstreamConnection upstream = shard.takeWatchUpstream(2, null);
+    shard.dropWatchUpstream(upstream);
+    upstream.addInternal(Kind.PROBE, UpstreamHeartbeat.PING);
+    proxy.iterate();
+    FakeLink link = proxy.link(0);
+    newEpoch(2);
+    link.accept();
+    assertThat(link.received()).isEmpty();
+    link.accept();
+    assertThat(link.received()).isEqualTo("PING");
+  }
+
+  /** Sends commands over a new socket and leaves them in flight. */
+  private FakeLink send(String... commands) {
+    client.send(commands);
+    proxy.accept();
+    FakeLink link = proxy.link(0);
+    assertThat(link.received()).isEqualTo(String.join(", ", commands));
+    return link;
+  }
+
+  /** Leaves an unconfirmed write, a parked GET and an unanswered handshake for epoch 2. */
+  private FakeLink rehandshakeAfterAWrite() {
+    FakeLink link = send("SET a 1");
+    link.reply("+OK");
+    newEpoch(2);
+    client.send("GET a");
+    assertThat(link.shakesAgain).isTrue();
+    return link;
+  }
+
+  private void newEpoch(long epoch) {
+    proxy.topology(topology(1, epoch, 1));
+  }
+
+  private boolean hasLostWrites() {
+    return client.session.written().hasLost(proxy.core.shard(0));
+  }
+}

@@ -1,0 +1,71 @@
+package io.vedette.node.stats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.stats.RecentStats.Measure;
+import io.vedette.protocol.command.CommandTable;
+import io.vedette.store.command.ClientKind;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+class RecentStatsTest {
+  private static final CommandTable TABLE = CommandTable.standard();
+
+  private final long[] calls = new long[TABLE.size()];
+  private final NetworkStats traffic = new NetworkStats();
+  private final RecentStats use = new RecentStats(TABLE);
+  private long nowMs = 123_456_000;
+
+  private void pass(int ms) {
+    nowMs += ms;
+    use.sample(nowMs, calls, traffic);
+  }
+
+  private void call(String command, int times) {
+    calls[TABLE.find(command).id()] += times;
+  }
+
+  private long[] last(Measure measure, int count) {
+    return Arrays.copyOfRange(use.points(measure), RecentStats.POINTS - count, RecentStats.POINTS);
+  }
+
+  @Test
+  void tellsReadsAndWritesOfEachIntervalASecond() {
+    pass(0);
+    call("get", 2_000);
+    call("ping", 9_000);
+    call("set", 600);
+    traffic.received(50_000);
+    pass(RecentStats.EVERY_MS);
+    call("set", 200);
+    traffic.sent(ClientKind.NORMAL, 4_000);
+    pass(RecentStats.EVERY_MS / 2);
+    pass(RecentStats.EVERY_MS / 2);
+    assertThat(last(Measure.READS, 3)).containsExactly(0, 1_000, 0);
+    assertThat(last(Measure.WRITES, 3)).containsExactly(0, 300, 100);
+    assertThat(last(Measure.RECEIVED_BYTES, 2)).containsExactly(25_000, 0);
+    assertThat(last(Measure.SENT_BYTES, 2)).containsExactly(0, 2_000);
+  }
+
+  @Test
+  void aThreadThatStoodStillMakesUpForIt() {
+    pass(0);
+    call("get", 600);
+    pass(3 * RecentStats.EVERY_MS);
+    assertThat(last(Measure.READS, 4)).containsExactly(0, 100, 100, 100);
+    pass(10 * RecentStats.POINTS * RecentStats.EVERY_MS);
+    assertThat(use.points(Measure.READS)).containsOnly(0);
+  }
+
+  @Test
+  void countsMayBeginAgain() {
+    pass(0);
+    call("get", 1_000);
+    pass(RecentStats.EVERY_MS);
+    Arrays.fill(calls, 0);
+    use.countsBeginAgain();
+    call("get", 200);
+    pass(RecentStats.EVERY_MS);
+    assertThat(last(Measure.READS, 2)).containsExactly(500, 100);
+  }
+}

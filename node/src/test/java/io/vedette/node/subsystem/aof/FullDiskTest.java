@@ -1,0 +1,231 @@
+package io.vedette.node.subsystem.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.aof.AofAnnotation;
+import java.util.ArrayDeque;
+import org.junit.jupiter.api.Test;
+
+/** An append-only file whose disk has no space for a while. */
+class FullDiskTest {
+  private static final long STEP_NS = 100_000_000;
+
+  private final AofSettings settings = new AofSettings(null, "test");
+  private final ReplicationLog log = new ReplicationLog(0, 0);
+  private final FakeAofDisk disk = new FakeAofDisk();
+  private final Surroundings around = new Surroundings();
+  private final AppendOnlyFile aof =
+      new AppendOnlyFile(settings, log, around, around, around, around);
+  private FakeAofDisk.Fate fate = FakeAofDisk.Fate.SUCCEEDS;
+
+  private void begin(FsyncPolicy policy) {
+    settings.enabled = true;
+    settings.policy = policy;
+    aof.start();
+    run(1000);
+    assertThat(aof.isInForce()).isTrue();
+  }
+
+  @Test
+  void writesAreRefusedForAsLongAsItLastsAndDoNotWait() {
+    begin(FsyncPolicy.EVERYSEC);
+    fate = FakeAofDisk.Fate.CANNOT_WRITE;
+    write();
+    run(200);
+    for (int i = 0; i < 50; i++) {
+      assertThat(aof.writeRefusal()).startsWith("MISCONF").contains("No space left");
+      assertThat(aof.holdsClients()).isFalse();
+      run(100);
+    }
+    // What a master sends is another matter: it would fill the memory.
+    assertThat(aof.holdsWrites()).isTrue();
+    fate = FakeAofDisk.Fate.SUCCEEDS;
+    run(1000);
+    assertThat(aof.writeRefusal()).isNull();
+    assertThat(aof.holdsClients()).isFalse();
+    assertThat(aof.holdsWrites()).isFalse();
+    assertThat(aof.durableOffset()).isEqualTo(log.offset());
+  }
+
+  @Test
+  void aSlowDiskIsWaitedFor() {
+    begin(FsyncPolicy.EVERYSEC);
+    write();
+    for (int i = 0; i < 30; i++) {
+      around.nowNs += STEP_NS;
+      aof.tick();
+    }
+    assertThat(aof.writeRefusal()).isNull();
+    assertThat(aof.holdsClients()).isTrue();
+  }
+
+  /** Until then a crash would lose all that was written, however long ago. */
+  @Test
+  void aFirstFileThatIsLongInComingIsWaitedFor() {
+    settings.enabled = true;
+    settings.policy = FsyncPolicy.EVERYSEC;
+    aof.start();
+    write();
+    for (int i = 0; i < 30; i++) {
+      assertThat(aof.holdsClients()).as("after %d ms", 100 * i).isEqualTo(i > 21);
+      around.nowNs += STEP_NS;
+      aof.tick();
+    }
+    run(1000);
+    assertThat(aof.isInForce()).isTrue();
+    assertThat(aof.holdsClients()).isFalse();
+  }
+
+  @Test
+  void whatTheFirstFileMustConfirmIsNotExecutedBefore() {
+    settings.enabled = true;
+    settings.policy = FsyncPolicy.ALWAYS;
+    settings.isForConfirmations = true;
+    aof.start();
+    assertThat(aof.holdsClients()).isTrue();
+    run(1000);
+    assertThat(aof.holdsClients()).isFalse();
+  }
+
+  @Test
+  void whoWaitsForAWriteThatFindsNoSpaceIsToldAtOnce() {
+    begin(FsyncPolicy.ALWAYS);
+    int before = around.losses;
+    fate = FakeAofDisk.Fate.CANNOT_WRITE;
+    write();
+    run(1000);
+    assertThat(around.losses).isEqualTo(before + 1);
+    fate = FakeAofDisk.Fate.SUCCEEDS;
+    run(1000);
+    assertThat(aof.durableOffset()).isEqualTo(log.offset());
+  }
+
+  private void write() {
+    log.appendRaw(new byte[100], 0, 100);
+    aof.afterBatch();
+  }
+
+  /** Lets time pass, in which the disk answers. */
+  private void run(int ms) {
+    for (long endNs = around.nowNs + ms * 1_000_000L; around.nowNs < endNs; ) {
+      around.nowNs += STEP_NS;
+      around.answer();
+      aof.tick();
+      aof.afterBatch();
+    }
+  }
+
+  private final class Surroundings implements AofContext, AofDisk, AofListener, BaseSnapshots {
+    private record Submitted(long chain, AofTask task) {}
+
+    private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
+    private Runnable snapshot;
+    private long nowNs = 1_000_000_000;
+    private int losses;
+
+    void answer() {
+      for (Submitted next = submitted.poll(); next != null; next = submitted.poll()) {
+        aof.done(disk.run(next.chain, next.task, fate));
+      }
+      if (snapshot != null) {
+        Runnable done = snapshot;
+        snapshot = null;
+        done.run();
+      }
+    }
+
+    @Override
+    public void submit(long chain, AofTask task) {
+      submitted.add(new Submitted(chain, task));
+    }
+
+    @Override
+    public boolean submitAndAwait(long chain, AofTask task, long maxNs) {
+      submit(chain, task);
+      return false;
+    }
+
+    @Override
+    public void wakeAfter(long delayNs) {
+      // Ticks are enough here.
+    }
+
+    @Override
+    public void durable(long offset) {
+      assertThat(offset).isLessThanOrEqualTo(disk.safeOffset());
+    }
+
+    @Override
+    public void lost() {
+      losses++;
+    }
+
+    @Override
+    public void switchedOff() {
+      throw new AssertionError("nobody did that");
+    }
+
+    @Override
+    public void note(String text) {
+      assertThat(text).isNotEmpty();
+    }
+
+    @Override
+    public void warn(String text) {
+      assertThat(text).contains("No space left");
+    }
+
+    @Override
+    public AofAnnotation.History history() {
+      return new AofAnnotation.History(
+          "1".repeat(40), log.offset(), AofAnnotation.NO_ID, AofAnnotation.NO_OFFSET, 1, 0);
+    }
+
+    @Override
+    public void selectAgain() {
+      // The stream here knows no databases.
+    }
+
+    @Override
+    public boolean isSaving() {
+      return false;
+    }
+
+    @Override
+    public int heldReplies() {
+      return 0;
+    }
+
+    @Override
+    public long nowNs() {
+      return nowNs;
+    }
+
+    @Override
+    public long unixSeconds() {
+      return nowNs / 1_000_000_000;
+    }
+
+    @Override
+    public boolean begin(String file, Listener listener) {
+      long offset = log.offset();
+      snapshot =
+          () -> {
+            disk.baseWritten(file, offset);
+            listener.completed(100);
+          };
+      return true;
+    }
+
+    @Override
+    public void cancel() {
+      snapshot = null;
+    }
+
+    @Override
+    public boolean isBusy() {
+      return snapshot != null;
+    }
+  }
+}

@@ -1,0 +1,369 @@
+package io.vedette.node.subsystem.confirm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.node.engine.DebugAccess;
+import io.vedette.node.engine.ShardRig;
+import io.vedette.node.metrics.CopyStatsSnapshot;
+import io.vedette.node.stats.InfoSection;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConfirmSubsystemTest {
+  private static final String LOST = "-UNKNOWN The command was executed, but ";
+
+  private static final long TICK_MS = 100;
+
+  private final ShardRig rig = new ShardRig(DebugAccess.NO);
+  private final ShardRig.Connection client = rig.connect();
+  private final ShardRig.Connection other = rig.connect();
+  private final Replica first = new Replica(101);
+  private final Replica second = new Replica(102);
+
+  @Test
+  void aClientHearsOfAWriteWhenAReplicaHasIt() throws Exception {
+    confirm("replica");
+    assertThat(client.send("SET k a")).isEmpty();
+    assertThat(client.send("PING")).as("behind it").isEmpty();
+    long written = rig.log.offset();
+    first.has(written - 1);
+    assertThat(client.take()).isEmpty();
+    first.has(written);
+    assertThat(client.take()).isEqualTo("+OK +PONG");
+    assertThat(client.send("GET k")).isEqualTo("$1 a");
+  }
+
+  @Test
+  void oneAnswerConfirmsAllThatCameBefore() throws Exception {
+    confirm("replica");
+    client.send("SET k a");
+    other.send("SET l b");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    assertThat(other.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void whatMayBeLostIsKeptFromReadersAndNothingElseIs() throws Exception {
+    client.send("SET k a");
+    client.send("SET l b");
+    confirm("replica");
+    client.send("SET k c");
+    assertThat(other.send("GET l")).isEqualTo("$1 b");
+    assertThat(other.send("GET k")).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(other.take()).isEqualTo("$1 c");
+    client.send("SET k d");
+    assertThat(rig.connect().send("SETNX k e")).as("says that there is one").isEmpty();
+  }
+
+  @Test
+  void whoReadsAllKeysWaitsForAllOfThem() throws Exception {
+    client.send("MSET k a l b");
+    confirm("replica");
+    client.send("SET k c");
+    assertThat(other.send("MGET l m")).isEqualTo("*2 $1 b $-1");
+    assertThat(other.send("MGET l k")).isEmpty();
+    ShardRig.Connection third = rig.connect();
+    assertThat(third.send("DBSIZE")).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(third.take()).isEqualTo(":2");
+    assertThat(third.send("DBSIZE")).isEqualTo(":2");
+  }
+
+  @Test
+  void whatANewMasterHasIsShownWhenOthersHaveIt() throws Exception {
+    client.send("SET k a");
+    confirm("replica");
+    rig.confirm.appointed();
+    assertThat(client.send("GET k")).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("$1 a");
+    assertThat(client.send("GET k")).as("nothing new").isEqualTo("$1 a");
+  }
+
+  @Test
+  void readersMayBeLetAlone() throws Exception {
+    rig.config.change(List.of("confirm-reads", "no"), false);
+    confirm("replica");
+    client.send("SET k a");
+    assertThat(other.send("GET k")).isEqualTo("$1 a");
+    assertThat(client.take()).isEmpty();
+  }
+
+  @Test
+  void eachReplyOfAPipelineIsAnErrorWhenTimeIsUp() throws Exception {
+    confirm("replica");
+    client.sendRaw("SET k a\r\nMULTI\r\nGET k\r\nEXEC\r\n");
+    after(999);
+    assertThat(client.take()).isEmpty();
+    after(1);
+    assertThat(client.take().split(LOST, -1)).as("replies").hasSize(5);
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEmpty();
+    assertThat(client.send("GET k")).isEqualTo("$1 a");
+  }
+
+  @Test
+  void whoStoodStillDoesNotCountThatTime() throws Exception {
+    confirm("replica");
+    client.send("SET k a");
+    rig.nowMs += 5_000;
+    rig.tick();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void aWriteThatNobodyWouldConfirmIsNotExecuted() throws Exception {
+    confirm("majority");
+    ConfirmSubsystem part = rig.confirm;
+    rig.state.writeRefusal = part.writeRefusal(null);
+    assertThat(client.send("SET k a")).startsWith("-MISCONF confirm-writes is 'majority', but");
+    part.copies(5);
+    second.leave();
+    after(100);
+    after(1_000);
+    rig.state.writeRefusal = part.writeRefusal(null);
+    assertThat(client.send("SET k a")).isEqualTo("-NOREPLICAS Not enough good replicas to write.");
+    assertThat(client.send("EXISTS k")).isEqualTo(":0");
+  }
+
+  @Test
+  void aMajorityIsMoreThanHalfOfAllCopies() throws Exception {
+    confirm("majority");
+    rig.confirm.copies(5);
+    client.send("SET k a");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEmpty();
+    second.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void withoutAConditionNobodyWaitsAnyMore() throws Exception {
+    confirm("replica");
+    client.send("SET k a");
+    confirm("no");
+    assertThat(client.take()).isEqualTo("+OK");
+    assertThat(client.send("SET k b")).isEqualTo("+OK");
+  }
+
+  @Test
+  void whoWaitsHearsThatTheMasterIsNoneAnyMore() throws Exception {
+    confirm("replica");
+    client.send("SET k a");
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+    assertThat(client.take()).startsWith(LOST + "not confirmed before this copy stopped");
+  }
+
+  @Test
+  void subscribersHearOfWhatIsConfirmed() throws Exception {
+    confirm("replica");
+    other.send("SUBSCRIBE news");
+    assertThat(client.send("PUBLISH news lost")).isEmpty();
+    after(1_000);
+    assertThat(other.take()).isEmpty();
+    client.take();
+    client.send("PUBLISH news kept");
+    assertThat(other.take()).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(other.take()).isEqualTo("*3 $7 message $4 news $4 kept");
+    assertThat(client.take()).isEqualTo(":1");
+  }
+
+  @Test
+  void whoWaitedForAnElementGetsItWhenNobodyElseWill() throws Exception {
+    confirm("replica");
+    other.send("BLPOP queue 0");
+    assertThat(client.send("LPUSH queue a")).isEmpty();
+    assertThat(other.take()).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(other.take()).isEqualTo("*2 $5 queue $1 a");
+    assertThat(client.take()).isEqualTo(":1");
+  }
+
+  @Test
+  void aClientMayWantMoreThanTheDatabase() throws Exception {
+    assertThat(client.send("CLIENT CONFIRM")).isEqualTo("$7 default");
+    assertThat(client.send("CLIENT CONFIRM Replica")).isEqualTo("+OK");
+    assertThat(client.send("CLIENT CONFIRM")).isEqualTo("$7 replica");
+    assertThat(client.send("SET k a")).isEmpty();
+    assertThat(other.send("SET l b")).isEqualTo("+OK");
+    assertThat(other.send("GET k")).as("as the database has it").isEqualTo("$1 a");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    other.send("SET l c");
+    assertThat(client.send("GET l")).as("it acts on nothing that may be lost").isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("$1 c");
+    client.send("CLIENT CONFIRM default");
+    assertThat(client.send("SET k d")).isEqualTo("+OK");
+  }
+
+  @Test
+  void aClientMayWantLessThanTheDatabase() throws Exception {
+    confirm("replica");
+    client.send("CLIENT CONFIRM no");
+    assertThat(client.send("SET k a")).isEqualTo("+OK");
+    assertThat(client.send("INCR n")).isEqualTo(":1");
+    assertThat(client.send("EVAL \"return redis.call('incr', KEYS[1])\" 1 n")).isEqualTo(":2");
+    other.send("SET l b");
+    assertThat(client.send("GET l")).as("what others have not been told yet").isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("$1 b");
+  }
+
+  @Test
+  void whatWasAskedBeforeFollowsWhatHeldThen() throws Exception {
+    client.send("CLIENT CONFIRM replica");
+    assertThat(client.sendRaw("SET k a\r\nCLIENT CONFIRM no\r\nSET k b\r\n")).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK +OK +OK");
+    client.send("CLIENT CONFIRM replica");
+    assertThat(client.sendRaw("SET k a\r\nRESET\r\n")).isEmpty();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK +RESET");
+    assertThat(client.send("SET k b")).isEqualTo("+OK");
+  }
+
+  @Test
+  void usersHavePoliciesOfTheirOwn() throws Exception {
+    other.send("ACL SETUSER ledger on nopass ~* +@all");
+    client.send("AUTH ledger x");
+    assertThat(client.send("SET k a")).isEqualTo("+OK");
+    users("ledger=replica cache=no");
+    assertThat(client.send("SET k b")).as("though it is connected").isEmpty();
+    assertThat(other.send("SET l b")).isEqualTo("+OK");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    client.send("CLIENT CONFIRM no");
+    assertThat(client.send("SET k c")).as("the connection has the last word").isEqualTo("+OK");
+  }
+
+  @Test
+  void whoNeedsNoReplicasWritesWithoutThem() throws Exception {
+    confirm("replica");
+    client.send("CLIENT CONFIRM no");
+    ConfirmSubsystem part = rig.confirm;
+    first.leave();
+    second.leave();
+    after(1_100);
+    assertThat(part.writeRefusal(other.client.session())).startsWith("NOREPLICAS");
+    assertThat(part.writeRefusal(client.client.session())).isNull();
+  }
+
+  @Test
+  void oneAnswerIsHeardByAllWhomItConcerns() throws Exception {
+    rig.confirm.copies(5);
+    client.send("CLIENT CONFIRM majority");
+    other.send("CLIENT CONFIRM replica");
+    client.send("SET k a");
+    other.send("SET l b");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEmpty();
+    assertThat(other.take()).isEqualTo("+OK");
+    second.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  @Test
+  void lessIsConfirmedWhereThatIsPreferredToErrors() throws Exception {
+    rig.confirm.copies(5);
+    rig.config.change(List.of("confirm-fallback", "replica"), false);
+    confirm("majority");
+    client.send("SET k a");
+    after(1_000);
+    assertThat(client.take()).as("has the time for the weaker one, too").isEmpty();
+    assertThat(fallbackIsActive()).isTrue();
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    client.send("SET k b");
+    first.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+    second.has(rig.log.offset());
+    assertThat(fallbackIsActive()).isFalse();
+    client.send("SET k c");
+    first.has(rig.log.offset());
+    assertThat(client.take()).as("as before").isEmpty();
+    second.has(rig.log.offset());
+    assertThat(client.take()).isEqualTo("+OK");
+  }
+
+  private boolean fallbackIsActive() {
+    CopyStatsSnapshot stats = new CopyStatsSnapshot("");
+    rig.confirm.tell(InfoSection.CLIENTS, stats);
+    return stats.number("confirm_fallback_active") == 1;
+  }
+
+  @Test
+  void nobodyGetsLessThanTheFallback() throws Exception {
+    rig.config.change(List.of("confirm-fallback", "disk"), false);
+    confirm("replica");
+    client.send("SET k a");
+    after(1_000);
+    assertThat(client.take()).startsWith(LOST);
+  }
+
+  @Test
+  void whatIsNoPolicyIsRefused() {
+    assertThat(client.send("CLIENT CONFIRM all"))
+        .isEqualTo(
+            "-ERR CLIENT CONFIRM argument must be one of the following: default, no,"
+                + " replica, majority, disk, majority-disk");
+    assertThatThrownBy(() -> users("ledger=all")).hasMessageContaining("'ledger': 'all' must be");
+    assertThatThrownBy(() -> users("ledger")).hasMessageContaining("not of the form USER=POLICY");
+    assertThatThrownBy(() -> users("a=no a=disk"))
+        .hasMessageContaining("'a' is listed more than once");
+  }
+
+  private void users(String policies) throws Exception {
+    rig.config.change(List.of("confirm-writes-users", policies), false);
+  }
+
+  private void confirm(String policy) throws Exception {
+    rig.config.change(List.of("confirm-writes", policy), false);
+  }
+
+  /** Time passes in ticks; the replicas are there but do not get on. */
+  private void after(long ms) {
+    for (long left = ms; left > 0; left -= TICK_MS) {
+      rig.nowMs += Math.min(left, TICK_MS);
+      first.has(0);
+      second.has(0);
+      rig.tick();
+    }
+  }
+
+  /** One that follows the stream and says how far it is. */
+  private final class Replica {
+    private final long id;
+
+    Replica(long id) {
+      this.id = id;
+      rig.replication
+          .requests()
+          .psync(
+              id,
+              "127.0.0.1",
+              ShardRig.unread(),
+              rig.replication.history().id(),
+              rig.log.offset() + 1,
+              rig.nowMs);
+    }
+
+    void has(long offset) {
+      if (rig.replication.replicas().progress(id) != null) {
+        rig.replication
+            .requests()
+            .replconf(id, "127.0.0.1", null, List.of("ACK", Long.toString(offset)), rig.nowMs);
+      }
+    }
+
+    void leave() {
+      rig.replication.disconnected(id);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.vedette.node.subsystem.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.log.ReplicationLog;
+import io.vedette.protocol.psync.Replconf;
+import org.junit.jupiter.api.Test;
+
+class ReplicaProgressTest {
+  private static final long TIMEOUT_MS = 60_000;
+
+  private final ReplicationLog log = new ReplicationLog(0, 0);
+  private final ReplicaProgress replica = new ReplicaProgress(1, "host", 0);
+
+  private void receivesSnapshot() {
+    replica.waitsForSnapshot();
+    replica.snapshotBegins(log.read(0), 0);
+    replica.snapshotSent(0);
+  }
+
+  @Test
+  void countsAsSoonAsItHasWhatItAskedFor() {
+    assertThat(replica.isGood(1000, 0)).isFalse();
+    receivesSnapshot();
+    assertThat(replica.isGood(1000, 0)).isTrue();
+    assertThat(replica.isGood(1000, 1001)).isFalse();
+  }
+
+  @Test
+  void isGivenUpWhenItAcknowledgesNoMore() {
+    receivesSnapshot();
+    assertThat(replica.silent(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
+    replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
+    assertThat(replica.silent(TIMEOUT_MS, TIMEOUT_MS + 1)).isTrue();
+  }
+
+  @Test
+  void mayBeSilentIfItCameWithSync() {
+    replica.withoutReplyLine();
+    receivesSnapshot();
+    replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
+    assertThat(replica.silent(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
+  }
+
+  @Test
+  void hearsNothingOfItsSnapshotBeforeTheLengthIsKnown() {
+    replica.waitsForSnapshot();
+    assertThat(replica.awaitsPayload()).isTrue();
+    replica.snapshotBegins(log.read(0), 0);
+    assertThat(replica.awaitsPayload()).isTrue();
+    replica.announced(new Replconf.Capability("eof"));
+    assertThat(replica.awaitsPayload()).isFalse();
+  }
+}

@@ -1,0 +1,118 @@
+package io.vedette.node.subsystem.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.psync.Replconf;
+import io.vedette.protocol.rdb.RdbDialect;
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.snapshot.KeyspaceSnapshots;
+import io.vedette.store.snapshot.SnapshotIdentity;
+import io.vedette.store.snapshot.SnapshotLoader;
+import io.vedette.store.type.Types;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SnapshotTransferTest {
+  private static final int VALUE_BYTES = 1_000_000;
+  private static final String MARK = "m".repeat(40);
+  private static final String HEADER = "$EOF:" + MARK + "\r\n";
+
+  private final Keyspace keyspace = keyspace();
+  private final Replica replica = new Replica();
+
+  private static Keyspace keyspace() {
+    return new Keyspace(16, new Random(7), (database, key) -> {});
+  }
+
+  private void fill(int keys) {
+    Random random = new Random(1);
+    byte[] value = new byte[VALUE_BYTES];
+    for (int i = 0; i < keys; i++) {
+      random.nextBytes(value);
+      byte[] key = ("key" + i).getBytes();
+      keyspace.database(0).putString(key, 0, key.length, value, 0, value.length, -1);
+    }
+  }
+
+  private SnapshotTransfer begin() {
+    ReplicaProgress progress = new ReplicaProgress(1, "here", 0);
+    progress.announced(new Replconf.Capability("eof"));
+    return SnapshotTransfer.begin(
+            List.of(new SnapshotTransfer.Recipient(progress, replica)),
+            MARK,
+            new KeyspaceSnapshots(keyspace, () -> false, () -> 0),
+            new SnapshotIdentity("a".repeat(40), 7, 0, 2),
+            SlotSet.NONE,
+            RdbDialect.REDIS)
+        .orElseThrow();
+  }
+
+  /** What the replica makes of what it got. */
+  private Keyspace load() throws RdbException {
+    Keyspace loaded = keyspace();
+    RdbReader reader = new RdbReader(new SnapshotLoader(loaded));
+    byte[] bytes = replica.got.toByteArray();
+    int from = HEADER.length();
+    assertThat(new String(bytes, 0, from, StandardCharsets.US_ASCII)).isEqualTo(HEADER);
+    assertThat(reader.feed(bytes, from, bytes.length - from))
+        .isEqualTo(bytes.length - from - MARK.length());
+    return loaded;
+  }
+
+  @Test
+  void aSliceOfLargeValuesIsSmall() throws Exception {
+    fill(20);
+    SnapshotTransfer transfer = begin();
+    transfer.announce();
+    int before = 0;
+    while (transfer.slice()) {
+      assertThat(replica.got.size() - before).isLessThan(3 * VALUE_BYTES);
+      before = replica.got.size();
+    }
+    assertThat(load().digest(Types::value)).isEqualTo(keyspace.digest(Types::value));
+  }
+
+  /** Scripts and functions are written when it begins, and may be large. */
+  @Test
+  void nothingOfItLeavesBeforeItIsAnnounced() throws Exception {
+    byte[] script = "-- \u00ff ".repeat(VALUE_BYTES).getBytes(StandardCharsets.ISO_8859_1);
+    keyspace.scripts().add(script, true);
+    SnapshotTransfer transfer = begin();
+    assertThat(replica.got.size()).isZero();
+    transfer.announce();
+    while (transfer.slice()) {
+      assertThat(replica.got.size()).isPositive();
+    }
+    assertThat(load().scripts().all().getFirst().source()).isEqualTo(script);
+  }
+
+  private static final class Replica implements ReplicaOutput {
+    private final ByteArrayOutputStream got = new ByteArrayOutputStream();
+
+    @Override
+    public void send(byte[] bytes, int offset, int length) {
+      got.write(bytes, offset, length);
+    }
+
+    @Override
+    public boolean isWritable() {
+      return true;
+    }
+
+    @Override
+    public void close() {
+      throw new AssertionError("closed");
+    }
+
+    @Override
+    public void closeAfterSending() {
+      throw new AssertionError("closed");
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.vedette.node.subsystem.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Clients that wait for replicas all the time: these tell unasked then. */
+class SteadyWaitsTest {
+  private final ReplicationSimulation world = new ReplicationSimulation(1);
+  private final SimCopy master = world.addCopy(1);
+  private final SimCopy replica = world.addCopy(2);
+  private int confirmed;
+
+  private final WaitRequest waiting =
+      new WaitRequest() {
+        @Override
+        public void resolved(int local, int replicas) {
+          confirmed += replicas;
+        }
+
+        @Override
+        public void failed(String error) {
+          throw new AssertionError(error);
+        }
+
+        @Override
+        public long sessionId() {
+          return 0;
+        }
+      };
+
+  private void writeAndWait() {
+    master.write(0, "key", "value");
+    long offset = master.replication.writtenOffset();
+    master.replication.await(waiting, offset, 1, 0, world.nowMs);
+    master.replication.afterBatch();
+  }
+
+  private long reached() {
+    return master.replication.log().offset();
+  }
+
+  @Test
+  void areAskedForNowAndThenOnly() {
+    replica.replication.follow(master.endpoint, 0, world.nowMs);
+    world.run(1000);
+    writeAndWait();
+    world.run(20);
+    assertThat(confirmed).isEqualTo(1);
+    long before = reached();
+    master.write(0, "key", "value");
+    long oneWrite = reached() - before;
+    for (int i = 0; i < 100; i++) {
+      writeAndWait();
+      world.run(10);
+    }
+    assertThat(confirmed).as("each within 10 ms").isEqualTo(101);
+    long oneQuestion = "*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$4\r\nEACH\r\n".length();
+    assertThat(reached() - before - 101 * oneWrite)
+        .as("ten questions a second, not a hundred")
+        .isLessThan(15 * oneQuestion);
+  }
+}

@@ -1,0 +1,77 @@
+package io.vedette.node.subsystem.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Many clients want the same keys all the time, and none of them starves. */
+class ContentionSimTest {
+  private static final int CLIENTS = 16;
+
+  // Of three shards the first has b, the second c, the third a.
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void writersTakeTurns(long seed) {
+    allGetTheirShare(seed, _ -> "MULTI|INCR b|INCR a|EXEC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void readersThatOverlapLetAWriterIn(long seed) {
+    allGetTheirShare(seed, who -> who == 0 ? "INCR b" : "LCS b a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void twoKeysThatAreNeverFreeTogetherCanBeHad(long seed) {
+    allGetTheirShare(
+        seed, who -> who == 0 ? "MSETNX {b}0 x {b}1 x a x" : "COPY {b}" + who % 2 + " a");
+  }
+
+  /** Which key it needs is another one as soon as anybody else has had his turn. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void scriptsThatNumberTheirKeysAreNotOutrun(long seed) {
+    allGetTheirShare(
+        seed, _ -> "EVAL return(redis.call('incr','{b}'..redis.call('incr',KEYS[1]))) 1 a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aScriptWaitsForAnUndeclaredKeyOfItsOwnShard(long seed) {
+    allGetTheirShare(
+        seed, who -> who == 0 ? "EVAL return(redis.call('incr','b')) 1 {b}own" : "COPY b a");
+  }
+
+  private static void allGetTheirShare(long seed, IntFunction<String> commands) {
+    ShardsRig sim = new ShardsRig(new Random(seed), 3, 2);
+    List<FakeClient> clients = new ArrayList<>();
+    for (int who = 0; who < CLIENTS; who++) {
+      clients.add(sim.proxies.get(who % 2).client());
+    }
+    int[] sent = new int[CLIENTS];
+    for (int step = 0; step < 100_000; step++) {
+      int who = step % CLIENTS;
+      FakeClient client = clients.get(who);
+      if (!client.session.hasUnanswered()) {
+        assertThat(client.replies()).as("seed %s", seed).doesNotContain("-");
+        client.send(commands.apply(who).split("\\|"));
+        sent[who]++;
+      }
+      sim.step();
+    }
+    int[] sorted = IntStream.of(sent).sorted().toArray();
+    assertThat(sorted[0])
+        .as("seed %s: %s", seed, Arrays.toString(sent))
+        .isGreaterThan(Math.max(3, sorted[CLIENTS / 2] / 3));
+  }
+}

@@ -1,0 +1,322 @@
+package io.vedette.node.subsystem.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.engine.DebugAccess;
+import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.ProxyHarness;
+import io.vedette.node.proxy.ProxyHarness.FakeLink;
+import io.vedette.node.proxy.upstream.BufferedRequest;
+import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.ProtocolException;
+import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.ProxySocket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Real proxy cores and shards without replicas. Messages arrive in a seeded random order. */
+final class ShardsRig {
+  final List<ShardRig> shards = new ArrayList<>();
+  final List<ProxyHarness> proxies = new ArrayList<>();
+
+  /** The shards that receive nothing from other shards for now. */
+  final Set<Integer> deaf = new HashSet<>();
+
+  /** Bytes that shards have sent each other. */
+  long peerBytes;
+
+  private static final int STEPS_PER_TICK = 500;
+
+  private final List<PeerWire> peerWires = new ArrayList<>();
+  private long steps;
+  private final Random random;
+  private final Map<FakeLink, Wire> wires = new IdentityHashMap<>();
+
+  /** One connection, with what is on its way. */
+  private static final class Wire {
+    final ShardRig.Connection end;
+    final ArrayDeque<byte[]> requests = new ArrayDeque<>();
+    final ArrayDeque<byte[]> replies = new ArrayDeque<>();
+
+    Wire(ShardRig.Connection end) {
+      this.end = end;
+    }
+  }
+
+  /** A connection from one shard to another. */
+  private final class PeerWire implements PeerConnector.Connection {
+    final ShardRig from;
+    final int to;
+    final PeerConnector.Listener listener;
+    final ShardRig.Connection end;
+    final ArrayDeque<byte[]> requests = new ArrayDeque<>();
+
+    boolean isSilent;
+
+    PeerWire(ShardRig from, int to, PeerConnector.Listener listener) {
+      this.from = from;
+      this.to = to;
+      this.listener = listener;
+      this.end = shards.get(to).connect();
+    }
+
+    void deliver() {
+      if (!requests.isEmpty() && !deaf.contains(to) && !isSilent) {
+        end.offer(requests.remove());
+      }
+      byte[] reply = end.takeBytes();
+      if (reply.length > 0) {
+        from.inTurn(() -> listener.onReceived(reply));
+      }
+    }
+
+    @Override
+    public void send(byte[] bytes) {
+      peerBytes += bytes.length;
+      requests.add(bytes);
+    }
+
+    @Override
+    public long unsentBytes() {
+      return 0;
+    }
+
+    @Override
+    public void close() {
+      peerWires.remove(this);
+      end.close();
+    }
+  }
+
+  ShardsRig(Random random, int shardCount, int proxyCount) {
+    this.random = random;
+    for (int i = 0; i < shardCount; i++) {
+      int from = i;
+      shards.add(
+          new ShardRig(
+              DebugAccess.NO, "shard-" + i, (to, listener) -> connect(from, to, listener)));
+      shards.get(i).transactions.onTopology(ProxyHarness.topology(shardCount, 1, 1));
+      shards.get(i).policy.maxClients = 1000;
+      shards.get(i).state.slots = SlotSet.even(i, shardCount);
+    }
+    for (int i = 0; i < proxyCount; i++) {
+      add(new ProxyHarness(), i);
+    }
+  }
+
+  private PeerWire connect(int from, Endpoint to, PeerConnector.Listener listener) {
+    peerWires.add(new PeerWire(shards.get(from), to.port() % 1000 - 1, listener));
+    return peerWires.getLast();
+  }
+
+  /** One more proxy. */
+  void add(ProxyHarness proxy, int number) {
+    proxy.random = number;
+    proxy.topology(ProxyHarness.topology(shards.size(), 1, 1));
+    proxies.add(proxy);
+  }
+
+  // ---- time
+
+  /** Something arrives somewhere. */
+  void step() {
+    if (++steps % STEPS_PER_TICK == 0) {
+      shards.forEach(shard -> shard.nowMs += 100);
+      shards.forEach(ShardRig::tick);
+    }
+    shards.forEach(ShardRig::fireTimers);
+    if (!peerWires.isEmpty()) {
+      peerWires.get(random.nextInt(peerWires.size())).deliver();
+    }
+    ProxyHarness proxy = proxies.get(random.nextInt(proxies.size()));
+    if (random.nextInt(25) == 0) {
+      proxy.advance(5);
+    }
+    List<FakeLink> open =
+        proxies.stream().flatMap(each -> each.links.stream()).filter(link -> !link.closed).toList();
+    if (!open.isEmpty()) {
+      serve(open.get(random.nextInt(open.size())));
+    }
+  }
+
+  private void serve(FakeLink link) {
+    if (link.shakesAgain && !link.ready) {
+      greet(wires.get(link).end);
+      link.accept();
+      return;
+    }
+    if (!link.ready) {
+      ShardRig.Connection end = shards.get(link.upstream.shard().index()).connect();
+      greet(end);
+      wires.put(link, new Wire(end));
+      link.accept();
+      return;
+    }
+    Wire wire = wires.get(link);
+    split(link.receivedBytes(), wire.requests);
+    split(wire.end.takeBytes(), wire.replies);
+    if (!wire.requests.isEmpty() && wire.end.isIdle() && random.nextBoolean()) {
+      execute(wire, wire.requests.remove());
+    }
+    split(wire.end.takeBytes(), wire.replies);
+    if (!wire.replies.isEmpty() && random.nextBoolean()) {
+      try {
+        link.reply(wire.replies.remove());
+      } catch (ProtocolException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  private static void greet(ShardRig.Connection end) {
+    ProxySocket socket = new ProxySocket("proxy");
+    socket.markRetriesLockedKeys();
+    end.client.session().proxy(socket);
+    end.client.session().select(0);
+  }
+
+  private static void execute(Wire wire, byte[] request) {
+    CommandBatch command = BufferedRequest.parse(request, 0, request.length, -1);
+    String name =
+        new String(command.copy(0, 1 % command.argumentCount(0), 9), StandardCharsets.UTF_8);
+    if (name.equals("WAIT")) {
+      // All replicas have everything.
+      String id = new String(command.copy(0, 2, 20), StandardCharsets.UTF_8);
+      wire.replies.add("+OK\r\n".getBytes(StandardCharsets.UTF_8));
+      wire.replies.add(
+          (">3\r\n$4\r\nwait\r\n:" + id + "\r\n:1\r\n").getBytes(StandardCharsets.UTF_8));
+    } else {
+      wire.end.offer(request);
+    }
+  }
+
+  /** Requests and replies have the same form. */
+  private static void split(byte[] bytes, ArrayDeque<byte[]> to) {
+    int at = 0;
+    try {
+      while (at < bytes.length) {
+        int end = new ReplyScanner().scan(bytes, at, bytes.length);
+        to.add(Arrays.copyOfRange(bytes, at, end));
+        at = end;
+      }
+    } catch (ProtocolException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A proxy's connection breaks, and what is on its way with it. */
+  void breakConnection() {
+    ProxyHarness proxy = proxies.get(random.nextInt(proxies.size()));
+    List<FakeLink> open = proxy.links.stream().filter(link -> !link.closed && link.ready).toList();
+    if (!open.isEmpty()) {
+      lose(open.get(random.nextInt(open.size())));
+    }
+  }
+
+  /** The open connections between shards deliver nothing more, and nobody is told. */
+  void silencePeerConnections() {
+    peerWires.forEach(wire -> wire.isSilent = true);
+  }
+
+  /** A connection between two shards breaks. */
+  void breakPeerConnection() {
+    if (!peerWires.isEmpty()) {
+      PeerWire wire = peerWires.get(random.nextInt(peerWires.size()));
+      wire.from.inTurn(wire.listener::onClosed);
+    }
+  }
+
+  /** The connections that a shard has opened break. */
+  void breakPeerConnectionsFrom(ShardRig shard) {
+    List.copyOf(peerWires).stream()
+        .filter(wire -> wire.from == shard)
+        .forEach(wire -> shard.inTurn(wire.listener::onClosed));
+  }
+
+  private void lose(FakeLink link) {
+    wires.get(link).end.close();
+    link.closed = true;
+    link.lose();
+  }
+
+  /** A proxy ends without a word. */
+  void kill(ProxyHarness proxy) {
+    proxies.remove(proxy);
+    proxy.links.stream()
+        .filter(link -> !link.closed && link.ready)
+        .forEach(link -> wires.get(link).end.close());
+  }
+
+  /** Runs until the condition holds. */
+  void runUntil(BooleanSupplier condition) {
+    for (int i = 0; i < 100_000 && !condition.getAsBoolean(); i++) {
+      step();
+    }
+    assertThat(condition.getAsBoolean()).as("the awaited condition").isTrue();
+  }
+
+  /** Runs until no shard has a lock or a commit record. */
+  void awaitRest() {
+    runUntil(
+        () ->
+            shards.stream()
+                .allMatch(
+                    shard ->
+                        shard.keyspace.locks().isEmpty()
+                            && shard.keyspace.commitRecords().all().isEmpty()));
+  }
+
+  /** Everything arrives. */
+  void settle() {
+    for (int i = 0; i < 3000; i++) {
+      step();
+    }
+  }
+
+  // ---- clients
+
+  /** A command of its own connection to a shard, as text. */
+  String ask(int shard, String... words) {
+    ShardRig.Connection end = shards.get(shard).connect();
+    end.offer(CommandText.of(words));
+    String reply = end.take();
+    end.close();
+    return reply;
+  }
+
+  /** A client's command, and its whole reply. */
+  String call(ProxyHarness.FakeClient client, String... lines) {
+    client.send(lines);
+    StringBuilder all = new StringBuilder();
+    int replies = 0;
+    for (int i = 0; i < 20_000 && replies < lines.length; i++) {
+      step();
+      String some = client.replies();
+      if (!some.isEmpty()) {
+        all.append(all.isEmpty() ? "" : "|").append(some);
+        replies = count(all + "|");
+      }
+    }
+    assertThat(replies).as("%s: %s", List.of(lines), all).isEqualTo(lines.length);
+    return all.toString();
+  }
+
+  private static int count(String replies) {
+    byte[] bytes = replies.replace("|", "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    ArrayDeque<byte[]> each = new ArrayDeque<>();
+    split(bytes, each);
+    return each.size();
+  }
+}

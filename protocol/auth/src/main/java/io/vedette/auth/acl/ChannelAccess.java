@@ -1,0 +1,41 @@
+package io.vedette.auth.acl;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+
+/** Which commands name channels that a user must have leave for. */
+enum ChannelAccess {
+  NONE,
+
+  /** The first argument. */
+  FIRST,
+
+  /** All arguments. */
+  ALL,
+
+  /** All arguments, and each is a pattern. */
+  PATTERNS;
+
+  private static final class Known {
+    static final ChannelAccess[] BY_ID = new ChannelAccess[CommandTable.standard().size()];
+
+    static {
+      for (int id = 0; id < BY_ID.length; id++) {
+        BY_ID[id] = named(CommandTable.standard().byId(id).name());
+      }
+    }
+  }
+
+  static ChannelAccess of(CommandSpec spec) {
+    return Known.BY_ID[spec.id()];
+  }
+
+  private static ChannelAccess named(String command) {
+    return switch (command) {
+      case "publish", "spublish" -> FIRST;
+      case "subscribe", "ssubscribe" -> ALL;
+      case "psubscribe" -> PATTERNS;
+      default -> NONE;
+    };
+  }
+}

@@ -1,0 +1,57 @@
+package io.vedette.auth.acl;
+
+import io.vedette.protocol.command.CommandSpec;
+
+/**
+ * Why a user may not run a command.
+ *
+ * @param object what it may not touch: the command's name, a key or a channel
+ * @param argument where that stands
+ */
+public record Denial(Reason reason, CommandSpec spec, String object, int argument) {
+  /** What was refused, in the order in which one reason counts more than another. */
+  public enum Reason {
+    COMMAND("command"),
+    KEY("key"),
+    CHANNEL("channel");
+
+    private final String text;
+
+    Reason(String text) {
+      this.text = text;
+    }
+
+    /** As {@code ACL LOG} writes it. */
+    public String text() {
+      return text;
+    }
+  }
+
+  /** Whether it tells better than another why nothing allows a command: that one came further. */
+  boolean isNearerThan(Denial other) {
+    int byReason = reason.compareTo(other.reason);
+    return byReason > 0 || byReason == 0 && argument > other.argument;
+  }
+
+  /** What {@code ACL DRYRUN} answers. */
+  public String toAdministrator(String user) {
+    return switch (reason) {
+      case COMMAND -> noCommand(user);
+      case KEY, CHANNEL ->
+          "User " + user + " has no permissions to access the '" + object + "' " + reason.text();
+    };
+  }
+
+  /** What the client hears, which does not repeat the names that it sent. */
+  public String toClient(String user) {
+    return switch (reason) {
+      case COMMAND -> "NOPERM " + noCommand(user);
+      case KEY -> "NOPERM No permissions to access a key";
+      case CHANNEL -> "NOPERM No permissions to access a channel";
+    };
+  }
+
+  private String noCommand(String user) {
+    return "User " + user + " has no permissions to run the '" + spec.name() + "' command";
+  }
+}

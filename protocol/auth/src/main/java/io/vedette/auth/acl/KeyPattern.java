@@ -1,0 +1,41 @@
+package io.vedette.auth.acl;
+
+import io.vedette.runtime.glob.Glob;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Keys that a user may read, write or both.
+ *
+ * @param access {@link KeyAccess#READ}, {@link KeyAccess#WRITE} or both
+ * @param prefixLength of a pattern that is a text with a star behind it, as most are; else -1
+ */
+record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
+  static KeyPattern of(String pattern, int access) {
+    byte[] bytes = pattern.getBytes(StandardCharsets.ISO_8859_1);
+    int prefixLength = bytes.length - 1;
+    boolean isPrefix = pattern.endsWith("*") && !Glob.isPattern(bytes, 0, prefixLength);
+    return new KeyPattern(pattern, bytes, access, isPrefix ? prefixLength : -1);
+  }
+
+  /** Whether it lets such a use of this key pass. */
+  boolean allows(int use, byte[] data, int offset, int length) {
+    if ((access & use) != use) {
+      return false;
+    }
+    if (prefixLength >= 0) {
+      return length >= prefixLength
+          && Arrays.equals(bytes, 0, prefixLength, data, offset, offset + prefixLength);
+    }
+    return Glob.matches(bytes, 0, bytes.length, data, offset, length, false);
+  }
+
+  /** The rule that makes it. */
+  String rule() {
+    return switch (access) {
+      case KeyAccess.READ -> "%R~" + pattern;
+      case KeyAccess.WRITE -> "%W~" + pattern;
+      default -> "~" + pattern;
+    };
+  }
+}

@@ -1,0 +1,223 @@
+package io.vedette.auth.acl;
+
+import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.command.CommandFlag;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** A {@link Selector} while rules change it. */
+final class SelectorRules {
+  private static final CommandTable TABLE = CommandTable.standard();
+  static final String UNKNOWN = "Unknown command or category name in ACL";
+  static final String SYNTAX = "Syntax error";
+  private static final String USELESS_KEY = useless("allkeys", "resetkeys", "patterns");
+  private static final String USELESS_CHANNEL = useless("allchannels", "resetchannels", "channels");
+
+  final BitSet commands = new BitSet(TABLE.size());
+
+  /** By the command's id: the first arguments with which alone it is allowed. */
+  final Map<Integer, List<String>> firstArguments = new HashMap<>();
+
+  /** Whether commands are allowed that later versions may add. */
+  boolean futureCommands;
+
+  /** What was said of commands since all or none were allowed, as far as it still holds. */
+  final List<String> commandRules = new ArrayList<>();
+
+  boolean allKeys;
+  final List<KeyPattern> keys = new ArrayList<>();
+  boolean allChannels;
+  final List<String> channels = new ArrayList<>();
+
+  private static String useless(String flag, String reset, String what) {
+    return "Adding a pattern after the * pattern (or the '"
+        + flag
+        + "' flag) is not valid and does not have any effect. Try '"
+        + reset
+        + "' to start with an empty list of "
+        + what;
+  }
+
+  void apply(String rule) throws AccessRuleException {
+    switch (rule.toLowerCase(Locale.ROOT)) {
+      case "allcommands", "+@all" -> allCommands(true);
+      case "nocommands", "-@all" -> allCommands(false);
+      case "allkeys", "~*" -> keys(true);
+      case "resetkeys" -> keys(false);
+      case "allchannels", "&*" -> channels(true);
+      case "resetchannels" -> channels(false);
+      // Valkey 9.1 writes it into its files; here it holds for everybody.
+      case "alldbs" -> {}
+      default -> applyPattern(rule);
+    }
+  }
+
+  private void applyPattern(String rule) throws AccessRuleException {
+    char first = rule.isEmpty() ? ' ' : rule.charAt(0);
+    switch (first) {
+      case '~' -> addKey(rule.substring(1), KeyAccess.BOTH);
+      case '%' -> addKeyWithAccess(rule);
+      case '&' -> addChannel(rule.substring(1));
+      case '+', '-' -> {
+        String name = rule.substring(1).toLowerCase(Locale.ROOT);
+        if (name.startsWith("@")) {
+          category(name, first == '+');
+        } else if (first == '+') {
+          allow(name);
+        } else {
+          change(known(name), false);
+          remember(name, false);
+        }
+      }
+      default -> throw new AccessRuleException(SYNTAX);
+    }
+  }
+
+  private void allCommands(boolean allowed) {
+    commands.set(0, TABLE.size(), allowed);
+    firstArguments.clear();
+    commandRules.clear();
+    futureCommands = allowed;
+  }
+
+  void keys(boolean all) {
+    allKeys = all;
+    keys.clear();
+  }
+
+  void channels(boolean all) {
+    allChannels = all;
+    channels.clear();
+  }
+
+  private void addKeyWithAccess(String rule) throws AccessRuleException {
+    if (allKeys) {
+      throw new AccessRuleException(USELESS_KEY);
+    }
+    int access = 0;
+    int i = 1;
+    for (; i < rule.length() && rule.charAt(i) != '~'; i++) {
+      int more =
+          switch (rule.charAt(i)) {
+            case 'R', 'r' -> KeyAccess.READ;
+            case 'W', 'w' -> KeyAccess.WRITE;
+            default -> 0;
+          };
+      if (more == 0 || (access & more) != 0) {
+        throw new AccessRuleException(SYNTAX);
+      }
+      access |= more;
+    }
+    if (access == 0) {
+      throw new AccessRuleException(SYNTAX);
+    }
+    // As in Redis, a rule may end before its pattern, which then names the empty key.
+    addKey(rule.substring(Math.min(i + 1, rule.length())), access);
+  }
+
+  private void addKey(String pattern, int access) throws AccessRuleException {
+    if (allKeys) {
+      throw new AccessRuleException(USELESS_KEY);
+    }
+    refuseSpaces(pattern);
+    for (int i = 0; i < keys.size(); i++) {
+      KeyPattern known = keys.get(i);
+      if (known.pattern().equals(pattern)) {
+        keys.set(i, KeyPattern.of(pattern, known.access() | access));
+        return;
+      }
+    }
+    keys.add(KeyPattern.of(pattern, access));
+  }
+
+  private void addChannel(String pattern) throws AccessRuleException {
+    if (allChannels) {
+      throw new AccessRuleException(USELESS_CHANNEL);
+    }
+    refuseSpaces(pattern);
+    if (!channels.contains(pattern)) {
+      channels.add(pattern);
+    }
+  }
+
+  /** Rules are written into lines, where a space ends them. */
+  static void refuseSpaces(String text) throws AccessRuleException {
+    if (text.chars().anyMatch(c -> c == 0 || c == ' ' || c >= '\t' && c <= '\r')) {
+      throw new AccessRuleException(SYNTAX);
+    }
+  }
+
+  private void category(String name, boolean allowed) throws AccessRuleException {
+    CommandCategory category = null;
+    for (CommandCategory each : CommandCategory.values()) {
+      if (each.text().equals(name.substring(1))) {
+        category = each;
+      }
+    }
+    if (category == null) {
+      throw new AccessRuleException(UNKNOWN);
+    }
+    remember(name, allowed);
+    for (int id = 0; id < TABLE.size(); id++) {
+      if (TABLE.byId(id).has(category)) {
+        change(TABLE.byId(id), allowed);
+      }
+    }
+  }
+
+  private void allow(String name) throws AccessRuleException {
+    int bar = name.lastIndexOf('|');
+    if (bar < 0 || TABLE.find(name) != null) {
+      change(known(name), true);
+    } else {
+      CommandSpec spec = known(name.substring(0, bar));
+      if (spec.container() != null) {
+        throw new AccessRuleException("Allowing first-arg of a subcommand is not supported");
+      }
+      if (bar == name.length() - 1) {
+        throw new AccessRuleException(SYNTAX);
+      }
+      if (spec.isContainer()) {
+        throw new AccessRuleException(UNKNOWN);
+      }
+      List<String> words = new ArrayList<>(firstArguments.getOrDefault(spec.id(), List.of()));
+      String word = name.substring(bar + 1);
+      if (!words.contains(word)) {
+        words.add(word);
+      }
+      firstArguments.put(spec.id(), List.copyOf(words));
+    }
+    remember(name, true);
+  }
+
+  private static CommandSpec known(String name) throws AccessRuleException {
+    CommandSpec spec = TABLE.find(name);
+    if (spec == null || spec.has(CommandFlag.INTERNAL)) {
+      throw new AccessRuleException(UNKNOWN);
+    }
+    return spec;
+  }
+
+  private void change(CommandSpec spec, boolean allowed) {
+    commands.set(spec.id(), allowed);
+    firstArguments.remove(spec.id());
+    for (CommandSpec each : spec.subcommands()) {
+      commands.set(each.id(), allowed);
+    }
+  }
+
+  /** A later rule for the same commands makes an earlier one void. */
+  private void remember(String name, boolean allowed) {
+    commandRules.removeIf(
+        rule ->
+            rule.startsWith(name, 1)
+                && (rule.length() == name.length() + 1 || rule.charAt(name.length() + 1) == '|'));
+    commandRules.add((allowed ? "+" : "-") + name);
+  }
+}

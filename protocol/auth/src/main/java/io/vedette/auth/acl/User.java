@@ -1,0 +1,101 @@
+package io.vedette.auth.acl;
+
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import java.security.MessageDigest;
+import java.util.List;
+
+/**
+ * A user as rules made it. Every change makes another one.
+ *
+ * @param selectors what it may do; the first is the user's own, others stand in parentheses
+ */
+public record User(
+    String name,
+    boolean enabled,
+    boolean needsNoPassword,
+    boolean skipsSanitizing,
+    List<PasswordHash> passwords,
+    List<Selector> selectors) {
+  /** Whom a connection belongs to before it says otherwise. */
+  public static final String DEFAULT = "default";
+
+  public User {
+    passwords = List.copyOf(passwords);
+    selectors = List.copyOf(selectors);
+  }
+
+  /** A user that may do nothing: disabled, without passwords, keys and commands. */
+  public static User create(String name, boolean allChannels) {
+    SelectorRules none = new SelectorRules();
+    none.channels(allChannels);
+    return new User(name, false, false, false, List.of(), List.of(new Selector(none)));
+  }
+
+  /** Whether it may do everything, so that commands need no look. */
+  public boolean isUnlimited() {
+    return selectors.getFirst().isUnlimited();
+  }
+
+  /** Whether this is one of its passwords; takes the same time for all. */
+  public boolean accepts(PasswordHash password) {
+    boolean found = false;
+    for (PasswordHash each : passwords) {
+      found |= MessageDigest.isEqual(each.bytes(), password.bytes());
+    }
+    return enabled & (needsNoPassword | found);
+  }
+
+  /** Why it may not run a command; null if it may. */
+  public Denial denial(CommandSpec spec, CommandBatch batch, int command) {
+    Denial nearest = null;
+    for (Selector selector : selectors) {
+      Denial denial = selector.denial(spec, batch, command);
+      if (denial == null) {
+        return null;
+      }
+      if (nearest == null || denial.isNearerThan(nearest)) {
+        nearest = denial;
+      }
+    }
+    return nearest;
+  }
+
+  /** Whether it may read every key that the command does not name: SORT's BY and GET do. */
+  public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command) {
+    return selectors.stream()
+        .anyMatch(
+            each ->
+                each.allowsAllKeys(KeyAccess.READ) && each.denial(spec, batch, command) == null);
+  }
+
+  /** Whether it may stay subscribed to a channel or pattern. */
+  public boolean allowsChannel(String channel, boolean isPattern) {
+    return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
+  }
+
+  /** Its line for files and {@code ACL LIST}, without {@code user} and the name. */
+  public String rules() {
+    StringBuilder line = new StringBuilder(String.join(" ", flags()));
+    for (PasswordHash password : passwords) {
+      line.append(" #").append(password);
+    }
+    return line.append(' ').append(rights()).toString();
+  }
+
+  /** The part of its rules that says what it may do. */
+  public String rights() {
+    StringBuilder line = new StringBuilder(selectors.getFirst().rules());
+    for (Selector each : selectors.subList(1, selectors.size())) {
+      line.append(" (").append(each.rules()).append(')');
+    }
+    return line.toString();
+  }
+
+  /** The words of {@code ACL GETUSER} for what no selector says. */
+  public List<String> flags() {
+    String state = enabled ? "on" : "off";
+    String payload = skipsSanitizing ? "skip-sanitize-payload" : "sanitize-payload";
+    return needsNoPassword ? List.of(state, "nopass", payload) : List.of(state, payload);
+  }
+}

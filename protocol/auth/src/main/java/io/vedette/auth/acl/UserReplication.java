@@ -1,0 +1,79 @@
+package io.vedette.auth.acl;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/** Keeps the users of a port and those of the whole database alike. The port's thread only. */
+public final class UserReplication {
+  /** In place of rules: there is no such user. */
+  static final String DELETED = "deleted";
+
+  private final Users users;
+  private final BiConsumer<String, String> outlet;
+  private Map<String, String> known;
+
+  /**
+   * @param users as the configuration has them
+   * @param outlet takes the name and the rules, or {@link #DELETED}, of those that are changed here
+   */
+  public UserReplication(Users users, BiConsumer<String, String> outlet) {
+    this.users = users;
+    this.outlet = outlet;
+    this.known = present();
+  }
+
+  private Map<String, String> present() {
+    Map<String, String> present = new HashMap<>();
+    users.all().forEach(account -> present.put(account.user().name(), account.user().rules()));
+    return present;
+  }
+
+  /** Users were changed here. */
+  public void changed() {
+    Map<String, String> now = present();
+    TreeSet<String> names = new TreeSet<>(known.keySet());
+    names.addAll(now.keySet());
+    for (String name : names) {
+      if (!Objects.equals(now.get(name), known.get(name))) {
+        outlet.accept(name, now.getOrDefault(name, DELETED));
+      }
+    }
+    known = now;
+  }
+
+  /**
+   * Takes over what was changed anywhere.
+   *
+   * @param rules of each user that ever was, or {@link #DELETED}
+   * @return whether anything is different now
+   */
+  public boolean heard(Map<String, String> rules) {
+    boolean isDifferent = false;
+    for (Map.Entry<String, String> user : rules.entrySet()) {
+      String before = known.getOrDefault(user.getKey(), DELETED);
+      if (!before.equals(user.getValue())) {
+        take(user.getKey(), user.getValue());
+        isDifferent = true;
+      }
+    }
+    known = present();
+    return isDifferent;
+  }
+
+  private void take(String name, String rules) {
+    if (rules.equals(DELETED)) {
+      users.delete(name);
+      return;
+    }
+    try {
+      users.set(name, List.of(("reset " + rules).split(" ")));
+    } catch (AccessRuleException e) {
+      // Rules of a later release: whoever cannot judge by them lets nobody in.
+      users.delete(name);
+    }
+  }
+}

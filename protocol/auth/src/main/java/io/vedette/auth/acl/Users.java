@@ -1,0 +1,157 @@
+package io.vedette.auth.acl;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+
+/** All users of a server, among them always {@link User#DEFAULT}. One thread's only. */
+public final class Users {
+  private final TreeMap<String, Account> byName = new TreeMap<>();
+  private boolean allChannelsByDefault;
+
+  /** Begins with the default user, who needs no password and may do everything. */
+  public Users() {
+    byName.put(User.DEFAULT, new Account(unlimited()));
+  }
+
+  private static User unlimited() {
+    try {
+      return UserRules.apply(
+          User.create(User.DEFAULT, true), List.of("on", "nopass", "~*", "&*", "+@all"), true);
+    } catch (AccessRuleException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** What another process of the cluster is: none of the users, and free to do everything. */
+  public static Account member() {
+    return new Account(unlimited());
+  }
+
+  /**
+   * Whoever has these rights, and is none of the users here; nobody who may do anything if they are
+   * not understood.
+   *
+   * @param rights as {@link User#rights} tells them
+   */
+  public static Account with(String name, String rights) {
+    User nobody = User.create(name, false);
+    try {
+      return new Account(UserRules.apply(nobody, List.of(rights.split(" ")), false));
+    } catch (AccessRuleException e) {
+      return new Account(nobody);
+    }
+  }
+
+  /** Whether new users may use all channels: {@code acl-pubsub-default}. */
+  public void allChannelsByDefault(boolean now) {
+    allChannelsByDefault = now;
+  }
+
+  /** The account of this name; null if there is none. */
+  public Account find(String name) {
+    return byName.get(name);
+  }
+
+  public Account defaultUser() {
+    return byName.get(User.DEFAULT);
+  }
+
+  /** In the order of their names. */
+  public Collection<Account> all() {
+    return byName.values();
+  }
+
+  /** Changes a user by rules, or makes it; all of them hold, or none. */
+  public Account set(String name, List<String> rules) throws AccessRuleException {
+    Account account = byName.get(name);
+    User before = account == null ? User.create(name, allChannelsByDefault) : account.user();
+    User after = UserRules.apply(before, rules, allChannelsByDefault);
+    if (account == null) {
+      account = new Account(after);
+      byName.put(name, account);
+    } else {
+      account.become(after);
+    }
+    return account;
+  }
+
+  /** Deletes a user other than the default one; says whether there was such a user. */
+  public boolean delete(String name) {
+    Account account = byName.remove(name);
+    if (account != null) {
+      account.delete();
+    }
+    return account != null;
+  }
+
+  /** The lines of an ACL file or a configuration that make these users. */
+  public List<String> lines() {
+    return byName.values().stream()
+        .map(Account::user)
+        .map(user -> "user " + user.name() + " " + user.rules())
+        .toList();
+  }
+
+  /**
+   * Takes the users of such lines in place of its own, all or none. A default user that no line
+   * names is as at the beginning.
+   *
+   * @param lines one user each; empty ones and those behind a # do not count
+   * @return what is wrong, a text each with the number of its line; empty if nothing is
+   */
+  public List<String> replace(List<String> lines) {
+    TreeMap<String, User> loaded = new TreeMap<>();
+    List<String> errors = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String error = take(line.split("\\s+"), loaded);
+      if (error != null) {
+        errors.add((i + 1) + ": " + error);
+      }
+    }
+    if (errors.isEmpty()) {
+      loaded.putIfAbsent(User.DEFAULT, unlimited());
+      adopt(loaded);
+    }
+    return errors;
+  }
+
+  private String take(String[] words, TreeMap<String, User> loaded) {
+    if (!words[0].equals("user") || words.length < 2) {
+      return "should start with user keyword followed by the username";
+    }
+    if (loaded.containsKey(words[1])) {
+      return "Duplicate user '" + words[1] + "' found";
+    }
+    try {
+      User user = User.create(words[1], allChannelsByDefault);
+      List<String> rules = List.of(words).subList(2, words.length);
+      loaded.put(words[1], UserRules.apply(user, rules, allChannelsByDefault));
+      return null;
+    } catch (AccessRuleException e) {
+      return e.getMessage();
+    }
+  }
+
+  private void adopt(TreeMap<String, User> loaded) {
+    for (String name : List.copyOf(byName.keySet())) {
+      if (!loaded.containsKey(name)) {
+        delete(name);
+      }
+    }
+    loaded.forEach(
+        (name, user) -> {
+          Account account = byName.get(name);
+          if (account == null) {
+            byName.put(name, new Account(user));
+          } else {
+            account.become(user);
+          }
+        });
+  }
+}

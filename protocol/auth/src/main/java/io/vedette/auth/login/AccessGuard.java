@@ -1,0 +1,69 @@
+package io.vedette.auth.login;
+
+import io.vedette.auth.acl.Account;
+import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.DenialLog;
+import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.CommandBatch;
+import java.util.function.LongSupplier;
+
+/** Asks a client's user whether a command may run, and keeps what was refused. */
+public final class AccessGuard {
+  private final DenialLog log;
+  private final LongSupplier clientsMs;
+  private final LongSupplier wallMs;
+
+  /**
+   * Binds the parts together.
+   *
+   * @param clientsMs the clock of {@link ClientState#connectedAtMs}
+   * @param wallMs milliseconds since 1970
+   */
+  public AccessGuard(DenialLog log, LongSupplier clientsMs, LongSupplier wallMs) {
+    this.log = log;
+    this.clientsMs = clientsMs;
+    this.wallMs = wallMs;
+  }
+
+  /** What was refused. */
+  DenialLog log() {
+    return log;
+  }
+
+  /** Milliseconds since 1970. */
+  long wallMs() {
+    return wallMs.getAsLong();
+  }
+
+  /** Why the client's user may not run a command; null if it may. */
+  public Denial denial(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+    Account account = client.account();
+    return account == null || account.user().isUnlimited()
+        ? null
+        : account.user().denial(spec, batch, command);
+  }
+
+  /** The same, and keeps it. */
+  public Denial refused(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+    Denial denial = denial(client, spec, batch, command);
+    if (denial != null) {
+      keep(client, denial, client.context());
+    }
+    return denial;
+  }
+
+  /** Keeps why a client's user may not do something. */
+  public void keep(ClientState client, Denial denial, DenialLog.Context context) {
+    String user = client.account().user().name();
+    keep(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
+  }
+
+  /** Somebody tried to log in as a user with a wrong password. */
+  void wrongPassword(ClientState client, String command, String user) {
+    keep(client, new DenialLog.Event("auth", client.context(), command, user));
+  }
+
+  private void keep(ClientState client, DenialLog.Event event) {
+    log.add(event, ClientLine.of(client, clientsMs.getAsLong()).strip(), wallMs.getAsLong());
+  }
+}

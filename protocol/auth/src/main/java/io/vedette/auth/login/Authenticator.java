@@ -1,0 +1,89 @@
+package io.vedette.auth.login;
+
+import io.vedette.auth.acl.AccessRuleException;
+import io.vedette.auth.acl.Account;
+import io.vedette.auth.acl.PasswordHash;
+import io.vedette.auth.acl.User;
+import io.vedette.auth.acl.Users;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Who a client is: one of the users, if it knows a password of theirs. One thread's only. */
+public final class Authenticator {
+  private final Users users;
+  private final AuthRateLimiter guesses;
+  private Predicate<byte[]> members = password -> false;
+
+  /** Knows these users, who may change at any time. */
+  public Authenticator(Users users, AuthRateLimiter guesses) {
+    this.users = users;
+    this.guesses = guesses;
+  }
+
+  /** Lets other processes of the cluster in, whatever the users are, by passwords of their own. */
+  public void admit(Predicate<byte[]> passwords) {
+    members = passwords;
+  }
+
+  /** Whom it knows. */
+  public Users users() {
+    return users;
+  }
+
+  /**
+   * Sets the password of the user {@code default}, as {@code requirepass} does; empty: none is
+   * needed. Clients that are authenticated stay so.
+   *
+   * @param latin1 the password's bytes, one a char
+   */
+  public void password(String latin1) {
+    try {
+      users.set(
+          User.DEFAULT, latin1.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + latin1));
+    } catch (AccessRuleException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Whether new clients must log in before they may do anything. */
+  public boolean isRequired() {
+    User user = users.defaultUser().user();
+    return !user.needsNoPassword() || !user.enabled();
+  }
+
+  /** Whether the user {@code default} has a password, so that AUTH makes sense without a name. */
+  boolean hasPassword() {
+    return !users.defaultUser().user().needsNoPassword();
+  }
+
+  /** The same for somebody who gives this one: a member needs no such user. */
+  boolean expects(byte[] password) {
+    return hasPassword() || members.test(password);
+  }
+
+  /** A new connection is the user {@code default}'s, at once if no password is needed. */
+  public void opened(ClientState client) {
+    client.account(users.defaultUser());
+    client.authenticated(!isRequired());
+  }
+
+  /** The user of this name if that is its password; null if not. */
+  Account accepted(String name, byte[] given) {
+    Account account = users.find(name);
+    PasswordHash password = PasswordHash.of(given, 0, given.length);
+    if (name.equals(User.DEFAULT) && members.test(given)) {
+      return Users.member();
+    }
+    return account != null && account.user().accepts(password) ? account : null;
+  }
+
+  /** Whether a client from this address may try a password now. */
+  boolean mayGuess(String address, long nowMs) {
+    return guesses.allows(address, nowMs);
+  }
+
+  /** A client from this address tried a wrong one. */
+  void guessedWrong(String address, long nowMs) {
+    guesses.failed(address, nowMs);
+  }
+}

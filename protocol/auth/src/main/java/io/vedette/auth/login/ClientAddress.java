@@ -1,0 +1,23 @@
+package io.vedette.auth.login;
+
+/** A client's address as {@link Session#remoteAddress} writes it. */
+public final class ClientAddress {
+  private ClientAddress() {}
+
+  /** Whether the client is on this machine. */
+  public static boolean isLoopback(String address) {
+    return address.startsWith("127.") || address.startsWith("[::1]") || isFile(address);
+  }
+
+  /** Whether it is that of a unix socket, {@code path:0}. */
+  public static boolean isFile(String address) {
+    return address.endsWith(":0");
+  }
+
+  /** The host of {@code host:port} or {@code [host]:port}. */
+  public static String host(String address) {
+    int colon = address.lastIndexOf(':');
+    String host = colon < 0 ? address : address.substring(0, colon);
+    return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+  }
+}

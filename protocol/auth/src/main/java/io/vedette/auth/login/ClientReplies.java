@@ -1,0 +1,197 @@
+package io.vedette.auth.login;
+
+import io.vedette.auth.acl.Users;
+import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.ErrorReply;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What CLIENT answers about connections, at every port alike. */
+public final class ClientReplies {
+  /** The subcommands that are answered here. */
+  public static final List<String> NAMES =
+      List.of(
+          "getname",
+          "id",
+          "info",
+          "kill",
+          "list",
+          "maint_notifications",
+          "no-evict",
+          "setinfo",
+          "setname");
+
+  /** What a client says, or is told, that leaves it to its user and the database. */
+  private static final String OTHERS_CHOICE = "default";
+
+  /** How clients want a new address to be written. Ports keep theirs, so any will do. */
+  private static final List<String> ENDPOINT_TYPES =
+      List.of("INTERNAL-IP", "INTERNAL-FQDN", "EXTERNAL-IP", "EXTERNAL-FQDN", "NONE");
+
+  /** The connections of a port. */
+  public interface Port {
+    /** All of them, in order of their ids. */
+    Collection<? extends ClientState> clients();
+
+    /** Closes a connection at once. */
+    void close(ClientState client);
+
+    /** Closes the connection that asks, behind the reply. */
+    void closeAfterReply(ClientState client);
+  }
+
+  private final Users users;
+
+  public ClientReplies(Users users) {
+    this.users = users;
+  }
+
+  /**
+   * Answers one of the {@link #NAMES}.
+   *
+   * @param nowMs by the clock of {@link ClientState#connectedAtMs}
+   * @return false if it is none of them
+   * @throws ErrorReply if that is the answer
+   */
+  public boolean answer(Request x, ClientState me, Port port, long nowMs) {
+    switch (x.spec().ownName()) {
+      case "getname" -> getName(x, me);
+      case "id" -> x.reply().integer(me.id());
+      case "info" -> x.reply().verbatim(ClientLine.of(me, nowMs));
+      case "kill" -> kill(x, me, port);
+      case "list" -> list(x, port, nowMs);
+      case "maint_notifications" -> maintenance(x, me);
+      case "no-evict" -> noEvict(x, me);
+      case "setinfo" -> setInfo(x, me);
+      case "setname" -> {
+        me.name(name(x, 2, "Client names"));
+        x.reply().ok();
+      }
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Answers CLIENT CONFIRM, where there are writes to be confirmed.
+   *
+   * @param choose takes what the client chooses; null: nothing of its own any more
+   * @throws ErrorReply if that is the answer
+   */
+  public static void confirm(Request x, ClientState me, Consumer<ConfirmPolicy> choose) {
+    if (x.argumentCount() > 3) {
+      throw x.subcommandSyntax();
+    }
+    if (x.argumentCount() == 2) {
+      x.reply().bulk(me.confirmedBy() == null ? OTHERS_CHOICE : me.confirmedBy().word());
+      return;
+    }
+    choose.accept(
+        x.is(2, OTHERS_CHOICE)
+            ? null
+            : ConfirmPolicy.of(x.text(2))
+                .orElseThrow(
+                    () ->
+                        new ErrorReply(
+                            "ERR CLIENT CONFIRM argument must be one of the following: "
+                                + OTHERS_CHOICE
+                                + ", "
+                                + ConfirmPolicy.words())));
+    x.reply().ok();
+  }
+
+  private static void getName(Request x, ClientState me) {
+    if (me.name().isEmpty()) {
+      x.reply().nullBulk();
+    } else {
+      x.reply().bulk(me.name());
+    }
+  }
+
+  /**
+   * An argument as a name: printable ASCII without blanks, so that CLIENT LIST parses.
+   *
+   * @param what is named, for the error
+   */
+  static String name(Request x, int argument, String what) {
+    String name = x.latin1(argument);
+    if (!name.chars().allMatch(c -> c >= '!' && c <= '~')) {
+      throw new ErrorReply(
+          "ERR " + what + " cannot contain spaces, newlines or special characters.");
+    }
+    return name;
+  }
+
+  private static void setInfo(Request x, ClientState me) {
+    if (x.is(2, "LIB-NAME")) {
+      me.libraryName(name(x, 3, x.text(2)));
+    } else if (x.is(2, "LIB-VER")) {
+      me.libraryVersion(name(x, 3, x.text(2)));
+    } else {
+      throw new ErrorReply("ERR Unrecognized option '" + x.text(2) + "'");
+    }
+    x.reply().ok();
+  }
+
+  private static boolean isOn(Request x) {
+    if (!x.is(2, "ON") && !x.is(2, "OFF")) {
+      throw Request.SYNTAX;
+    }
+    return x.is(2, "ON");
+  }
+
+  private static void noEvict(Request x, ClientState me) {
+    me.evictable(!isOn(x));
+    x.reply().ok();
+  }
+
+  private static void maintenance(Request x, ClientState me) {
+    boolean hasType =
+        x.argumentCount() == 5
+            && x.is(3, "MOVING-ENDPOINT-TYPE")
+            && ENDPOINT_TYPES.stream().anyMatch(type -> x.is(4, type));
+    if (x.argumentCount() > 3 && !hasType) {
+      throw Request.SYNTAX;
+    }
+    me.hearsOfMaintenance(isOn(x));
+    x.reply().ok();
+  }
+
+  private static void list(Request x, Port port, long nowMs) {
+    StringBuilder lines = new StringBuilder();
+    port.clients().stream()
+        .filter(ClientFilter.shown(x))
+        .forEach(client -> lines.append(ClientLine.of(client, nowMs)));
+    x.reply().verbatim(lines.toString());
+  }
+
+  /** The old form has one address; the new one options that must all fit. */
+  private void kill(Request x, ClientState me, Port port) {
+    if (x.argumentCount() == 3) {
+      String address = x.text(2);
+      ClientState victim =
+          port.clients().stream()
+              .filter(client -> client.remoteAddress().equals(address))
+              .findFirst()
+              .orElseThrow(() -> new ErrorReply("ERR No such client"));
+      close(victim, me, port);
+      x.reply().ok();
+      return;
+    }
+    List<? extends ClientState> victims =
+        port.clients().stream().filter(ClientFilter.killed(x, me, users)).toList();
+    victims.forEach(victim -> close(victim, me, port));
+    x.reply().integer(victims.size());
+  }
+
+  private static void close(ClientState victim, ClientState me, Port port) {
+    if (victim == me) {
+      port.closeAfterReply(me);
+    } else {
+      port.close(victim);
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package io.vedette.auth.login;
+
+import io.vedette.runtime.config.Directive;
+
+/** The directives of every port that clients log in to: of shards, proxies and sentinels. */
+public final class LoginDirectives {
+  /** Password of the user default; empty: none is asked for. */
+  public static final Directive<String> REQUIREPASS = Directive.password("requirepass");
+
+  /** Most clients at a time. */
+  public static final Directive<Integer> MAXCLIENTS =
+      Directive.integer("maxclients", 10_000, 1, Integer.MAX_VALUE);
+
+  private LoginDirectives() {}
+}

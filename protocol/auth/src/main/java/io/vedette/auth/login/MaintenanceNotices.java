@@ -1,0 +1,151 @@
+package io.vedette.auth.login;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.Topology;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Tells those clients of a port that asked for it by CLIENT MAINT_NOTIFICATIONS when commands wait
+ * for a master, and when that is over: their libraries allow longer for replies in between. Each
+ * beginning has its end, and they do not nest. Pure; for one thread.
+ *
+ * @param <C> a client
+ */
+public final class MaintenanceNotices<C extends ClientState> {
+  /** How often {@link #tick} wants to be called while it says so. */
+  public static final int TICK_MS = 20;
+
+  /** A new master may hold its first replies until it has a lease. */
+  static final int LINGER_MS = 250;
+
+  /** Libraries allow 10 s meanwhile, also for what had no limit, as a BLPOP may have none. */
+  static final int LONGEST_MS = 9_000;
+
+  /** Nobody reads a connection that lies in a pool, so it is told only once it is used again. */
+  static final int IDLE_MS = 30_000;
+
+  /** Why commands wait, by the name of the push that says so. */
+  public enum Cause {
+    FAILING_OVER("FAILED_OVER"),
+    MIGRATING("MIGRATED");
+
+    private final String end;
+
+    Cause(String end) {
+      this.end = end;
+    }
+
+    /** Why a shard takes no writes, as far as the topology tells. */
+    public static Cause at(String shard, Topology topology) {
+      boolean moves =
+          topology.moves().stream()
+              .anyMatch(move -> move.concerns(shard) && move.phase() != SlotMove.Phase.PLANNED);
+      return moves ? MIGRATING : FAILING_OVER;
+    }
+  }
+
+  /**
+   * The connections.
+   *
+   * @param <C> a client
+   */
+  public interface Port<C> {
+    void forEachClient(Consumer<C> action);
+
+    /** For how long it has sent nothing. */
+    long idleMs(C client);
+
+    /** Sends a frame ahead of the replies that are due, unless the client has left. */
+    void push(C client, byte[] frame);
+  }
+
+  private final Port<C> port;
+  private final Set<C> told = new HashSet<>();
+
+  /** Null while nothing is under way. */
+  private Cause cause;
+
+  private String shard;
+  private long sinceMs;
+  private long lastWaitMs;
+  private long nextLookMs;
+  private long sequence;
+  private boolean closed;
+
+  public MaintenanceNotices(Port<C> port) {
+    this.port = port;
+  }
+
+  /** Commands wait at a shard; to be said before each tick as long as it is so. */
+  public void waiting(Cause why, String shardName, long nowMs) {
+    lastWaitMs = nowMs;
+    if (cause == null && !closed) {
+      cause = why;
+      shard = shardName;
+      sinceMs = nowMs;
+      nextLookMs = nowMs;
+      sequence++;
+    }
+  }
+
+  /** Tells what there is to tell; answers whether it wants to be called again. */
+  public boolean tick(long nowMs) {
+    if (cause == null) {
+      return false;
+    }
+    long leftMs = sinceMs + LONGEST_MS - nowMs;
+    if (nowMs - lastWaitMs >= LINGER_MS) {
+      tellEnd();
+      cause = null;
+    } else if (leftMs <= 0) {
+      tellEnd();
+    } else if (nowMs >= nextLookMs) {
+      nextLookMs = nowMs + TICK_MS;
+      byte[] frame = frame(cause.name(), sequence, Math.ceilDiv(leftMs, 1000));
+      port.forEachClient(client -> tellBegin(client, frame));
+    }
+    return cause != null;
+  }
+
+  /** The clients go to another process, which would not know whom it owes an end. */
+  public void close() {
+    tellEnd();
+    cause = null;
+    closed = true;
+  }
+
+  private void tellBegin(C client, byte[] frame) {
+    if (listens(client)
+        && port.idleMs(client) < IDLE_MS
+        && client.type().equals(ClientState.NORMAL)
+        && told.add(client)) {
+      port.push(client, frame);
+    }
+  }
+
+  private void tellEnd() {
+    if (!told.isEmpty()) {
+      byte[] frame = frame(cause.end, ++sequence);
+      told.stream().filter(MaintenanceNotices::listens).forEach(client -> port.push(client, frame));
+      told.clear();
+    }
+  }
+
+  private static boolean listens(ClientState client) {
+    return client.hearsOfMaintenance() && client.protocol() == 3;
+  }
+
+  private byte[] frame(String name, long... numbers) {
+    ReplyBuffer frame = new ReplyBuffer();
+    frame.pushFrame(2 + numbers.length);
+    frame.bulk(name);
+    for (long number : numbers) {
+      frame.integer(number);
+    }
+    frame.bulk("[\"" + shard + "\"]");
+    return frame.toByteArray();
+  }
+}

@@ -1,0 +1,100 @@
+package io.vedette.control;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
+import java.security.CodeSource;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Objects;
+import java.util.jar.JarFile;
+
+/**
+ * Shows Akka the defaults of some libraries and nobody else's. It loads the serializers and
+ * extensions of all whose defaults it finds, which would be most of its start; and an application
+ * around a server may have an Akka of its own, with extensions that are not the server's.
+ */
+final class AkkaDefaultsClassLoader extends ClassLoader {
+  private static final String DEFAULTS = "reference.conf";
+
+  /** Nobody looks for actors by the receptionist, which in a cluster gossips all the time. */
+  private static final String NO_RECEPTIONIST = "akka.actor.typed.library-extensions = []";
+
+  private final List<String> places;
+
+  /**
+   * @param libraries a class of each
+   */
+  AkkaDefaultsClassLoader(List<Class<?>> libraries) {
+    super(AkkaDefaultsClassLoader.class.getClassLoader());
+    this.places =
+        libraries.stream()
+            .map(type -> type.getProtectionDomain().getCodeSource())
+            .filter(Objects::nonNull)
+            .map(CodeSource::getLocation)
+            .map(URL::toString)
+            .toList();
+  }
+
+  @Override
+  public Enumeration<URL> getResources(String name) throws IOException {
+    if (name.equals(JarFile.MANIFEST_NAME)) {
+      // Akka would read those of all jars, to compare versions that our build has fixed.
+      return Collections.emptyEnumeration();
+    }
+    Enumeration<URL> all = super.getResources(name);
+    if (!name.equals(DEFAULTS)) {
+      return all;
+    }
+    StringBuilder text = new StringBuilder();
+    for (URL file : Collections.list(all).reversed()) {
+      if (places.stream().anyMatch(file.toString()::contains)) {
+        appendSettings(file, text);
+      }
+    }
+    byte[] bytes = text.append(NO_RECEPTIONIST).toString().getBytes(StandardCharsets.UTF_8);
+    return Collections.enumeration(
+        List.of(URL.of(URI.create("vedette:/" + DEFAULTS), new InMemory(bytes))));
+  }
+
+  /** Most of these files is comments, which the parser would take its time for, and keep. */
+  private static void appendSettings(URL file, StringBuilder to) throws IOException {
+    try (InputStream in = file.openStream()) {
+      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
+        String setting = line.trim();
+        if (!setting.isEmpty() && setting.charAt(0) != '#') {
+          to.append(setting).append('\n');
+        }
+      }
+    }
+  }
+
+  private static final class InMemory extends URLStreamHandler {
+    private final byte[] bytes;
+
+    InMemory(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    @Override
+    protected URLConnection openConnection(URL name) {
+      return new URLConnection(name) {
+        @Override
+        public void connect() {
+          connected = true;
+        }
+
+        @Override
+        public InputStream getInputStream() {
+          return new ByteArrayInputStream(bytes);
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.vedette.control;
+
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * A process of the cluster, as a sentinel tells it to a host that is about to join.
+ *
+ * @param role {@code node}, {@code proxy} or {@code sentinel}
+ * @param endpoint where clients find it
+ */
+public record ProcessDescriptor(
+    String role, String name, Endpoint control, Endpoint endpoint, boolean isAlive) {
+  /** What sentinels are asked for. */
+  public static final String SUBJECT = "processes";
+
+  private static final int FIELDS = 5;
+
+  /** Tells sentinels' guests, who know the secret. */
+  public static void offer(
+      PeerQueries questions, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
+    questions.answerGuests(
+        SUBJECT,
+        () ->
+            processes
+                .get()
+                .thenApply(
+                    all ->
+                        all.stream()
+                            .map(ProcessDescriptor::text)
+                            .collect(Collectors.joining("\n"))));
+  }
+
+  private String text() {
+    return String.format(Locale.ROOT, "%s %s %s %s %b", role, name, control, endpoint, isAlive);
+  }
+
+  /** Reads the answer. */
+  public static List<ProcessDescriptor> parse(String answer) {
+    return answer.lines().map(line -> line.split(" ", FIELDS)).map(ProcessDescriptor::of).toList();
+  }
+
+  private static ProcessDescriptor of(String[] fields) {
+    return new ProcessDescriptor(
+        fields[0],
+        fields[1],
+        Endpoint.parse(fields[2]),
+        Endpoint.parse(fields[3]),
+        Boolean.parseBoolean(fields[4]));
+  }
+}

@@ -1,0 +1,148 @@
+package io.vedette.control;
+
+import akka.actor.AbstractScheduler;
+import akka.actor.Cancellable;
+import akka.actor.Scheduler;
+import akka.actor.SchedulerException;
+import akka.event.LoggingAdapter;
+import com.typesafe.config.Config;
+import java.io.Closeable;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.duration.FiniteDuration;
+
+/**
+ * The timers of an actor system, on a thread that sleeps until one is due: Akka's own wakes at
+ * every tick. Times are still rounded up to ticks, so that timers of about the same time share a
+ * wake-up. Created by Akka from {@code akka.scheduler.implementation}; safe for all threads.
+ */
+public final class SchedulerAdapter extends AbstractScheduler implements Closeable {
+  private enum State {
+    SET,
+    RUNG,
+    CANCELLED
+  }
+
+  private final long tickNs;
+  private final ScheduledThreadPoolExecutor clock;
+
+  /** Akka ends idle dispatchers by timers, which have to ring when the system ends. */
+  private final Set<Timer> ringOnClose = ConcurrentHashMap.newKeySet();
+
+  public SchedulerAdapter(Config config, LoggingAdapter unused, ThreadFactory threads) {
+    tickNs = config.getDuration("akka.scheduler.tick-duration", TimeUnit.NANOSECONDS);
+    clock = new ScheduledThreadPoolExecutor(1, threads);
+    clock.setRemoveOnCancelPolicy(true);
+    // It is this thread that keeps a process alive.
+    clock.prestartCoreThread();
+  }
+
+  @Override
+  public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext executor) {
+    return start(new Timer(task, executor, 0), delay);
+  }
+
+  /** Deprecated for Akka's users, and what its {@code scheduleAtFixedRate} calls. */
+  @Override
+  @SuppressWarnings("deprecation")
+  public Cancellable schedule(
+      FiniteDuration first, FiniteDuration interval, Runnable task, ExecutionContext executor) {
+    return start(new Timer(task, executor, Math.max(tickNs, interval.toNanos())), first);
+  }
+
+  private Timer start(Timer timer, FiniteDuration delay) {
+    if (timer.task instanceof Scheduler.TaskRunOnClose) {
+      ringOnClose.add(timer);
+    }
+    try {
+      timer.set(System.nanoTime() + delay.toNanos());
+      return timer;
+    } catch (RejectedExecutionException e) {
+      timer.cancel();
+      // By this cause Akka knows that nothing is wrong.
+      throw new IllegalStateException(
+          "the scheduler has been shut down", new SchedulerException(e.toString()));
+    }
+  }
+
+  @Override
+  public double maxFrequency() {
+    return (double) TimeUnit.SECONDS.toNanos(1) / tickNs;
+  }
+
+  @Override
+  public void close() {
+    clock.shutdownNow();
+    ringOnClose.forEach(Timer::ring);
+  }
+
+  private final class Timer implements Cancellable {
+    private final Runnable task;
+    private final ExecutionContext executor;
+
+    /** 0: it rings once. */
+    private final long intervalNs;
+
+    private final AtomicReference<State> state = new AtomicReference<>(State.SET);
+    private volatile long dueNs;
+    private volatile Future<?> next;
+
+    Timer(Runnable task, ExecutionContext executor, long intervalNs) {
+      this.task = task;
+      this.executor = executor;
+      this.intervalNs = intervalNs;
+    }
+
+    void set(long atNs) {
+      dueNs = atNs;
+      long inNs = atNs - System.nanoTime();
+      long roundedNs = inNs <= 0 ? 0 : inNs + Math.floorMod(-atNs, tickNs);
+      next = clock.schedule(this::ring, roundedNs, TimeUnit.NANOSECONDS);
+    }
+
+    void ring() {
+      if (intervalNs > 0) {
+        executor.execute(this::runAndRepeat);
+      } else if (state.compareAndSet(State.SET, State.RUNG)) {
+        ringOnClose.remove(this);
+        executor.execute(task);
+      }
+    }
+
+    private void runAndRepeat() {
+      try {
+        if (!isCancelled()) {
+          task.run();
+          set(dueNs + intervalNs);
+        }
+      } catch (SchedulerException | RejectedExecutionException _) {
+        // Whom it is for has ended, or the system has.
+      }
+    }
+
+    @Override
+    public boolean cancel() {
+      if (!state.compareAndSet(State.SET, State.CANCELLED)) {
+        return false;
+      }
+      ringOnClose.remove(this);
+      Future<?> set = next;
+      if (set != null) {
+        set.cancel(false);
+      }
+      return true;
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return state.get() == State.CANCELLED;
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package io.vedette.control;
+
+import io.vedette.control.wire.ControlDirectives;
+import io.vedette.control.wire.JoinQuery;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.file.DurableFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a process that is not told of the sentinels finds them: any member knows them, and it
+ * remembers them, so that it starts again without that member. Blocking.
+ */
+public final class SentinelDiscovery {
+  /** What members are asked for: the control addresses of all sentinels, in their order. */
+  static final String SUBJECT = "sentinels";
+
+  private static final Logger LOG = LoggerFactory.getLogger("Membership");
+  private static final String FILE = "sentinels";
+
+  /** Members may be about to start, too. */
+  private static final long WAIT_TIMEOUT_MS = 20_000;
+
+  private static final long PAUSE_MS = 500;
+
+  private final JoinQuery inquiry;
+  private final Optional<Path> file;
+
+  /**
+   * @param directory where the process keeps what it has to remember; empty: it has none
+   */
+  public SentinelDiscovery(JoinQuery inquiry, Optional<Path> directory) {
+    this.inquiry = inquiry;
+    this.file = directory.map(path -> path.resolve(FILE));
+  }
+
+  /**
+   * Refuses a configuration that leads to no sentinel.
+   *
+   * @param sentinels the directive that names them all
+   */
+  public static void check(ConfigSet config, Directive<List<String>> sentinels)
+      throws ConfigException {
+    if (config.get(sentinels).isEmpty() && config.get(ControlDirectives.JOIN).isEmpty()) {
+      throw new ConfigException(
+          "either 'sentinels' (the control addresses of all sentinels) or 'join' (a host"
+              + " that runs a cluster member) is required");
+    }
+    parse(config.get(sentinels), sentinels.name());
+    members(config.get(ControlDirectives.JOIN));
+  }
+
+  /**
+   * The control addresses of all sentinels: as configured, or as members know them.
+   *
+   * @throws IOException if nobody tells; the message names the cause for the operator
+   */
+  public List<Endpoint> sentinels(ConfigSet config, Directive<List<String>> sentinels)
+      throws ConfigException, IOException {
+    return config.get(sentinels).isEmpty()
+        ? find(members(config.get(ControlDirectives.JOIN)))
+        : parse(config.get(sentinels), sentinels.name());
+  }
+
+  private static List<Endpoint> parse(List<String> addresses, String directive)
+      throws ConfigException {
+    try {
+      return addresses.stream().map(Endpoint::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException("'" + directive + "': " + e.getMessage());
+    }
+  }
+
+  /**
+   * Where members may listen that are named by the directive {@code join}.
+   *
+   * @param members HOST:PORT, or HOST for the ports that are usual
+   */
+  public static List<Endpoint> members(List<String> members) throws ConfigException {
+    List<String> addresses = new ArrayList<>();
+    for (String member : members) {
+      boolean isAddress = member.indexOf(':') != member.lastIndexOf(':') && !member.contains("]:");
+      if (isAddress || member.indexOf(':') < 0) {
+        String host = isAddress ? "[" + member.replaceAll("[\\[\\]]", "") + "]" : member;
+        ControlDirectives.USUAL_PORTS.forEach(port -> addresses.add(host + ":" + port));
+      } else {
+        addresses.add(member);
+      }
+    }
+    return parse(addresses, ControlDirectives.JOIN.name());
+  }
+
+  /**
+   * Asks until somebody answers, and not longer than {@value #WAIT_TIMEOUT_MS} ms.
+   *
+   * @param members to ask first of all
+   * @throws IOException if nobody answers; the message names the cause for the operator
+   */
+  public List<Endpoint> find(List<Endpoint> members) throws IOException {
+    List<Endpoint> remembered = remembered();
+    List<Endpoint> all = new ArrayList<>(members);
+    remembered.stream().filter(one -> !members.contains(one)).forEach(all::add);
+    long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_TIMEOUT_MS);
+    while (true) {
+      try {
+        List<Endpoint> found = ask(all);
+        remember(found);
+        return found;
+      } catch (IOException e) {
+        if (!remembered.isEmpty()) {
+          LOG.info(
+              "No cluster member is reachable yet; using the last known sentinels: {}", remembered);
+          return remembered;
+        }
+        if (System.nanoTime() > endNs || e instanceof JoinQuery.RefusedException) {
+          throw e;
+        }
+      }
+      pause();
+    }
+  }
+
+  private static void pause() throws IOException {
+    try {
+      Thread.sleep(PAUSE_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  /** All at once: one that is gone costs nothing while another answers. */
+  private List<Endpoint> ask(List<Endpoint> members) throws IOException {
+    Set<String> failures = new TreeSet<>();
+    IOException refusal = null;
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    CompletionService<String> answers = new ExecutorCompletionService<>(threads);
+    try {
+      members.forEach(member -> answers.submit(() -> inquiry.ask(member, SUBJECT, false)));
+      for (int i = 0; i < members.size(); i++) {
+        try {
+          return Arrays.stream(answers.take().get().split(" ")).map(Endpoint::parse).toList();
+        } catch (ExecutionException e) {
+          failures.add(e.getCause().getMessage());
+          refusal = e.getCause() instanceof JoinQuery.RefusedException refused ? refused : refusal;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      threads.shutdownNow();
+    }
+    throw refusal != null
+        ? refusal
+        : new IOException("no cluster member is reachable: " + String.join("; ", failures));
+  }
+
+  private List<Endpoint> remembered() throws IOException {
+    if (file.isEmpty() || !Files.exists(file.get())) {
+      return List.of();
+    }
+    try {
+      return Files.readAllLines(file.get()).stream().map(Endpoint::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          file.get() + " does not contain valid sentinel addresses: " + e.getMessage(), e);
+    }
+  }
+
+  private void remember(List<Endpoint> sentinels) throws IOException {
+    if (file.isPresent()) {
+      StringBuilder lines = new StringBuilder();
+      sentinels.forEach(one -> lines.append(one).append('\n'));
+      DurableFile.replace(
+          file.get(),
+          file.get().resolveSibling(FILE + ".tmp"),
+          ByteBuffer.wrap(lines.toString().getBytes(StandardCharsets.UTF_8)));
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The form in which certificates are written. */
+package io.vedette.control.certificate;

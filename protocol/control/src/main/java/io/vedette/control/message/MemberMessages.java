@@ -1,0 +1,221 @@
+package io.vedette.control.message;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.Optional;
+
+/** Fields of the messages between sentinels and nodes or proxies; see {@link MessageCodec}. */
+final class MemberMessages {
+  private MemberMessages() {}
+
+  static void write(WireWriter out, Announce m) {
+    out.writeString(m.database());
+    out.writeByte(m.role().ordinal());
+    out.writeString(m.name());
+    out.writeFixedLong(m.incarnation());
+    out.writeString(m.host());
+    out.writeLong(m.port());
+    out.writeLong(m.pid());
+    TopologyCodec.write(out, m.known());
+  }
+
+  static Announce readAnnounce(Endpoint from, WireReader in) {
+    return new Announce(
+        from,
+        in.readString(),
+        constant(Role.values(), in.readByte()),
+        in.readString(),
+        in.readFixedLong(),
+        in.readString(),
+        in.readInt(),
+        in.readLong(),
+        TopologyCodec.readVersion(in));
+  }
+
+  static void write(WireWriter out, HealthCheck m) {
+    out.writeString(m.shard());
+    out.writeLong(m.seq());
+    out.writeLong(m.epoch());
+    out.writeLong(m.leaseEchoMs());
+    out.writeLong(m.leaseMs());
+  }
+
+  static HealthCheck readHealthCheck(Endpoint from, WireReader in) {
+    return new HealthCheck(
+        from, in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readInt());
+  }
+
+  static void write(WireWriter out, HealthReport m) {
+    out.writeString(m.shard());
+    out.writeString(m.node());
+    out.writeFixedLong(m.incarnation());
+    out.writeString(m.runId());
+    out.writeLong(m.seq());
+    out.writeLong(m.clockMs());
+    out.writeByte(m.role().ordinal());
+    out.writeLong(m.epoch());
+    TopologyCodec.write(out, m.known());
+    write(out, m.progress());
+    out.writeBoolean(m.linkUp());
+    out.writeLong(m.linkDownMs());
+    MessageCodec.writeOptional(out, m.master());
+    out.writeLong(m.priority());
+    out.writeBoolean(m.leaseHeld());
+    out.writeList(
+        m.replicas(),
+        (o, replica) -> {
+          TopologyCodec.write(o, replica.endpoint());
+          o.writeLong(replica.ackedOffset());
+          o.writeBoolean(replica.online());
+        });
+  }
+
+  static HealthReport readHealthReport(Endpoint from, WireReader in) {
+    return new HealthReport(
+        from,
+        in.readString(),
+        in.readString(),
+        in.readFixedLong(),
+        in.readString(),
+        in.readLong(),
+        in.readLong(),
+        constant(CopyRole.values(), in.readByte()),
+        in.readLong(),
+        TopologyCodec.readVersion(in),
+        readProgress(in),
+        in.readBoolean(),
+        in.readLong(),
+        MessageCodec.readOptional(in),
+        in.readInt(),
+        in.readBoolean(),
+        in.readList(
+            i -> new ReplicaReport(TopologyCodec.readEndpoint(i), i.readLong(), i.readBoolean())),
+        HealthReport.More.NOTHING);
+  }
+
+  static void write(WireWriter out, HealthReport.More more) {
+    out.writeBoolean(more.announced());
+    out.writeList(more.moves(), SlotMoveProgress::write);
+    out.writeBoolean(more.weight().isPresent());
+    more.weight().ifPresent(weight -> CopyWeight.write(out, weight));
+  }
+
+  /** Each of them may be the last one that the other side knows. */
+  static HealthReport.More readMore(WireReader in) {
+    return new HealthReport.More(
+        in.readBoolean(),
+        in.hasMore() ? in.readList(SlotMoveProgress::read) : List.of(),
+        in.hasMore() && in.readBoolean() ? Optional.of(CopyWeight.read(in)) : Optional.empty());
+  }
+
+  static void write(WireWriter out, Fence m) {
+    out.writeString(m.shard());
+    out.writeLong(m.epoch());
+    out.writeBoolean(m.handover());
+  }
+
+  static Fence readFence(Endpoint from, WireReader in) {
+    return new Fence(from, in.readString(), in.readLong(), in.readBoolean());
+  }
+
+  static void write(WireWriter out, FenceAck m) {
+    out.writeString(m.shard());
+    out.writeString(m.node());
+    out.writeFixedLong(m.incarnation());
+    out.writeLong(m.epoch());
+    out.writeLong(m.asked());
+    out.writeByte(m.role().ordinal());
+    write(out, m.progress());
+    out.writeLong(m.priority());
+  }
+
+  static FenceAck readFenceAck(Endpoint from, WireReader in) {
+    return new FenceAck(
+        from,
+        in.readString(),
+        in.readString(),
+        in.readFixedLong(),
+        in.readLong(),
+        in.readLong(),
+        constant(CopyRole.values(), in.readByte()),
+        readProgress(in),
+        in.readInt());
+  }
+
+  static void write(WireWriter out, CatchUp m) {
+    out.writeString(m.shard());
+    TopologyCodec.write(out, m.move());
+    out.writeLong(m.epoch());
+    out.writeString(m.replicationId());
+    out.writeLong(m.offset());
+  }
+
+  static CatchUp readCatchUp(Endpoint from, WireReader in) {
+    return new CatchUp(
+        from,
+        in.readString(),
+        TopologyCodec.readVersion(in),
+        in.readLong(),
+        in.readString(),
+        in.readLong());
+  }
+
+  static void write(WireWriter out, CaughtUp m) {
+    out.writeString(m.shard());
+    out.writeString(m.node());
+    out.writeFixedLong(m.incarnation());
+    TopologyCodec.write(out, m.move());
+    out.writeString(m.replicationId());
+    out.writeLong(m.offset());
+  }
+
+  static CaughtUp readCaughtUp(Endpoint from, WireReader in) {
+    return new CaughtUp(
+        from,
+        in.readString(),
+        in.readString(),
+        in.readFixedLong(),
+        TopologyCodec.readVersion(in),
+        in.readString(),
+        in.readLong());
+  }
+
+  static void write(WireWriter out, Published m) {
+    out.writeString(m.shard());
+    out.writeString(m.node());
+    out.writeLong(m.channel().length);
+    out.writeBytes(m.channel());
+    out.writeLong(m.payload().length);
+    out.writeBytes(m.payload());
+  }
+
+  static Published readPublished(Endpoint from, WireReader in) {
+    return new Published(
+        from,
+        in.readString(),
+        in.readString(),
+        in.readBytes(in.readInt()),
+        in.readBytes(in.readInt()));
+  }
+
+  private static void write(WireWriter out, ReplicationProgress progress) {
+    out.writeString(progress.replId());
+    out.writeLong(progress.dataEpoch());
+    out.writeLong(progress.appliedOffset());
+    out.writeLong(progress.fsyncedOffset());
+    out.writeBoolean(progress.intact());
+  }
+
+  private static ReplicationProgress readProgress(WireReader in) {
+    return new ReplicationProgress(
+        in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+  }
+
+  static <T> T constant(T[] constants, int ordinal) {
+    if (ordinal >= constants.length) {
+      throw new MalformedMessageException(
+          "unknown " + constants[0].getClass().getSimpleName() + " " + ordinal);
+    }
+    return constants[ordinal];
+  }
+}

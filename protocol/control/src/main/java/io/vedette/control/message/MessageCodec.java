@@ -1,0 +1,234 @@
+package io.vedette.control.message;
+
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Control messages as bytes and back: one byte version, one byte type, then the record's fields in
+ * their order.
+ *
+ * <p>Within a version, later releases add fields at the end only, and readers pass over those that
+ * they do not know. The first release refuses them; it hears through Akka's remoting, for which
+ * {@link #encode} leaves them out. A change that older readers would misread takes another version,
+ * which they refuse by name.
+ */
+public final class MessageCodec {
+  /** First byte of every message. */
+  public static final int VERSION = 1;
+
+  private static final int ANNOUNCE = 1;
+  private static final int HEALTH_CHECK = 2;
+  private static final int HEALTH_REPORT = 3;
+  private static final int SEAL = 4;
+  private static final int SEALED = 5;
+  private static final int OPINIONS = 6;
+  private static final int REQUEST_VOTE = 7;
+  private static final int VOTE = 8;
+  private static final int PROPOSE = 9;
+  private static final int ACCEPTED = 10;
+  private static final int TOPOLOGY_UPDATE = 11;
+  private static final int CATCH_UP = 12;
+  private static final int CAUGHT_UP = 13;
+  private static final int PUBLISHED = 14;
+
+  private MessageCodec() {}
+
+  public static byte[] encode(ControlMessage message) {
+    WireWriter out = new WireWriter();
+    out.writeByte(VERSION);
+    switch (message) {
+      case Announce m -> MemberMessages.write(start(out, ANNOUNCE, m), m);
+      case HealthCheck m -> MemberMessages.write(start(out, HEALTH_CHECK, m), m);
+      case HealthReport m -> MemberMessages.write(start(out, HEALTH_REPORT, m), m);
+      case Fence m -> MemberMessages.write(start(out, SEAL, m), m);
+      case FenceAck m -> MemberMessages.write(start(out, SEALED, m), m);
+      case DownVotes m -> writeOpinions(start(out, OPINIONS, m), m);
+      case RequestVote m -> {
+        start(out, REQUEST_VOTE, m).writeLong(m.epoch());
+        TopologyCodec.write(out, m.accepted());
+        out.writeList(m.shards(), WireWriter::writeString);
+      }
+      case Vote m -> {
+        start(out, VOTE, m).writeLong(m.asked());
+        out.writeBoolean(m.granted());
+        out.writeLong(m.epoch());
+      }
+      case Propose m -> {
+        TopologyCodec.write(start(out, PROPOSE, m), m.topology());
+        out.writeList(m.released(), WireWriter::writeString);
+      }
+      case Accepted m -> {
+        TopologyCodec.write(start(out, ACCEPTED, m), m.version());
+        out.writeBoolean(m.granted());
+        out.writeLong(m.epoch());
+      }
+      case TopologyUpdate m -> TopologyCodec.write(start(out, TOPOLOGY_UPDATE, m), m.topology());
+      case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
+      case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
+      case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
+    }
+    return out.toByteArray();
+  }
+
+  /** The same with the fields that later releases have added, for peers that pass over them. */
+  public static byte[] encodeExtended(ControlMessage message) {
+    WireWriter out = new WireWriter();
+    out.writeBytes(encode(message));
+    switch (message) {
+      case HealthReport report -> MemberMessages.write(out, report.more());
+      case Announce announce -> {
+        out.writeBoolean(announce.leaving());
+        out.writeString(announce.trouble());
+        out.writeBoolean(announce.movesSlots());
+        out.writeBoolean(announce.dropsCopies());
+        out.writeLong(announce.roomBytes());
+      }
+      case DownVotes opinions -> out.writeBoolean(opinions.movesSlots());
+      case HealthCheck check -> writeDown(out, check.down());
+      default -> {}
+    }
+    return out.toByteArray();
+  }
+
+  private static ControlMessage decodeLaterFields(ControlMessage message, WireReader in) {
+    if (!in.hasMore()) {
+      return message;
+    }
+    return switch (message) {
+      case HealthReport report -> report.with(MemberMessages.readMore(in));
+      case Announce announce -> {
+        Announce leaving = announce.withLeaving(in.readBoolean());
+        Announce troubled = in.hasMore() ? leaving.withTrouble(in.readString()) : leaving;
+        Announce moving = in.hasMore() && in.readBoolean() ? troubled.withMovesSlots() : troubled;
+        Announce dropping = in.hasMore() && in.readBoolean() ? moving.withDropsCopies() : moving;
+        yield in.hasMore() ? dropping.withRoom(in.readLong()) : dropping;
+      }
+      case DownVotes opinions -> opinions.withMovesSlots(in.readBoolean());
+      case HealthCheck check -> check.with(readDown(in));
+      default -> message;
+    };
+  }
+
+  private static WireWriter start(WireWriter out, int type, ControlMessage message) {
+    out.writeByte(type);
+    TopologyCodec.write(out, message.from());
+    return out;
+  }
+
+  /**
+   * @throws MalformedMessageException when the bytes are of another version or of no known type, or
+   *     do not begin with a well-formed message
+   */
+  public static ControlMessage decode(byte[] bytes) {
+    WireReader in = new WireReader(bytes);
+    int version = in.readByte();
+    if (version != VERSION) {
+      throw new MalformedMessageException(
+          "unsupported control message version "
+              + version
+              + "; this process uses version "
+              + VERSION);
+    }
+    int type = in.readByte();
+    try {
+      return decodeLaterFields(decodeBody(type, TopologyCodec.readEndpoint(in), in), in);
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException(
+          "malformed control message of type " + type + ": " + e, e);
+    }
+  }
+
+  private static ControlMessage decodeBody(int type, Endpoint from, WireReader in) {
+    return switch (type) {
+      case ANNOUNCE -> MemberMessages.readAnnounce(from, in);
+      case HEALTH_CHECK -> MemberMessages.readHealthCheck(from, in);
+      case HEALTH_REPORT -> MemberMessages.readHealthReport(from, in);
+      case SEAL -> MemberMessages.readFence(from, in);
+      case SEALED -> MemberMessages.readFenceAck(from, in);
+      case OPINIONS -> readOpinions(from, in);
+      case REQUEST_VOTE ->
+          new RequestVote(
+              from,
+              in.readLong(),
+              TopologyCodec.readVersion(in),
+              in.readList(WireReader::readString));
+      case VOTE -> new Vote(from, in.readLong(), in.readBoolean(), in.readLong());
+      case PROPOSE ->
+          new Propose(from, TopologyCodec.readTopology(in), in.readList(WireReader::readString));
+      case ACCEPTED ->
+          new Accepted(from, TopologyCodec.readVersion(in), in.readBoolean(), in.readLong());
+      case TOPOLOGY_UPDATE -> new TopologyUpdate(from, TopologyCodec.readTopology(in));
+      case CATCH_UP -> MemberMessages.readCatchUp(from, in);
+      case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
+      case PUBLISHED -> MemberMessages.readPublished(from, in);
+      default -> throw new MalformedMessageException("control message of unknown type " + type);
+    };
+  }
+
+  private static void writeOpinions(WireWriter out, DownVotes m) {
+    out.writeString(m.database());
+    out.writeString(m.name());
+    out.writeString(m.id());
+    out.writeFixedLong(m.incarnation());
+    out.writeLong(m.pid());
+    TopologyCodec.write(out, m.api());
+    out.writeLong(m.epoch());
+    TopologyCodec.write(out, m.committed());
+    writeOptional(out, m.votedFor());
+    out.writeLong(m.votedEpoch());
+    writeDown(out, m.down());
+  }
+
+  private static void writeDown(WireWriter out, List<DownVote> down) {
+    out.writeList(
+        down,
+        (o, opinion) -> {
+          o.writeString(opinion.shard());
+          o.writeString(opinion.node());
+          o.writeLong(opinion.epoch());
+          o.writeBoolean(opinion.dead());
+        });
+  }
+
+  private static List<DownVote> readDown(WireReader in) {
+    return in.readList(
+        i -> new DownVote(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
+  }
+
+  private static DownVotes readOpinions(Endpoint from, WireReader in) {
+    String database = in.readString();
+    String name = in.readString();
+    String id = in.readString();
+    long incarnation = in.readFixedLong();
+    long pid = in.readLong();
+    Endpoint api = TopologyCodec.readEndpoint(in);
+    long epoch = in.readLong();
+    TopologyVersion committed = TopologyCodec.readVersion(in);
+    Optional<Endpoint> votedFor = readOptional(in);
+    return new DownVotes(
+        from,
+        database,
+        name,
+        id,
+        incarnation,
+        pid,
+        api,
+        epoch,
+        committed,
+        votedFor,
+        in.readLong(),
+        readDown(in),
+        false);
+  }
+
+  static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {
+    out.writeBoolean(endpoint.isPresent());
+    endpoint.ifPresent(present -> TopologyCodec.write(out, present));
+  }
+
+  static Optional<Endpoint> readOptional(WireReader in) {
+    return in.readBoolean() ? Optional.of(TopologyCodec.readEndpoint(in)) : Optional.empty();
+  }
+}

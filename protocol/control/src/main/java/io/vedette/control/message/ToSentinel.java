@@ -1,0 +1,14 @@
+package io.vedette.control.message;
+
+/** A message that the sentinel actor ({@code /user/sentinel}) of a process understands. */
+public sealed interface ToSentinel extends ControlMessage
+    permits Announce,
+        HealthReport,
+        FenceAck,
+        CaughtUp,
+        DownVotes,
+        RequestVote,
+        Vote,
+        Propose,
+        Accepted,
+        TopologyUpdate {}

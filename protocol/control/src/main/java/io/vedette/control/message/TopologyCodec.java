@@ -1,0 +1,162 @@
+package io.vedette.control.message;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.SlotRange;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.List;
+
+/** Topologies and their parts as bytes, inside messages and journal records. */
+public final class TopologyCodec {
+  /** Begins a topology whose slots move, or have moved. */
+  private static final long EXTENDED = -1;
+
+  private TopologyCodec() {}
+
+  public static void write(WireWriter out, Endpoint endpoint) {
+    out.writeString(endpoint.host());
+    out.writeLong(endpoint.port());
+  }
+
+  public static Endpoint readEndpoint(WireReader in) {
+    return new Endpoint(in.readString(), in.readInt());
+  }
+
+  public static void write(WireWriter out, TopologyVersion version) {
+    out.writeLong(version.epoch());
+    out.writeLong(version.revision());
+  }
+
+  public static TopologyVersion readVersion(WireReader in) {
+    return new TopologyVersion(in.readLong(), in.readLong());
+  }
+
+  /**
+   * Where slots have never moved, it is as the first release wrote it. Otherwise it begins with
+   * {@link #EXTENDED} in place of an epoch, which earlier releases refuse.
+   */
+  public static void write(WireWriter out, Topology topology) {
+    if (!isExtended(topology)) {
+      write(out, topology.version());
+      out.writeList(topology.shards(), TopologyCodec::writeShard);
+      return;
+    }
+    out.writeLong(EXTENDED);
+    write(out, topology.version());
+    out.writeList(topology.shards(), TopologyCodec::writeExtended);
+    out.writeList(topology.moves(), TopologyCodec::writeMove);
+    out.writeLong(topology.handovers());
+  }
+
+  private static boolean isExtended(Topology topology) {
+    int next = 0;
+    for (Shard shard : topology.shards()) {
+      List<SlotRange> ranges = shard.slots().ranges();
+      if (ranges.size() != 1 || ranges.getFirst().first() != next) {
+        return true;
+      }
+      next = ranges.getFirst().last() + 1;
+    }
+    return topology.hasMoved() || !topology.moves().isEmpty();
+  }
+
+  public static Topology readTopology(WireReader in) {
+    long epoch = in.readLong();
+    if (epoch != EXTENDED) {
+      return new Topology(
+          new TopologyVersion(epoch, in.readLong()), in.readList(TopologyCodec::readShard));
+    }
+    return new Topology(
+        readVersion(in),
+        in.readList(TopologyCodec::readExtended),
+        in.readList(TopologyCodec::readMove),
+        in.readInt());
+  }
+
+  private static void writeShard(WireWriter out, Shard shard) {
+    SlotRange slots = shard.slots().ranges().getFirst();
+    out.writeString(shard.name());
+    out.writeLong(slots.first());
+    out.writeLong(slots.last());
+    writeCopies(out, shard);
+  }
+
+  private static Shard readShard(WireReader in) {
+    return readCopies(in, in.readString(), SlotSet.of(List.of(readRange(in))));
+  }
+
+  private static void writeExtended(WireWriter out, Shard shard) {
+    out.writeString(shard.name());
+    writeSlots(out, shard.slots());
+    writeCopies(out, shard);
+  }
+
+  private static Shard readExtended(WireReader in) {
+    return readCopies(in, in.readString(), readSlots(in));
+  }
+
+  private static void writeCopies(WireWriter out, Shard shard) {
+    out.writeLong(shard.epoch());
+    out.writeString(shard.master());
+    out.writeFixedLong(shard.masterIncarnation());
+    out.writeList(shard.copies(), TopologyCodec::writeCopy);
+  }
+
+  private static Shard readCopies(WireReader in, String name, SlotSet slots) {
+    return new Shard(
+        name,
+        slots,
+        in.readLong(),
+        in.readString(),
+        in.readFixedLong(),
+        in.readList(TopologyCodec::readCopy));
+  }
+
+  public static void writeSlots(WireWriter out, SlotSet slots) {
+    out.writeList(
+        slots.ranges(),
+        (o, range) -> {
+          o.writeLong(range.first());
+          o.writeLong(range.last());
+        });
+  }
+
+  public static SlotSet readSlots(WireReader in) {
+    return SlotSet.of(in.readList(TopologyCodec::readRange));
+  }
+
+  private static SlotRange readRange(WireReader in) {
+    return new SlotRange(in.readInt(), in.readInt());
+  }
+
+  private static void writeMove(WireWriter out, SlotMove move) {
+    write(out, move.since());
+    writeSlots(out, move.slots());
+    out.writeString(move.from());
+    out.writeString(move.to());
+    out.writeByte(move.phase().ordinal());
+  }
+
+  private static SlotMove readMove(WireReader in) {
+    return new SlotMove(
+        readVersion(in),
+        readSlots(in),
+        in.readString(),
+        in.readString(),
+        MemberMessages.constant(SlotMove.Phase.values(), in.readByte()));
+  }
+
+  private static void writeCopy(WireWriter out, CopyLocation copy) {
+    out.writeString(copy.node());
+    write(out, copy.endpoint());
+    write(out, copy.control());
+  }
+
+  private static CopyLocation readCopy(WireReader in) {
+    return new CopyLocation(in.readString(), readEndpoint(in), readEndpoint(in));
+  }
+}

@@ -1,0 +1,4 @@
+package io.vedette.control.message;
+
+/** Marks what {@link MessageSerializer} encodes; the serializer binding of Akka names this type. */
+public interface WireMessage {}

@@ -1,0 +1,31 @@
+package io.vedette.control.wire;
+
+import io.vedette.runtime.config.Directive;
+import java.util.List;
+
+/** Directives of every process that has a control port. */
+public final class ControlDirectives {
+  /** Whether processes that prove nothing are listened to. */
+  public enum Openness {
+    /** While there is no secret that they could prove. */
+    UNLESS_SECRET,
+    YES,
+    /** The process does not start without a secret. */
+    NO
+  }
+
+  /** File with the secret that the processes of a database share; empty: none. */
+  public static final Directive<String> SECRET_FILE =
+      Directive.text("control-secret-file", "").immutable();
+
+  public static final Directive<Openness> OPEN =
+      Directive.choice("control-open", Openness.UNLESS_SECRET).immutable();
+
+  /** Members of a cluster, any of which tells where the sentinels are. */
+  public static final Directive<List<String>> JOIN = Directive.texts("join").immutable();
+
+  /** Control ports of nodes, sentinels and proxies where nobody has chosen others. */
+  public static final List<Integer> USUAL_PORTS = List.of(17_000, 36_379, 16_379);
+
+  private ControlDirectives() {}
+}

@@ -1,0 +1,321 @@
+package io.vedette.control.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.MalformedMessageException;
+import io.vedette.control.message.MessageCodec;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.WireReader;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.transport.Transport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A process's control port: tells by the first bytes of a connection whose it is. */
+final class ControlPort {
+  /** What arrives at the port. Called on the event loop. */
+  interface Listener {
+    /** A peer has connected and said who it is. */
+    void onGreeting(Endpoint peer, long incarnation);
+
+    void onMessage(Role to, ControlMessage message);
+
+    /**
+     * A peer says what it knows of users or settings, or asks or answers something, as the kind of
+     * its frame tells.
+     */
+    void onWords(int kind, Endpoint peer, WireReader in);
+
+    /**
+     * Somebody who is about to be a member asks something.
+     *
+     * @param isSealed whether he has proven the secret, and nobody else can read the answer
+     * @param reply to be called on the event loop
+     */
+    void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply);
+
+    /**
+     * A new process of this machine, configured like this one, wants to take its place.
+     *
+     * @param door where it takes connections of clients; empty if it does not
+     */
+    void onSuccessor(Channel successor, long pid, String door);
+  }
+
+  private final Transport transport;
+  private final EventLoop loop;
+  private final ProcessIdentity identity;
+  private final PeerAuthentication admission;
+  private final Listener listener;
+  private final UnauthenticatedConnections strangers = new UnauthenticatedConnections();
+
+  /** The newest connection of each peer. Belongs to the event loop. */
+  private final Map<Endpoint, Channel> callers = new HashMap<>();
+
+  private Channel port;
+  private volatile Optional<InetSocketAddress> remoting = Optional.empty();
+
+  ControlPort(
+      Transport transport,
+      EventLoop loop,
+      ProcessIdentity identity,
+      PeerAuthentication admission,
+      Listener listener) {
+    this.transport = transport;
+    this.loop = loop;
+    this.identity = identity;
+    this.admission = admission;
+    this.listener = listener;
+  }
+
+  /**
+   * Listens.
+   *
+   * @throws IOException if the address cannot be bound
+   */
+  void open(String host, int number) throws IOException {
+    try {
+      bind(host, number).sync();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } catch (Exception e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** The same, without waiting for the outcome. */
+  ChannelFuture bind(String host, int number) {
+    ChannelFuture bound =
+        transport
+            .listener(loop)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel caller) {
+                    accept(caller);
+                  }
+                })
+            .bind(host, number);
+    port = bound.channel();
+    return bound;
+  }
+
+  /**
+   * Says where Akka's remoting listens in this process. Members who ask for it are led there: in
+   * the clear where everybody may take part, else by {@link MemberTls}.
+   */
+  void relayTo(InetSocketAddress address) {
+    remoting = Optional.of(address);
+  }
+
+  /** Somebody has connected. */
+  void accept(Channel caller) {
+    strangers.add(caller);
+    caller.pipeline().addLast(new Preface());
+  }
+
+  void close() {
+    port.close().syncUninterruptibly();
+  }
+
+  /** Closes the port and all connections but one, in time for what is written to that. */
+  void closeBut(Channel last) {
+    port.close();
+    List.copyOf(callers.values()).stream().filter(each -> each != last).forEach(Channel::close);
+  }
+
+  /** Reads the first bytes, and makes place for what they ask for. */
+  private final class Preface extends ByteToMessageDecoder {
+    private boolean isRelayed;
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+      if (in.readableBytes() < ControlFrames.PREFACE.length) {
+        return;
+      }
+      byte[] preface = new byte[ControlFrames.PREFACE.length];
+      in.getBytes(in.readerIndex(), preface);
+      if (Arrays.equals(preface, ControlFrames.PREFACE)) {
+        in.skipBytes(preface.length);
+        new Caller().joinTo(context.pipeline());
+        context.pipeline().remove(this);
+      } else if (admission.tls().isEmpty()
+          ? Arrays.equals(preface, ControlFrames.REMOTING_PREFACE)
+          : MemberTls.isRecord(preface)) {
+        onRemoting(context, in);
+      } else {
+        refuse(context, in);
+      }
+    }
+
+    private void refuse(ChannelHandlerContext context, ByteBuf in) {
+      in.skipBytes(in.readableBytes());
+      strangers.refuse(context.channel(), "the peer does not use the control protocol");
+    }
+
+    private void onRemoting(ChannelHandlerContext context, ByteBuf in) {
+      if (admission.tls().isPresent() && !isRelayed) {
+        if (in.readableBytes() < MemberTls.RECORD_HEADER_BYTES) {
+          return;
+        }
+        int lengthAt = in.readerIndex() + MemberTls.RECORD_HEADER_BYTES - Short.BYTES;
+        int length = MemberTls.RECORD_HEADER_BYTES + in.getUnsignedShort(lengthAt);
+        if (length <= MemberTls.MAX_RECORD_BYTES && in.readableBytes() < length) {
+          return;
+        }
+        byte[] record = new byte[Math.min(length, MemberTls.MAX_RECORD_BYTES)];
+        in.getBytes(in.readerIndex(), record, 0, Math.min(record.length, in.readableBytes()));
+        if (!admission.tls().get().isMembers(record)) {
+          refuse(context, in);
+          return;
+        }
+      }
+      if (remoting.isPresent()) {
+        relay(context, remoting.get());
+      } else {
+        // It has only begun to start.
+        in.skipBytes(in.readableBytes());
+        context.close();
+      }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      context.close();
+    }
+
+    /** What has been read waits here until the remoting of this process can take it. */
+    private void relay(ChannelHandlerContext context, InetSocketAddress to) {
+      if (isRelayed) {
+        return;
+      }
+      isRelayed = true;
+      Channel caller = context.channel();
+      strangers.welcome(caller);
+      caller.config().setAutoRead(false);
+      transport
+          .connector(loop)
+          .handler(new RemotingRelay(caller))
+          .connect(to)
+          .addListener(
+              (ChannelFuture attempt) -> {
+                if (attempt.isSuccess() && caller.isActive()) {
+                  context.pipeline().addLast(new RemotingRelay(attempt.channel()));
+                  context.pipeline().remove(this);
+                  caller.config().setAutoRead(true);
+                } else {
+                  attempt.channel().close();
+                  caller.close();
+                }
+              });
+    }
+  }
+
+  /** Somebody who speaks our way: has no effect before it is known to be a member. */
+  private final class Caller extends FrameHandler {
+    private ControlFrames.Greeting peer;
+    private boolean isMember;
+    private boolean isSealed;
+
+    @Override
+    void onFrame(Channel channel, byte[] frame) {
+      if (peer == null) {
+        greet(channel, frame);
+        return;
+      }
+      if (!isMember) {
+        // It was sealed, by somebody who knows the secret.
+        join(channel);
+      }
+      WireReader in = new WireReader(frame);
+      int kind = in.readByte();
+      switch (kind) {
+        case ControlFrames.MESSAGE -> {
+          int role = in.readByte();
+          if (role < Role.values().length) {
+            listener.onMessage(Role.values()[role], MessageCodec.decode(in.readRest()));
+          }
+        }
+        case ControlFrames.USERS,
+            ControlFrames.SETTINGS,
+            ControlFrames.QUESTION,
+            ControlFrames.REPLY ->
+            listener.onWords(kind, peer.control(), in);
+        case ControlFrames.INQUIRY ->
+            listener.onInquiry(in.readString(), isSealed, reply -> write(channel, reply));
+        case ControlFrames.ASK -> write(channel, ControlFrames.answer());
+        case ControlFrames.SUCCEED -> {
+          if (peer.control().equals(identity.control()) && isOfThisMachine(channel)) {
+            listener.onSuccessor(channel, in.readFixedLong(), in.readString());
+          }
+        }
+        default -> {} // A proof, or of a later version: not for us.
+      }
+    }
+
+    /** Whoever connects to an address of his own machine does so from the same address. */
+    private static boolean isOfThisMachine(Channel channel) {
+      return channel.remoteAddress() instanceof InetSocketAddress there
+          && channel.localAddress() instanceof InetSocketAddress here
+          && there.getAddress().equals(here.getAddress());
+    }
+
+    private void greet(Channel channel, byte[] frame) {
+      Optional<PeerAuthentication.Answer> answer;
+      try {
+        answer = admission.answer(frame, identity);
+      } catch (MalformedMessageException e) {
+        strangers.refuse(channel, "malformed handshake: " + e.getMessage());
+        return;
+      }
+      if (answer.isEmpty()) {
+        admission.refusal(frame).ifPresent(reason -> write(channel, ControlFrames.refused(reason)));
+        strangers.refuse(
+            channel, "the peer does not have this database's secret (check control-secret-file)");
+        return;
+      }
+      peer = ControlFrames.Greeting.of(frame);
+      write(channel, answer.get().greeting());
+      if (answer.get().session() == null) {
+        join(channel);
+      } else {
+        isSealed = true;
+        begin(channel, answer.get().session());
+        write(channel, ControlFrames.proof());
+      }
+    }
+
+    private void join(Channel channel) {
+      isMember = true;
+      known(channel);
+      strangers.welcome(channel);
+      replaceFormer(peer.control(), channel);
+      listener.onGreeting(peer.control(), peer.incarnation());
+    }
+
+    /**
+     * After a cut the kernel would still bring what the peer had said before it gave the former
+     * connection up, half a minute late.
+     */
+    private void replaceFormer(Endpoint control, Channel channel) {
+      Channel former = callers.put(control, channel);
+      channel.closeFuture().addListener(closed -> callers.remove(control, channel));
+      if (former != null && former != channel) {
+        former.close();
+      }
+    }
+  }
+}

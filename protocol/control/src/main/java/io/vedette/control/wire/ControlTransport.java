@@ -1,0 +1,343 @@
+package io.vedette.control.wire;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.vedette.control.message.ControlMessage;
+import io.vedette.control.message.Role;
+import io.vedette.control.message.WireReader;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.Transport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A process's end of the control plane: its control port, and a connection to each process that it
+ * has something to say to. Delivery is at most once, in order; what a peer cannot be told at once
+ * waits for a second and is then dropped, since all that matters is repeated.
+ *
+ * <p>Safe for all threads. Has one of its own, so that nothing else that the process does keeps its
+ * peers waiting.
+ */
+public final class ControlTransport implements AutoCloseable {
+  private static final int QUIET_MS = 0;
+  private static final int CLOSE_MS = 500;
+
+  private final ProcessIdentity self;
+  private final PeerAuthentication admission;
+  private final Transport transport = Transport.NIO;
+  private final EventLoopGroup loops = transport.newEventLoops(1, "control");
+  private final EventLoop loop = loops.next().next();
+  private final ControlPort port;
+  private final Map<Role, Consumer<ControlMessage>> receivers = new ConcurrentHashMap<>();
+
+  private final SettingsReplication users = exchange(ControlFrames.USERS);
+  private final SettingsReplication settings = exchange(ControlFrames.SETTINGS);
+  private final PeerQueries questions = new PeerQueries(loop, (to, frame) -> peer(to).send(frame));
+
+  /** Belongs to the loop. */
+  private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
+
+  private final TakeoverServer succession;
+  private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
+  private long comparedMs;
+  private volatile Map<Endpoint, Long> silentPeers = Map.of();
+  private volatile Set<Endpoint> openPeers = Set.of();
+  private volatile Remoting remoting = (to, peer, message) -> {};
+
+  private ControlTransport(ProcessIdentity self, PeerAuthentication admission) {
+    this.self = self;
+    this.admission = admission;
+    this.port =
+        new ControlPort(
+            transport,
+            loop,
+            self,
+            admission,
+            new ControlPort.Listener() {
+              @Override
+              public void onGreeting(Endpoint peer, long heardIncarnation) {
+                peer(peer).onHeard(heardIncarnation);
+              }
+
+              @Override
+              public void onWords(int kind, Endpoint peer, WireReader in) {
+                switch (kind) {
+                  case ControlFrames.USERS -> users.onFrame(peer, in);
+                  case ControlFrames.SETTINGS -> settings.onFrame(peer, in);
+                  default -> questions.onFrame(kind, peer, in);
+                }
+              }
+
+              @Override
+              public void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply) {
+                questions.onInquiry(subject, isSealed, reply);
+              }
+
+              @Override
+              public void onMessage(Role to, ControlMessage message) {
+                hear(to, message);
+              }
+
+              @Override
+              public void onSuccessor(Channel successor, long pid, String door) {
+                succession.onSuccessor(successor, pid, door);
+              }
+            });
+    this.succession = new TakeoverServer(loop, port, this::hangUp);
+  }
+
+  /**
+   * Opens the control port.
+   *
+   * @param control under which the others reach this process
+   * @param bind local addresses, of which it listens on the first
+   * @param incarnation random, of this process
+   * @param admission who else may take part
+   * @throws IOException if the port cannot be had; the message is for the operator
+   */
+  public static ControlTransport open(
+      Endpoint control, List<String> bind, long incarnation, PeerAuthentication admission)
+      throws IOException {
+    ControlTransport wire = create(control, incarnation, admission);
+    wire.listen(bind);
+    return wire;
+  }
+
+  /** The same, but it neither hears nor says anything until it {@linkplain #listen listens}. */
+  public static ControlTransport create(
+      Endpoint control, long incarnation, PeerAuthentication admission) {
+    return new ControlTransport(new ProcessIdentity(control, incarnation), admission);
+  }
+
+  /**
+   * Opens the control port.
+   *
+   * @param bind local addresses, of which it listens on the first
+   * @throws IOException if the port cannot be had; the message is for the operator
+   */
+  public void listen(List<String> bind) throws IOException {
+    try {
+      succession.open(BindAddress.parse(bind.getFirst()).host(), self.control().port());
+    } catch (IOException e) {
+      loops.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+      throw new IOException(
+          "cannot listen on the control address " + self.control() + ": " + e.getMessage(), e);
+    }
+    loop.execute(this::awaitTick);
+  }
+
+  /** At the moments at which checks come and copies tick, so that one wake-up does for all. */
+  private void awaitTick() {
+    boolean isSettled = users.hasCompared() && openPeers.size() == peers.size();
+    long everyNs =
+        TimeUnit.MILLISECONDS.toNanos(isSettled ? PeerState.SETTLED_TICK_MS : PeerState.TICK_MS);
+    loop.schedule(
+        () -> {
+          tick.run();
+          awaitTick();
+        },
+        everyNs - Math.floorMod(System.nanoTime(), everyNs),
+        TimeUnit.NANOSECONDS);
+  }
+
+  /**
+   * Has the control port lead connections of Akka's remoting there.
+   *
+   * @param address on this machine alone
+   * @param way tells peers that know no other way
+   */
+  public void join(InetSocketAddress address, Remoting way) {
+    remoting = way;
+    port.relayTo(address);
+  }
+
+  /** How remoting has to speak to other processes; empty: plainly. */
+  public Optional<MemberTls> tls() {
+    return admission.tls();
+  }
+
+  /** A message for this process that came another way. */
+  public void hear(Role role, ControlMessage message) {
+    Consumer<ControlMessage> receiver = receivers.get(role);
+    if (receiver != null) {
+      receiver.accept(message);
+    }
+  }
+
+  /** Its address. */
+  public Endpoint control() {
+    return self.control();
+  }
+
+  /** What is said here while a successor is about to take over, it passes on to all. */
+  private SettingsReplication exchange(int kind) {
+    return new SettingsReplication(
+        kind, loop, (to, frame) -> peer(succession.hasYielded() ? self.control() : to).send(frame));
+  }
+
+  /**
+   * Lets a new process of this machine that has the same control address take this one's place.
+   * From then on nothing but users and settings leaves this wire, unless that process ends.
+   *
+   * @param sharePorts lets that process listen where this one does, given the {@linkplain
+   *     io.vedette.transport.SocketHandoffChannel.Door door} where it takes connections, or nothing
+   */
+  public void yieldAfter(Consumer<String> sharePorts) {
+    succession.yieldAfter(sharePorts);
+  }
+
+  /** Whether a successor has asked for this process's place; from any thread. */
+  public boolean hasYielded() {
+    return succession.hasYielded();
+  }
+
+  private void hangUp() {
+    peers.values().forEach(PeerConnection::close);
+    peers.clear();
+  }
+
+  /**
+   * The password by which this process logs in at copies.
+   *
+   * @param configured for where members prove nothing
+   */
+  public String login(String configured) {
+    return admission.login(configured);
+  }
+
+  /** The users that all processes of the database share. */
+  public SettingsReplication users() {
+    return users;
+  }
+
+  /** The settings that hold for the whole database, by the names of their directives. */
+  public SettingsReplication settings() {
+    return settings;
+  }
+
+  /** What processes ask each other on behalf of people who look at them. */
+  public PeerQueries questions() {
+    return questions;
+  }
+
+  /** Whether a password is that of another process of the cluster. */
+  public boolean isMember(byte[] password) {
+    return admission.isMember(password);
+  }
+
+  /** Who takes what is addressed to this role here; called on the wire's own thread. */
+  public void receive(Role role, Consumer<ControlMessage> receiver) {
+    receivers.put(role, receiver);
+  }
+
+  /** Sends to the actor of that role at a control address; never blocks, never fails. */
+  public void send(Role to, Endpoint peer, ControlMessage message) {
+    loop.execute(
+        () -> {
+          if (succession.isInPlace()) {
+            peer(peer).send(to, message);
+          }
+        });
+  }
+
+  /** Peers that have not answered for {@value PeerState#SILENT_MS} ms or more, and for how long. */
+  public Map<Endpoint, Long> silentPeers() {
+    return silentPeers;
+  }
+
+  /** Peers to which there was a connection at the last tick. */
+  public Set<Endpoint> openPeers() {
+    return openPeers;
+  }
+
+  private PeerConnection peer(Endpoint peer) {
+    return peers.computeIfAbsent(
+        peer,
+        to ->
+            new PeerConnection(
+                to,
+                self,
+                admission,
+                loop,
+                transport,
+                (role, address, message) -> remoting.send(role, address, message)));
+  }
+
+  private void tick() {
+    tickPeers();
+    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    boolean isDue =
+        Math.floorDiv(nowMs, SettingsReplication.COMPARE_MS)
+            != Math.floorDiv(comparedMs, SettingsReplication.COMPARE_MS);
+    // Somebody may be waiting for this process to know whom to let in.
+    if (!users.hasCompared() || isDue) {
+      comparedMs = nowMs;
+      if (succession.hasYielded()) {
+        users.repeat();
+        settings.repeat();
+      } else {
+        users.compare();
+        settings.compare();
+      }
+    }
+  }
+
+  private void tickPeers() {
+    Map<Endpoint, Long> silent = new HashMap<>();
+    Set<Endpoint> open = new HashSet<>();
+    peers
+        .entrySet()
+        .removeIf(
+            entry -> {
+              PeerConnection peer = entry.getValue();
+              peer.tick();
+              if (peer.silentMs() >= PeerState.SILENT_MS) {
+                silent.put(entry.getKey(), peer.silentMs());
+              }
+              if (peer.isOpen()) {
+                open.add(entry.getKey());
+              }
+              if (peer.isForgotten()) {
+                peer.close();
+              }
+              return peer.isForgotten();
+            });
+    silentPeers = Map.copyOf(silent);
+    openPeers = Set.copyOf(open);
+  }
+
+  /** Its own, on which leases depend. */
+  public Executor thread() {
+    return loop;
+  }
+
+  /** Random, of this process. */
+  public long incarnation() {
+    return self.incarnation();
+  }
+
+  /** Closes the port and all connections. */
+  @Override
+  public void close() {
+    port.close();
+    loops.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public String toString() {
+    return "control transport of " + self.control();
+  }
+}

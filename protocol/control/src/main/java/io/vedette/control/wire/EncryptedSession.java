@@ -1,0 +1,91 @@
+package io.vedette.control.wire;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Keeps the frames of one connection to the two processes that greeted each other on it: nobody
+ * else can read, make, change, repeat, reorder or leave out one without the reader's noticing.
+ *
+ * <p>Each direction has a key of its own, from the shared secret and both greetings, in each of
+ * which is a random number; AES-GCM seals frame <i>n</i> under the number <i>n</i>. Belongs to the
+ * event loop.
+ */
+final class EncryptedSession {
+  private static final String CIPHER = "AES/GCM/NoPadding";
+  private static final int TAG_BITS = 128;
+  private static final int NUMBER_BYTES = 12;
+
+  private final SecretKeySpec outward;
+  private final SecretKeySpec inward;
+
+  /** Finding a cipher among the providers takes longer than sealing a frame with it. */
+  private final Cipher encryptor = cipher();
+
+  private final Cipher opener = cipher();
+  private long sealed;
+  private long opened;
+
+  private EncryptedSession(byte[] outward, byte[] inward) {
+    this.outward = new SecretKeySpec(outward, "AES");
+    this.inward = new SecretKeySpec(inward, "AES");
+  }
+
+  /** The end that dialled; greetings are whole frames. */
+  static EncryptedSession ofCaller(
+      MemberSecrets.Secret secret, byte[] callersGreeting, byte[] answer) {
+    return new EncryptedSession(
+        key(secret, "caller", callersGreeting, answer),
+        key(secret, "called", callersGreeting, answer));
+  }
+
+  /** The end that was dialled. */
+  static EncryptedSession ofCalled(
+      MemberSecrets.Secret secret, byte[] callersGreeting, byte[] answer) {
+    return new EncryptedSession(
+        key(secret, "called", callersGreeting, answer),
+        key(secret, "caller", callersGreeting, answer));
+  }
+
+  private static byte[] key(
+      MemberSecrets.Secret secret, String writer, byte[] greeting, byte[] answer) {
+    byte[] length = ByteBuffer.allocate(Integer.BYTES).putInt(greeting.length).array();
+    return MemberSecrets.mac(secret.key(), MemberSecrets.utf8(writer), length, greeting, answer);
+  }
+
+  byte[] seal(byte[] frame) {
+    try {
+      begin(encryptor, Cipher.ENCRYPT_MODE, outward, sealed++);
+      return encryptor.doFinal(frame);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot encrypt a frame", e);
+    }
+  }
+
+  /**
+   * The frame that the other end sealed.
+   *
+   * @throws GeneralSecurityException if it is not the next one of that end
+   */
+  byte[] open(byte[] frame) throws GeneralSecurityException {
+    begin(opener, Cipher.DECRYPT_MODE, inward, opened++);
+    return opener.doFinal(frame);
+  }
+
+  private static Cipher cipher() {
+    try {
+      return Cipher.getInstance(CIPHER);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java runtime does not support " + CIPHER, e);
+    }
+  }
+
+  private static void begin(Cipher cipher, int mode, SecretKeySpec key, long number)
+      throws GeneralSecurityException {
+    byte[] place = ByteBuffer.allocate(NUMBER_BYTES).putLong(number).array();
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, place));
+  }
+}

@@ -1,0 +1,31 @@
+package io.vedette.control.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.TooLongFrameException;
+import java.nio.ByteOrder;
+
+/**
+ * Cuts a connection's bytes into frames. Nobody may send long ones before it is known who it is.
+ */
+final class FrameDecoder extends LengthFieldBasedFrameDecoder {
+  private boolean isKnown;
+
+  FrameDecoder() {
+    super(ControlFrames.MAX_BYTES, 0, ControlFrames.LENGTH_BYTES, 0, ControlFrames.LENGTH_BYTES);
+  }
+
+  /** Whoever writes here may take part. */
+  void known() {
+    isKnown = true;
+  }
+
+  @Override
+  protected long getUnadjustedFrameLength(ByteBuf in, int offset, int length, ByteOrder order) {
+    long bytes = super.getUnadjustedFrameLength(in, offset, length, order);
+    if (!isKnown && bytes > ControlFrames.MAX_GREETING_BYTES) {
+      throw new TooLongFrameException("handshake frame is too long: " + bytes + " bytes");
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,75 @@
+package io.vedette.control.wire;
+
+import io.vedette.runtime.file.SharedFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Where a process keeps what was changed while the database ran. */
+public interface LwwStore {
+  /** For processes without a folder: they ask the others. */
+  LwwStore NONE =
+      new LwwStore() {
+        @Override
+        public List<String> load() {
+          return List.of();
+        }
+
+        @Override
+        public void save(List<String> lines) {}
+      };
+
+  /** What was saved last; blocks. */
+  List<String> load();
+
+  /** Keeps these lines in place of all others; does not wait for the disk. */
+  void save(List<String> lines);
+
+  /** In a file in a folder of the process's own, readable by its owner alone. */
+  static LwwStore in(Path file) {
+    return new InFile(file);
+  }
+
+  /** One line for each word. */
+  final class InFile implements LwwStore {
+    private static final Logger LOG = LoggerFactory.getLogger("Control");
+
+    private final ExecutorService disk =
+        Executors.newSingleThreadExecutor(Thread.ofVirtual().name("words").factory());
+    private final Path file;
+
+    private InFile(Path file) {
+      this.file = file;
+    }
+
+    @Override
+    public List<String> load() {
+      try {
+        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+      } catch (IOException e) {
+        LOG.warn("Cannot read {}: {}", file, e.getMessage());
+        return List.of();
+      }
+    }
+
+    @Override
+    public void save(List<String> lines) {
+      disk.execute(() -> write(lines));
+    }
+
+    private void write(List<String> lines) {
+      try {
+        byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+        SharedFile.write(file, text, SharedFile.OWNER_ONLY);
+      } catch (IOException e) {
+        LOG.error("Cannot write {}: {}", file, e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package io.vedette.control.wire;
+
+import io.vedette.control.message.WireReader;
+import io.vedette.protocol.topology.Endpoint;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What processes ask each other on behalf of people who look at them. Nothing that the database
+ * needs to work goes this way: a question is asked once, and may remain without an answer.
+ *
+ * <p>Safe for any thread.
+ */
+public final class PeerQueries {
+  /** For an answer. Processes of earlier releases pass over questions. */
+  static final int WAIT_TIMEOUT_MS = 2_000;
+
+  /** Of questions without an answer yet; more are refused. */
+  static final int MAX_OPEN = 256;
+
+  private final Executor thread;
+  private final BiConsumer<Endpoint, byte[]> sender;
+  private final Map<String, Function<String, CompletionStage<String>>> subjects =
+      new ConcurrentHashMap<>();
+
+  /** What only somebody hears who has proven the secret, and nobody else with him. */
+  private final Map<String, Supplier<CompletionStage<String>>> confidential =
+      new ConcurrentHashMap<>();
+
+  /** Belongs to the wire's thread, as the next. */
+  private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
+
+  private long lastId;
+
+  /**
+   * @param thread runs tasks on the wire's thread
+   * @param sender sends a frame to a control address, if that is possible now
+   */
+  PeerQueries(Executor thread, BiConsumer<Endpoint, byte[]> sender) {
+    this.thread = thread;
+    this.sender = sender;
+  }
+
+  /**
+   * Answers for a subject in this process.
+   *
+   * @param answer called on the wire's thread, which must not wait; what it fails with is told
+   */
+  public void answer(String subject, Function<String, CompletionStage<String>> answer) {
+    subjects.put(subject, answer);
+  }
+
+  /**
+   * Answers for a subject to an {@link JoinQuery} that nobody else can read.
+   *
+   * @param answer called on the wire's thread; what it fails with is told
+   */
+  public void answerGuests(String subject, Supplier<CompletionStage<String>> answer) {
+    confidential.put(subject, answer);
+  }
+
+  /** An inquiry, on the wire's thread. */
+  void onInquiry(String subject, boolean isSealed, Consumer<byte[]> guest) {
+    Supplier<CompletionStage<String>> answer = confidential.get(subject);
+    if (answer == null) {
+      reply(0, subject, "", guest);
+    } else if (isSealed) {
+      reply(0, answer.get(), guest);
+    } else {
+      guest.accept(
+          ControlFrames.reply(
+              0,
+              false,
+              "confidential data is sent only over an encrypted connection (set"
+                  + " control-secret-file)"));
+    }
+  }
+
+  /**
+   * Asks another process.
+   *
+   * @return completed on another thread than the wire's; with a failure if there is no answer in
+   *     time
+   */
+  public CompletableFuture<String> ask(Endpoint peer, String subject, String text) {
+    CompletableFuture<String> answer = new CompletableFuture<>();
+    thread.execute(
+        () -> {
+          if (open.size() == MAX_OPEN) {
+            answer.completeExceptionally(
+                new IllegalStateException("too many pending control requests"));
+            return;
+          }
+          long id = ++lastId;
+          open.put(id, answer);
+          answer
+              .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+              .whenCompleteAsync((_, _) -> open.remove(id), thread);
+          sender.accept(peer, ControlFrames.question(id, subject, text));
+        });
+    return answer;
+  }
+
+  /** A peer asks or answers. On the wire's thread. */
+  void onFrame(int kind, Endpoint from, WireReader in) {
+    long id = in.readFixedLong();
+    if (kind == ControlFrames.QUESTION) {
+      reply(id, in.readString(), in.readString(), frame -> sender.accept(from, frame));
+      return;
+    }
+    boolean isAnswer = in.readBoolean();
+    String text = in.readString();
+    CompletableFuture<String> asked = open.remove(id);
+    if (asked == null) {
+      return;
+    }
+    if (isAnswer) {
+      asked.completeAsync(() -> text);
+    } else {
+      asked.completeAsync(
+          () -> {
+            throw new IllegalStateException(from + ": " + text);
+          });
+    }
+  }
+
+  private void reply(long id, String subject, String text, Consumer<byte[]> requester) {
+    Function<String, CompletionStage<String>> answer = subjects.get(subject);
+    if (answer == null) {
+      requester.accept(ControlFrames.reply(id, false, "unknown control request: " + subject));
+      return;
+    }
+    reply(id, CompletableFuture.completedFuture(text).thenCompose(answer), requester);
+  }
+
+  private void reply(long id, CompletionStage<String> answer, Consumer<byte[]> requester) {
+    answer.whenCompleteAsync(
+        (found, failure) ->
+            requester.accept(
+                failure == null
+                    ? ControlFrames.reply(id, true, found)
+                    : ControlFrames.reply(id, false, failure.toString())),
+        thread);
+  }
+}

@@ -1,0 +1,227 @@
+package io.vedette.control.wire;
+
+/**
+ * The connection to one peer: when to dial, when to give up, which way a message takes. Pure; times
+ * are of one monotonic clock, in milliseconds.
+ *
+ * <pre>
+ *   in        on                                             to
+ *   APART     something to send, and the pause is over       DIALLING
+ *   DIALLING  connected                                      GREETING
+ *   GREETING  greeted back                                   OPEN
+ *   GREETING  closed by the peer                             APART; it speaks Akka's remoting only,
+ *                                                            where that is allowed
+ *   any       no answer within the step's time, or closed    APART, after a pause that grows
+ * </pre>
+ *
+ * <p>A process that was itself held up judges no peer by that time: {@link #tick} finds out by its
+ * own lateness.
+ */
+final class PeerState {
+  /** How often {@link #tick} is to be called. */
+  static final int TICK_MS = 100;
+
+  /** That is enough while the connection is open. */
+  static final int SETTLED_TICK_MS = 2 * TICK_MS;
+
+  /** The kernel repeats an unanswered SYN after a second; a new attempt is as good, and sooner. */
+  static final int DIAL_MS = 1_000;
+
+  static final int GREETING_MS = 1_500;
+
+  /** While messages flow the peer is asked this often whether it has read them. */
+  static final int ASK_EVERY_MS = 1_000;
+
+  static final int ANSWER_MS = 1_500;
+  static final int MIN_PAUSE_MS = 100;
+  static final int MAX_PAUSE_MS = 800;
+
+  /** How long a peer that hung up on the greeting is left to Akka's remoting. */
+  static final int REMOTING_MS = 5_000;
+
+  /** From when on a peer that does not answer is called silent. */
+  static final int SILENT_MS = 3_000;
+
+  static final int FORGOTTEN_MS = 30_000;
+
+  private static final long NEVER = -1;
+
+  /** How far the connection is. */
+  enum Step {
+    APART,
+    DIALLING,
+    GREETING,
+    OPEN
+  }
+
+  /** Which way a message takes. */
+  enum Way {
+    CONNECTION,
+    /** Keep it for a moment: a connection is being made. */
+    SOON,
+    REMOTING
+  }
+
+  /** What {@link #tick} wants done. */
+  enum Action {
+    NONE,
+    DIAL,
+    ASK,
+    GIVE_UP
+  }
+
+  private final boolean hasRemoting;
+  private Step step = Step.APART;
+  private long stepSinceMs;
+  private long dialAtMs;
+  private int pauseMs = MIN_PAUSE_MS;
+  private long remotingUntilMs = Long.MIN_VALUE;
+  private boolean isNeeded;
+  private long lastMessageMs;
+  private boolean isUnasked;
+  private long askedMs = NEVER;
+  private long lastAskMs;
+  private long unansweredSinceMs = NEVER;
+  private long lastTickMs;
+
+  /**
+   * @param hasRemoting whether a peer that hangs up on the greeting may be reached by remoting
+   */
+  PeerState(boolean hasRemoting, long nowMs) {
+    this.hasRemoting = hasRemoting;
+    lastTickMs = nowMs;
+    lastMessageMs = nowMs;
+    dialAtMs = nowMs;
+  }
+
+  Step step() {
+    return step;
+  }
+
+  /** There is a message for the peer. */
+  Way onMessage(long nowMs) {
+    isNeeded = true;
+    lastMessageMs = nowMs;
+    if (step == Step.OPEN) {
+      isUnasked = true;
+      if (unansweredSinceMs == NEVER) {
+        unansweredSinceMs = nowMs;
+      }
+      return Way.CONNECTION;
+    }
+    if (isLeftToRemoting(nowMs)) {
+      return Way.REMOTING;
+    }
+    if (unansweredSinceMs == NEVER) {
+      unansweredSinceMs = nowMs;
+    }
+    return Way.SOON;
+  }
+
+  /** The peer hung up on a greeting not long ago. */
+  boolean isLeftToRemoting(long nowMs) {
+    return nowMs < remotingUntilMs;
+  }
+
+  /** Time has passed. */
+  Action tick(long nowMs) {
+    long lateMs = nowMs - lastTickMs - SETTLED_TICK_MS;
+    lastTickMs = nowMs;
+    if (lateMs > 0) {
+      forgive(lateMs);
+    }
+    return switch (step) {
+      case APART ->
+          isNeeded && nowMs >= dialAtMs && !isLeftToRemoting(nowMs) ? Action.DIAL : Action.NONE;
+      case DIALLING -> nowMs - stepSinceMs >= DIAL_MS ? Action.GIVE_UP : Action.NONE;
+      case GREETING -> nowMs - stepSinceMs >= GREETING_MS ? Action.GIVE_UP : Action.NONE;
+      case OPEN -> tickOpen(nowMs);
+    };
+  }
+
+  private Action tickOpen(long nowMs) {
+    if (askedMs != NEVER) {
+      return nowMs - askedMs >= ANSWER_MS ? Action.GIVE_UP : Action.NONE;
+    }
+    if (isUnasked && nowMs - lastAskMs >= ASK_EVERY_MS) {
+      isUnasked = false;
+      askedMs = nowMs;
+      lastAskMs = nowMs;
+      return Action.ASK;
+    }
+    return Action.NONE;
+  }
+
+  private void forgive(long lateMs) {
+    stepSinceMs += lateMs;
+    if (askedMs != NEVER) {
+      askedMs += lateMs;
+    }
+    if (unansweredSinceMs != NEVER) {
+      unansweredSinceMs += lateMs;
+    }
+  }
+
+  void onDialling(long nowMs) {
+    enter(Step.DIALLING, nowMs);
+  }
+
+  void onConnected(long nowMs) {
+    enter(Step.GREETING, nowMs);
+  }
+
+  void onGreeted(long nowMs) {
+    enter(Step.OPEN, nowMs);
+    pauseMs = MIN_PAUSE_MS;
+    remotingUntilMs = Long.MIN_VALUE;
+    askedMs = NEVER;
+    lastAskMs = nowMs;
+    isUnasked = false;
+    unansweredSinceMs = NEVER;
+  }
+
+  void onAnswer() {
+    askedMs = NEVER;
+    unansweredSinceMs = NEVER;
+  }
+
+  /**
+   * There is no connection any more.
+   *
+   * @param byPeer the peer closed it, or refused it; false: it was given up here
+   */
+  void onLost(boolean byPeer, long nowMs) {
+    if (step == Step.GREETING && byPeer && hasRemoting) {
+      remotingUntilMs = nowMs + REMOTING_MS;
+      unansweredSinceMs = NEVER;
+    }
+    askedMs = NEVER;
+    isNeeded = false;
+    dialAtMs = byPeer ? nowMs + pauseMs : nowMs;
+    pauseMs = byPeer ? Math.min(2 * pauseMs, MAX_PAUSE_MS) : pauseMs;
+    enter(Step.APART, nowMs);
+  }
+
+  /** The peer has greeted on a connection that it made: it can be reached, and this way. */
+  void onHeard(long nowMs) {
+    if (step == Step.APART) {
+      dialAtMs = nowMs;
+      remotingUntilMs = Long.MIN_VALUE;
+    }
+  }
+
+  /** For how long messages have gone unanswered; 0 for a peer that hears, or has nothing to. */
+  long silentMs(long nowMs) {
+    return unansweredSinceMs == NEVER || isForgotten(nowMs) ? 0 : nowMs - unansweredSinceMs;
+  }
+
+  /** Nobody has had anything to say to the peer for long. */
+  boolean isForgotten(long nowMs) {
+    return nowMs - lastMessageMs >= FORGOTTEN_MS;
+  }
+
+  private void enter(Step next, long nowMs) {
+    step = next;
+    stepSinceMs = nowMs;
+  }
+}

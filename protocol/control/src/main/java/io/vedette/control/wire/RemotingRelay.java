@@ -1,0 +1,40 @@
+package io.vedette.control.wire;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+
+/**
+ * Copies what one connection brings to another, as fast as that one takes it. A pair of them joins
+ * a caller that speaks Akka's remoting with the remoting of this process.
+ */
+final class RemotingRelay extends ChannelInboundHandlerAdapter {
+  private final Channel target;
+
+  RemotingRelay(Channel target) {
+    this.target = target;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) {
+    target.writeAndFlush(bytes);
+    context.channel().config().setAutoRead(target.isWritable());
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    target.config().setAutoRead(context.channel().isWritable());
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    target.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    context.close();
+  }
+}

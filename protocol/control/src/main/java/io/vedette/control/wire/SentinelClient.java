@@ -1,0 +1,41 @@
+package io.vedette.control.wire;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Asks the sentinel that has answered last, and the next when it does not. Safe for any thread. */
+public final class SentinelClient {
+  private final PeerQueries questions;
+  private final List<Endpoint> sentinels;
+  private volatile int preferred;
+
+  public SentinelClient(PeerQueries questions, List<Endpoint> sentinels) {
+    this.questions = questions;
+    this.sentinels = List.copyOf(sentinels);
+  }
+
+  /** See {@link PeerQueries#ask}; fails when none of them answers. */
+  public CompletableFuture<String> ask(String subject, String text) {
+    int first = preferred;
+    Function<Integer, CompletableFuture<String>> asking =
+        i -> {
+          int which = (first + i) % sentinels.size();
+          return questions
+              .ask(sentinels.get(which), subject, text)
+              .whenComplete(
+                  (_, failure) -> {
+                    if (failure == null) {
+                      preferred = which;
+                    }
+                  });
+        };
+    CompletableFuture<String> answer = asking.apply(0);
+    for (int i = 1; i < sentinels.size(); i++) {
+      int next = i;
+      answer = answer.exceptionallyCompose(_ -> asking.apply(next));
+    }
+    return answer;
+  }
+}

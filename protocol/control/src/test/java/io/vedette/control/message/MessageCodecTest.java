@@ -1,0 +1,142 @@
+package io.vedette.control.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MessageCodecTest {
+  @Test
+  void everyMessageComesBackAsItWas() {
+    for (long seed = 0; seed < 500; seed++) {
+      for (ControlMessage message : new Samples(seed).all()) {
+        assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
+      }
+    }
+  }
+
+  @Test
+  void samplesCoverEveryTypeOfMessage() {
+    Set<Class<?>> sampled = new HashSet<>();
+    new Samples(1).all().forEach(message -> sampled.add(message.getClass()));
+    Set<Class<?>> permitted = new HashSet<>();
+    permitted.addAll(List.of(ToSentinel.class.getPermittedSubclasses()));
+    permitted.addAll(List.of(ToMember.class.getPermittedSubclasses()));
+    assertThat(sampled).isEqualTo(permitted);
+  }
+
+  @Test
+  void aCheckStaysSmall() {
+    Endpoint from = new Endpoint("127.0.0.1", 25_000);
+    byte[] bytes =
+        MessageCodec.encode(new HealthCheck(from, "shard-0", 1_000, 7, 1_000_000, 1_000));
+    assertThat(bytes).hasSizeLessThan(40);
+  }
+
+  @Test
+  void anotherVersionIsRefusedByName() {
+    byte[] bytes = MessageCodec.encode(new Samples(1).all().getFirst());
+    bytes[0] = 9;
+    assertThatThrownBy(() -> MessageCodec.decode(bytes))
+        .isInstanceOf(MalformedMessageException.class)
+        .hasMessageContaining("version 9");
+  }
+
+  @Test
+  void anUnknownTypeIsRefusedByNumber() {
+    byte[] bytes = MessageCodec.encode(new Samples(1).all().getFirst());
+    bytes[1] = 99;
+    assertThatThrownBy(() -> MessageCodec.decode(bytes))
+        .isInstanceOf(MalformedMessageException.class)
+        .hasMessageContaining("unknown type 99");
+  }
+
+  @Test
+  void everyCutIsRefused() {
+    for (ControlMessage message : new Samples(3).all()) {
+      byte[] bytes = MessageCodec.encode(message);
+      for (int length = 0; length < bytes.length; length++) {
+        byte[] cut = Arrays.copyOf(bytes, length);
+        assertThatThrownBy(() -> MessageCodec.decode(cut))
+            .isInstanceOf(MalformedMessageException.class);
+      }
+    }
+  }
+
+  @Test
+  void whatALaterReleaseAddsIsPassedOver() {
+    for (ControlMessage message : new Samples(3).all()) {
+      byte[] bytes = MessageCodec.encodeExtended(message);
+      assertThat(MessageCodec.decode(Arrays.copyOf(bytes, bytes.length + 7))).isEqualTo(message);
+    }
+  }
+
+  @Test
+  void theFirstReleaseIsNotToldWhatLaterOnesTellAsWell() {
+    HealthReport report =
+        new Samples(1)
+            .all().stream()
+                .filter(HealthReport.class::isInstance)
+                .map(HealthReport.class::cast)
+                .findFirst()
+                .orElseThrow();
+    CopyWeight weight =
+        new CopyWeight(
+            7_000_000_000L, 1L << 40, List.of(new SlotBand(17, 1, 2), new SlotBand(16_383, 3, 4)));
+    HealthReport more = report.with(new HealthReport.More(false, List.of(), Optional.of(weight)));
+    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(more))).isEqualTo(more);
+    assertThat(MessageCodec.encode(more)).isEqualTo(MessageCodec.encode(report));
+    assertThat(MessageCodec.decode(MessageCodec.encode(more))).isEqualTo(report);
+  }
+
+  @Test
+  void releasesThatKnowNoWeightsAreUnderstoodAndUnderstand() {
+    Samples samples = new Samples(2);
+    Announce announce = (Announce) samples.all().getFirst();
+    byte[] told = MessageCodec.encodeExtended(announce.withMovesSlots().withRoom(0));
+    assertThat(MessageCodec.decode(Arrays.copyOf(told, told.length - 1)))
+        .isEqualTo(announce.withMovesSlots());
+  }
+
+  @Test
+  void aCheckSaysWhichCopiesAreDownToThoseWhoUnderstandIt() {
+    HealthCheck well = new HealthCheck(new Endpoint("s", 1), "shard-0", 1, 2, 3, 4);
+    HealthCheck check = well.with(List.of(new DownVote("shard-1", "node-2", 5, true)));
+    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(check))).isEqualTo(check);
+    assertThat(MessageCodec.decode(MessageCodec.encode(check))).isEqualTo(well);
+  }
+
+  @Test
+  void theFirstReleaseIsNotToldThatANodeLeaves() {
+    Announce leaving = ((Announce) new Samples(1).all().getFirst()).withLeaving(true);
+    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(leaving))).isEqualTo(leaving);
+    assertThat(MessageCodec.decode(MessageCodec.encode(leaving)))
+        .isEqualTo(leaving.withLeaving(false));
+  }
+
+  @Test
+  void damagedBytesDecodeOrAreRefusedButNeverBreakTheReader() {
+    Random random = new Random(42);
+    int refused = 0;
+    for (int round = 0; round < 20_000; round++) {
+      List<ControlMessage> all = new Samples(round % 50).all();
+      byte[] bytes = MessageCodec.encode(all.get(round % all.size()));
+      for (int flips = 1 + random.nextInt(3); flips > 0; flips--) {
+        bytes[2 + random.nextInt(bytes.length - 2)] ^= (byte) (1 << random.nextInt(8));
+      }
+      try {
+        assertThat(MessageCodec.decode(bytes)).isNotNull();
+      } catch (MalformedMessageException e) {
+        refused++;
+      }
+    }
+    assertThat(refused).isGreaterThan(1_000);
+  }
+}

@@ -1,0 +1,146 @@
+package io.vedette.control.message;
+
+import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.protocol.topology.SlotMove;
+import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/** One random message of each type. */
+final class Samples {
+  private final Random random;
+
+  Samples(long seed) {
+    random = new Random(seed);
+  }
+
+  List<ControlMessage> all() {
+    Endpoint from = endpoint();
+    return List.of(
+        new Announce(
+            from,
+            "vedette",
+            random.nextBoolean() ? Role.NODE : Role.PROXY,
+            text(),
+            random.nextLong(),
+            "::1",
+            port(),
+            random.nextInt(1 << 22),
+            version()),
+        new HealthCheck(from, text(), number(), number(), -1, 1_000),
+        new HealthReport(
+            from,
+            text(),
+            text(),
+            random.nextLong(),
+            "f".repeat(40),
+            number(),
+            number(),
+            CopyRole.values()[random.nextInt(3)],
+            number(),
+            version(),
+            progress(),
+            random.nextBoolean(),
+            number(),
+            random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
+            100,
+            random.nextBoolean(),
+            List.of(new ReplicaReport(endpoint(), number(), true)),
+            HealthReport.More.NOTHING),
+        new Fence(from, text(), number(), random.nextBoolean()),
+        new FenceAck(
+            from,
+            text(),
+            text(),
+            random.nextLong(),
+            number(),
+            number(),
+            CopyRole.REPLICA,
+            progress(),
+            0),
+        new DownVotes(
+            from,
+            "vedette",
+            text(),
+            "a".repeat(40),
+            random.nextLong(),
+            number(),
+            endpoint(),
+            number(),
+            version(),
+            random.nextBoolean() ? Optional.of(endpoint()) : Optional.empty(),
+            number(),
+            List.of(new DownVote(text(), text(), number(), random.nextBoolean())),
+            false),
+        new RequestVote(from, number(), version(), List.of(text(), text())),
+        new Vote(from, number(), random.nextBoolean(), number()),
+        new Propose(from, topology(), List.of(text())),
+        new Accepted(from, version(), random.nextBoolean(), number()),
+        new TopologyUpdate(from, topology()),
+        new CatchUp(from, text(), version(), number(), "0".repeat(40), number()),
+        new CaughtUp(from, text(), text(), random.nextLong(), version(), "0".repeat(40), number()),
+        new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));
+  }
+
+  Topology topology() {
+    int count = 1 + random.nextInt(4);
+    List<Shard> shards = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      List<CopyLocation> copies =
+          List.of(
+              new CopyLocation("node-1", endpoint(), endpoint()),
+              new CopyLocation("node-2", endpoint(), endpoint()));
+      shards.add(
+          new Shard(
+              "shard-" + i, SlotSet.even(i, count), number(), "node-2", random.nextLong(), copies));
+    }
+    return random.nextBoolean() || count == 1
+        ? new Topology(version(), shards)
+        : moving(new Topology(version(), shards));
+  }
+
+  /** Some slots of the first shard have gone to the second, and others shall. */
+  private Topology moving(Topology before) {
+    Shard from = before.shards().get(0);
+    Shard to = before.shards().get(1);
+    SlotSet gone = from.slots().last(1 + random.nextInt(from.slots().size()));
+    Topology after =
+        before.with(
+            from.withSlots(from.slots().without(gone)), to.withSlots(to.slots().with(gone)));
+    SlotMove move = new SlotMove(version(), gone, from.name(), to.name(), SlotMove.Phase.CLEANING);
+    SlotMove next =
+        new SlotMove(version(), to.slots().last(3), to.name(), from.name(), SlotMove.Phase.PLANNED);
+    return new Topology(after.version(), after.shards(), List.of(move, next), random.nextInt(3));
+  }
+
+  private ReplicationProgress progress() {
+    return new ReplicationProgress(
+        "0".repeat(40), number(), number(), number(), random.nextBoolean());
+  }
+
+  private Endpoint endpoint() {
+    return new Endpoint("host-" + random.nextInt(9), port());
+  }
+
+  private int port() {
+    return 1 + random.nextInt(65_535);
+  }
+
+  private TopologyVersion version() {
+    return new TopologyVersion(number(), number());
+  }
+
+  private long number() {
+    return random.nextLong() >>> (1 + random.nextInt(62));
+  }
+
+  private String text() {
+    return "näme-" + random.nextInt(1_000);
+  }
+}

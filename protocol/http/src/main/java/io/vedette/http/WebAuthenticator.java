@@ -1,0 +1,92 @@
+package io.vedette.http;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.NetUtil;
+import io.vedette.auth.acl.User;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Who asks. Whoever sits at this machine may read; others log in as a user with a password.
+ *
+ * <p>A browser on this machine may have been sent here by a page from anywhere. Such a page can
+ * make its own name mean this machine, but not have the browser leave that name out; so only
+ * requests to addresses and to {@code localhost} count as coming from here. And it cannot post
+ * without telling where it is from.
+ *
+ * @param open whether everybody may read
+ */
+record WebAuthenticator(boolean open, WebUsers users) {
+  private static final String BASIC = "basic ";
+
+  /** Whoever forwards requests, tells for whom: then they are not this machine's own. */
+  private static final String[] FORWARDED = {"Forwarded", "X-Forwarded-For", "X-Real-IP"};
+
+  /**
+   * What is known of somebody.
+   *
+   * @param failed whether it gave a wrong name or password
+   */
+  record Visitor(boolean isReader, Optional<User> user, boolean failed) {}
+
+  Visitor judge(InetAddress from, HttpHeaders headers) {
+    boolean near = isNear(from, headers);
+    String given = headers.get(HttpHeaderNames.AUTHORIZATION);
+    if (given == null) {
+      return new Visitor(near || open, near ? users.withoutLogin() : Optional.empty(), false);
+    }
+    // From elsewhere a user that needs no password proves nothing.
+    Optional<User> user = login(given).filter(found -> near || !found.needsNoPassword());
+    return new Visitor(user.isPresent(), user, user.isEmpty());
+  }
+
+  private Optional<User> login(String given) {
+    if (!given.toLowerCase(Locale.ROOT).startsWith(BASIC)) {
+      return Optional.empty();
+    }
+    try {
+      byte[] pair = Base64.getDecoder().decode(given.substring(BASIC.length()).strip());
+      // One char a byte: names and passwords are bytes, whatever they mean.
+      String text = new String(pair, StandardCharsets.ISO_8859_1);
+      int colon = text.indexOf(':');
+      String name = text.substring(0, Math.max(0, colon));
+      return users.login(
+          name.isEmpty() ? User.DEFAULT : name,
+          text.substring(colon + 1).getBytes(StandardCharsets.ISO_8859_1));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isNear(InetAddress from, HttpHeaders headers) {
+    for (String header : FORWARDED) {
+      if (headers.contains(header)) {
+        return false;
+      }
+    }
+    String host = host(headers.get(HttpHeaderNames.HOST, ""));
+    return from.isLoopbackAddress()
+        && (host.isEmpty()
+            || host.equalsIgnoreCase("localhost")
+            || NetUtil.isValidIpV4Address(host)
+            || host.startsWith("["));
+  }
+
+  private static String host(String withPort) {
+    int colon = withPort.lastIndexOf(':');
+    return colon < 0 || withPort.endsWith("]") ? withPort : withPort.substring(0, colon);
+  }
+
+  /** Whether a page of another site sent it. */
+  static boolean isForeign(HttpHeaders headers) {
+    String origin = headers.get(HttpHeaderNames.ORIGIN);
+    return origin != null
+        && !origin
+            .replaceFirst("^https?://", "")
+            .equalsIgnoreCase(headers.get(HttpHeaderNames.HOST));
+  }
+}

@@ -1,0 +1,70 @@
+package io.vedette.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpServerCodec;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The connections of an HTTP port. Its thread only. */
+final class WebClients {
+  /** Of more the one that has asked nothing for longest is closed. */
+  static final int MAX_CONNECTIONS = 64;
+
+  static final int MAX_LINE_BYTES = 4 * 1024;
+  static final int MAX_HEADER_BYTES = 8 * 1024;
+  static final int MAX_BODY_BYTES = 64 * 1024;
+  private static final int CHUNK_BYTES = 8 * 1024;
+
+  private final WebRoutes routes;
+  private final WebAuthenticator guard;
+
+  /** In the order in which they last asked something. */
+  private final Map<WebConnection, Channel> channels = new LinkedHashMap<>();
+
+  WebClients(WebRoutes routes, WebAuthenticator guard) {
+    this.routes = routes;
+    this.guard = guard;
+  }
+
+  /** Has a new connection speak HTTP. */
+  void accept(Channel client) {
+    client
+        .pipeline()
+        .addLast(
+            new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, CHUNK_BYTES),
+            new HttpObjectAggregator(MAX_BODY_BYTES, true),
+            new WebConnection(this));
+  }
+
+  WebRoutes routes() {
+    return routes;
+  }
+
+  WebAuthenticator guard() {
+    return guard;
+  }
+
+  void opened(WebConnection client, Channel channel) {
+    if (channels.size() >= MAX_CONNECTIONS) {
+      channels.entrySet().stream()
+          .filter(other -> other.getKey().isWaiting())
+          .findFirst()
+          .map(Map.Entry::getValue)
+          .orElse(channel)
+          .close();
+    }
+    channels.put(client, channel);
+  }
+
+  void answered(WebConnection client) {
+    Channel channel = channels.remove(client);
+    if (channel != null) {
+      channels.put(client, channel);
+    }
+  }
+
+  void closed(WebConnection client) {
+    channels.remove(client);
+  }
+}

@@ -1,0 +1,198 @@
+package io.vedette.http;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One client of the HTTP port: one request at a time, each step within a time limit. */
+final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+  /** For a request to come, and for its answer to be taken. */
+  static final long STEP_MS = 30_000;
+
+  /** For an answer to be found. */
+  static final long ANSWER_MS = 5_000;
+
+  /** A wrong password is answered late, so that few can be tried. */
+  static final long REFUSAL_MS = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger("Http");
+
+  private final WebClients clients;
+  private Future<?> limit;
+  private boolean answering;
+  private boolean last;
+
+  WebConnection(WebClients clients) {
+    this.clients = clients;
+  }
+
+  /** Whether it may be closed for the sake of others. */
+  boolean isWaiting() {
+    return !answering;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    clients.opened(this, context.channel());
+    begin(context);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    if (limit != null) {
+      limit.cancel(false);
+    }
+    clients.closed(this);
+  }
+
+  private void begin(ChannelHandlerContext context) {
+    if (limit != null) {
+      limit.cancel(false);
+    }
+    limit = context.executor().schedule((Runnable) context::close, STEP_MS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+    if (answering) {
+      // It did not wait for the answer; it will ask again on another connection.
+      last = true;
+      return;
+    }
+    answering = true;
+    last = !HttpUtil.isKeepAlive(request);
+    boolean isHead = request.method().equals(HttpMethod.HEAD);
+    answer(context, request)
+        .completeOnTimeout(
+            WebResponse.text(503, "request timed out after " + ANSWER_MS + " ms"),
+            ANSWER_MS,
+            TimeUnit.MILLISECONDS)
+        .exceptionally(
+            failure -> {
+              LOG.warn("HTTP request for {} failed", request.uri(), failure);
+              return WebResponse.text(500, "internal error; see the log for details");
+            })
+        .thenAcceptAsync(answer -> send(context, answer, isHead), context.executor());
+  }
+
+  private CompletableFuture<WebResponse> answer(
+      ChannelHandlerContext context, FullHttpRequest request) {
+    if (request.decoderResult().isFailure()) {
+      last = true;
+      return done(400, "malformed HTTP request: " + request.decoderResult().cause().getMessage());
+    }
+    QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+    String path;
+    Map<String, String> parameters = new HashMap<>();
+    try {
+      path = uri.path();
+      uri.parameters().forEach((name, values) -> parameters.put(name, values.getLast()));
+    } catch (IllegalArgumentException e) {
+      return done(400, e.getMessage());
+    }
+    InetSocketAddress from = (InetSocketAddress) context.channel().remoteAddress();
+    WebAuthenticator.Visitor visitor = clients.guard().judge(from.getAddress(), request.headers());
+    if (visitor.failed()) {
+      return late(WebResponse.unauthorized("wrong user or password"));
+    }
+    WebRoutes.Subject subject = clients.routes().find(path);
+    if ((subject == null || subject.audience() == WebRoutes.Audience.READERS)
+        && !visitor.isReader()) {
+      return CompletableFuture.completedFuture(
+          WebResponse.unauthorized(
+              "authentication required: log in as a user that has a password, or set"
+                  + " 'http-open yes' to allow anonymous read access"));
+    }
+    if (subject == null) {
+      return done(404, "not found: " + path + "; available paths: " + clients.routes().listing());
+    }
+    WebResponse refusal = refusal(subject, request);
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    return clients
+        .routes()
+        .ask(
+            new WebRequest(
+                path,
+                parameters,
+                ByteBufUtil.getBytes(request.content()),
+                visitor.isReader(),
+                visitor.user()))
+        .toCompletableFuture();
+  }
+
+  private static WebResponse refusal(WebRoutes.Subject subject, FullHttpRequest request) {
+    HttpMethod method = request.method();
+    boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+    if (subject.post() ? !method.equals(HttpMethod.POST) : !reads) {
+      String allowed = subject.post() ? "POST" : "GET, HEAD";
+      return WebResponse.text(405, "method not allowed; use " + allowed).with("Allow", allowed);
+    }
+    return subject.post() && WebAuthenticator.isForeign(request.headers())
+        ? WebResponse.text(403, "cross-origin requests are not allowed")
+        : null;
+  }
+
+  private static CompletableFuture<WebResponse> done(int status, String text) {
+    return CompletableFuture.completedFuture(WebResponse.text(status, text));
+  }
+
+  private static CompletableFuture<WebResponse> late(WebResponse answer) {
+    return new CompletableFuture<WebResponse>()
+        .completeOnTimeout(answer, REFUSAL_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private void send(ChannelHandlerContext context, WebResponse answer, boolean isHead) {
+    DefaultFullHttpResponse response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(answer.status()),
+            isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
+    HttpHeaders headers = response.headers();
+    headers.set(HttpHeaderNames.CONTENT_TYPE, answer.type());
+    headers.set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
+    headers.set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+    headers.set("X-Content-Type-Options", "nosniff");
+    answer.headers().forEach(headers::set);
+    HttpUtil.setKeepAlive(response, !last);
+    begin(context);
+    ChannelFuture written = context.writeAndFlush(response);
+    written.addListener(_ -> written(context));
+    if (last) {
+      written.addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  private void written(ChannelHandlerContext context) {
+    answering = false;
+    clients.answered(this);
+    begin(context);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    LOG.debug("Closing an HTTP connection: {}", cause.toString());
+    context.close();
+  }
+}

@@ -1,0 +1,131 @@
+package io.vedette.http;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.BindAddress;
+import io.vedette.transport.SharedPort;
+import io.vedette.transport.Transport;
+import io.vedette.transport.tls.Tls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The HTTP port of a process with its clients, on a thread of its own. */
+public final class WebPort implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("Http");
+
+  private final EventLoopGroup thread = Transport.NIO.newEventLoops(1, "http");
+  private final List<Channel> listening = new ArrayList<>();
+
+  private WebPort() {}
+
+  /**
+   * Opens the port if the process's directives ask for one.
+   *
+   * @param bind where the process listens
+   * @param entry how connections begin where the process has a certificate
+   * @throws IOException if it cannot be had; the message is for the operator
+   */
+  public static Optional<WebPort> open(
+      ConfigSet config, List<String> bind, Tls.Entry entry, WebUsers users, WebRoutes routes)
+      throws IOException {
+    return open(config, bind, entry, users, routes, false);
+  }
+
+  /**
+   * The same.
+   *
+   * @param beside whether another process may listen there that {@linkplain #share allows} it
+   */
+  public static Optional<WebPort> open(
+      ConfigSet config,
+      List<String> bind,
+      Tls.Entry entry,
+      WebUsers users,
+      WebRoutes routes,
+      boolean beside)
+      throws IOException {
+    int number = config.get(WebDirectives.PORT);
+    if (number == 0) {
+      return Optional.empty();
+    }
+    WebAuthenticator guard = new WebAuthenticator(config.get(WebDirectives.OPEN), users);
+    WebPort port = open(bind, number, entry, guard, routes, beside);
+    LOG.info("Listening for HTTP on port {}", number);
+    return Optional.of(port);
+  }
+
+  static WebPort open(
+      List<String> bind,
+      int number,
+      Tls.Entry entry,
+      WebAuthenticator guard,
+      WebRoutes routes,
+      boolean beside)
+      throws IOException {
+    WebPort port = new WebPort();
+    WebClients clients = new WebClients(routes, guard);
+    ServerBootstrap listener =
+        Transport.NIO
+            .listener(port.thread)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel client) {
+                    Tls.ofProcess().accept(client, entry, () -> {});
+                    clients.accept(client);
+                  }
+                });
+    if (beside) {
+      SharedPort.share(Transport.NIO, listener);
+    }
+    try {
+      BindAddress.openAll(BindAddress.parse(bind), host -> port.listen(listener, host, number));
+      return port;
+    } catch (IOException e) {
+      port.close();
+      throw e;
+    }
+  }
+
+  private void listen(ServerBootstrap listener, String host, int number) throws IOException {
+    ChannelFuture bound = listener.bind(host, number).awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException(
+          "cannot listen on "
+              + host
+              + " port "
+              + number
+              + " (http-port): "
+              + bound.cause().getMessage(),
+          bound.cause());
+    }
+    listening.add(bound.channel());
+  }
+
+  /** Lets another process of the same user listen where this one does. */
+  public void share() {
+    listening.forEach(SharedPort::allow);
+  }
+
+  /** Where it listens. */
+  public int number() {
+    return ((InetSocketAddress) listening.getFirst().localAddress()).getPort();
+  }
+
+  /** Closes the port and its connections. */
+  @Override
+  public void close() {
+    listening.forEach(channel -> channel.close().awaitUninterruptibly());
+    thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+  }
+}

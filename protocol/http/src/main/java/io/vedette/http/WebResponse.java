@@ -1,0 +1,34 @@
+package io.vedette.http;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * What is answered.
+ *
+ * @param type with its character set
+ * @param headers beyond those that every answer has
+ */
+public record WebResponse(int status, String type, byte[] body, Map<String, String> headers) {
+  private static final String TEXT = "text/plain; charset=utf-8";
+
+  /** An answer without further headers. */
+  public WebResponse(int status, String type, byte[] body) {
+    this(status, type, body, Map.of());
+  }
+
+  /** A line for people and scripts. */
+  public static WebResponse text(int status, String line) {
+    return new WebResponse(status, TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Has the browser ask for a name and a password. */
+  public static WebResponse unauthorized(String line) {
+    return text(401, line).with("WWW-Authenticate", "Basic realm=\"vedette\", charset=\"UTF-8\"");
+  }
+
+  /** The same with this header alone beyond those that every answer has. */
+  public WebResponse with(String name, String value) {
+    return new WebResponse(status, type, body, Map.of(name, value));
+  }
+}

@@ -1,0 +1,53 @@
+package io.vedette.http;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** What a process answers, by path. Subjects may join at any time, from any thread. */
+public final class WebRoutes {
+  /** Whom a subject is for. */
+  public enum Audience {
+    /** Whoever may read: this machine, users, and everybody with {@code http-open yes}. */
+    READERS,
+    /** Everybody who reaches the port. */
+    ALL
+  }
+
+  /**
+   * One subject.
+   *
+   * @param post whether something is posted there, not read
+   */
+  record Subject(Audience audience, boolean post, WebRoute route) {}
+
+  private final Map<String, Subject> byPath = new ConcurrentSkipListMap<>();
+
+  /** Answers GET and HEAD. */
+  public WebRoutes get(String path, Audience audience, WebRoute route) {
+    byPath.put(path, new Subject(audience, false, route));
+    return this;
+  }
+
+  /** Answers POST, which pages of other sites cannot send here. */
+  public WebRoutes post(String path, WebRoute route) {
+    byPath.put(path, new Subject(Audience.READERS, true, route));
+    return this;
+  }
+
+  /** Null if there is none. */
+  Subject find(String path) {
+    return byPath.get(path);
+  }
+
+  /** The answer to whoever may ask that. */
+  public CompletionStage<WebResponse> ask(WebRequest request) {
+    return byPath.get(request.path()).route().answer(request);
+  }
+
+  /** For whoever asked for something else. */
+  String listing() {
+    return String.join(" ", new TreeMap<>(byPath).keySet());
+  }
+}

@@ -1,0 +1,83 @@
+package io.vedette.http.dashboard;
+
+import io.vedette.control.wire.PeerQueries;
+import io.vedette.control.wire.SentinelClient;
+import io.vedette.http.WebResponse;
+import io.vedette.protocol.topology.DatabaseSize;
+import io.vedette.protocol.topology.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** How the page gets from a sentinel to the other processes. */
+public final class DashboardQueries implements DashboardSource {
+  /** How a node is used; sentinels ask that. */
+  public static final String NODE_USE = "node.use";
+
+  /** What was slow there. */
+  public static final String NODE_SLOW_COMMANDS = "node.slow";
+
+  private static final String FIGURES = "page";
+  private static final String SLOW_COMMANDS = "page.slow";
+  private static final String HANDOVER = "page.handover";
+
+  private final SentinelClient sentinel;
+
+  private DashboardQueries(SentinelClient sentinel) {
+    this.sentinel = sentinel;
+  }
+
+  /** The page of a process that is no sentinel. */
+  public static DashboardSource to(List<Endpoint> sentinels, PeerQueries questions) {
+    return new DashboardQueries(new SentinelClient(questions, sentinels));
+  }
+
+  /** Answers the others, at a sentinel. Members are trusted to have judged who asks them. */
+  public static void answer(PeerQueries questions, DashboardSource source) {
+    questions.answer(FIGURES, viewer -> source.stats(DashboardViewer.of(viewer)));
+    questions.answer(SLOW_COMMANDS, _ -> source.slowCommands());
+    questions.answer(
+        HANDOVER,
+        shard ->
+            source
+                .handOver(shard)
+                .thenApply(
+                    answer ->
+                        answer.status() + " " + new String(answer.body(), StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public CompletionStage<String> stats(DashboardViewer viewer) {
+    return sentinel.ask(FIGURES, viewer.text());
+  }
+
+  @Override
+  public CompletionStage<String> slowCommands() {
+    return sentinel.ask(SLOW_COMMANDS, "");
+  }
+
+  @Override
+  public CompletionStage<WebResponse> resize(String name, String value) {
+    return sentinel
+        .ask(DatabaseSize.CHANGE, name + " " + value)
+        .thenApply(DashboardQueries::ofChange);
+  }
+
+  /** What the page is told of an answer to {@link DatabaseSize#CHANGE}. */
+  public static WebResponse ofChange(String answer) {
+    return answer.equals("OK")
+        ? WebResponse.text(200, "change started")
+        : WebResponse.text(409, answer.substring(answer.indexOf(' ') + 1));
+  }
+
+  @Override
+  public CompletionStage<WebResponse> handOver(String shard) {
+    return sentinel
+        .ask(HANDOVER, shard)
+        .thenApply(
+            answer -> {
+              String[] word = answer.strip().split(" ", 2);
+              return WebResponse.text(Integer.parseInt(word[0]), word[1]);
+            });
+  }
+}

@@ -1,0 +1,23 @@
+package io.vedette.http.dashboard;
+
+import io.vedette.http.WebResponse;
+import java.util.concurrent.CompletionStage;
+
+/** Where the page has from what it shows. Safe for any thread; must not block. */
+public interface DashboardSource {
+  /** How the database is, as JSON. */
+  CompletionStage<String> stats(DashboardViewer viewer);
+
+  /** The latest slow commands of each node, as JSON. */
+  CompletionStage<String> slowCommands();
+
+  /**
+   * Changes how large the database is; for whoever may do that.
+   *
+   * @param name one of {@link io.vedette.protocol.topology.DatabaseSize}
+   */
+  CompletionStage<WebResponse> resize(String name, String value);
+
+  /** Gives a shard another master; for whoever may do that. */
+  CompletionStage<WebResponse> handOver(String shard);
+}

@@ -1,0 +1,107 @@
+package io.vedette.http.metrics;
+
+import io.prometheus.metrics.config.EscapingScheme;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.prometheus.metrics.model.snapshots.SummarySnapshot;
+import io.vedette.http.WebResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * What Prometheus gets as one answer. Figures of one name may come in any order, from several
+ * copies. One thread's only.
+ *
+ * <p>Labels are given as names and values in turn.
+ */
+public final class MetricSet {
+  private static final PrometheusTextFormatWriter FORMAT = PrometheusTextFormatWriter.create();
+  private static final String TOTAL = "_total";
+
+  private final Map<String, MetricSnapshot.Builder<?>> byName = new LinkedHashMap<>();
+
+  private <B extends MetricSnapshot.Builder<B>> B of(
+      Class<B> kind, Supplier<B> builder, String name, String help) {
+    return kind.cast(
+        byName.computeIfAbsent(name, unknown -> builder.get().name(unknown).help(help)));
+  }
+
+  /** Something that goes up and down. */
+  public void gauge(String name, String help, double value, String... labels) {
+    of(GaugeSnapshot.Builder.class, GaugeSnapshot::builder, name, help)
+        .dataPoint(
+            GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .value(value)
+                .labels(Labels.of(labels))
+                .build());
+  }
+
+  /** Something that only grows while the process runs; its name ends in {@code _total}. */
+  public void counter(String name, String help, double value, String... labels) {
+    if (!name.endsWith(TOTAL)) {
+      throw new IllegalArgumentException(name);
+    }
+    String base = name.substring(0, name.length() - TOTAL.length());
+    of(CounterSnapshot.Builder.class, CounterSnapshot::builder, base, help)
+        .dataPoint(
+            CounterSnapshot.CounterDataPointSnapshot.builder()
+                .value(value)
+                .labels(Labels.of(labels))
+                .build());
+  }
+
+  /** How often something was done, and how long it took in all. */
+  public void summary(String name, String help, long count, double sum, String... labels) {
+    of(SummarySnapshot.Builder.class, SummarySnapshot::builder, name, help)
+        .dataPoint(
+            SummarySnapshot.SummaryDataPointSnapshot.builder()
+                .count(count)
+                .sum(sum)
+                .labels(Labels.of(labels))
+                .build());
+  }
+
+  /**
+   * The same, told by how long it took.
+   *
+   * @param highest of each bucket but the last, which takes what is more; ascending
+   * @param counts of each bucket
+   */
+  public void histogram(
+      String name, String help, double[] highest, long[] counts, double sum, String... labels) {
+    ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
+    for (int i = 0; i < counts.length; i++) {
+      buckets.bucket(i < highest.length ? highest[i] : Double.POSITIVE_INFINITY, counts[i]);
+    }
+    of(HistogramSnapshot.Builder.class, HistogramSnapshot::builder, name, help)
+        .dataPoint(
+            HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                .classicHistogramBuckets(buckets.build())
+                .sum(sum)
+                .labels(Labels.of(labels))
+                .build());
+  }
+
+  /** All of it in Prometheus's text format. */
+  public WebResponse answer() {
+    MetricSnapshots.Builder all = MetricSnapshots.builder();
+    byName.values().forEach(metric -> all.metricSnapshot(metric.build()));
+    ByteArrayOutputStream text = new ByteArrayOutputStream(64 * 1024);
+    try {
+      FORMAT.write(text, all.build(), EscapingScheme.ALLOW_UTF8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new WebResponse(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray());
+  }
+}

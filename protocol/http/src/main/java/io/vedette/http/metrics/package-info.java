@@ -1,0 +1,2 @@
+/** Figures as Prometheus reads them. */
+package io.vedette.http.metrics;

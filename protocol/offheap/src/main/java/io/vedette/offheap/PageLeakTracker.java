@@ -1,0 +1,95 @@
+package io.vedette.offheap;
+
+import java.lang.ref.PhantomReference;
+import java.lang.ref.ReferenceQueue;
+import java.util.Arrays;
+
+/**
+ * Which pages belong to which value: a value that is let go without a word, and that the garbage
+ * collector therefore finds, gives its pages back all the same. Safe for all threads.
+ */
+final class PageLeakTracker {
+  private static final Extent[] NOTHING = {};
+
+  private final BuddyAllocator pool;
+  private final ReferenceQueue<PagedBytes> forgotten = new ReferenceQueue<>();
+  private Claim first;
+
+  PageLeakTracker(BuddyAllocator pool) {
+    this.pool = pool;
+  }
+
+  /** The pages of one value; changed by its owner only. */
+  final class Claim extends PhantomReference<PagedBytes> {
+    private Extent[] extents = NOTHING;
+    private int count;
+    private Claim next;
+    private Claim previous;
+
+    private Claim(PagedBytes owner) {
+      super(owner, forgotten);
+    }
+
+    Extent extent(int index) {
+      return extents[index];
+    }
+
+    int count() {
+      return count;
+    }
+
+    /** Takes about so many more pages; one extent of them, which may be smaller. */
+    Extent grow(int pages) {
+      if (count == extents.length) {
+        extents = Arrays.copyOf(extents, Math.max(1, 2 * count));
+      }
+      Extent taken = pool.take(pages);
+      extents[count++] = taken;
+      return taken;
+    }
+
+    /** Gives all pages back, once. */
+    void end() {
+      synchronized (PageLeakTracker.this) {
+        if (previous == this) {
+          return;
+        }
+        if (next != null) {
+          next.previous = previous;
+        }
+        if (previous == null) {
+          first = next;
+        } else {
+          previous.next = next;
+        }
+        next = null;
+        previous = this;
+      }
+      clear();
+      for (int i = 0; i < count; i++) {
+        pool.giveBack(extents[i]);
+      }
+    }
+  }
+
+  Claim begin(PagedBytes owner) {
+    endForgotten();
+    Claim claim = new Claim(owner);
+    synchronized (this) {
+      claim.next = first;
+      if (first != null) {
+        first.previous = claim;
+      }
+      first = claim;
+    }
+    return claim;
+  }
+
+  /** Takes back what belongs to values that the garbage collector has found. */
+  @SuppressWarnings("unchecked")
+  void endForgotten() {
+    for (Object found = forgotten.poll(); found != null; found = forgotten.poll()) {
+      ((Claim) found).end();
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.vedette.offheap;
+
+import io.vedette.runtime.process.PeriodicTask;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The process's memory for long values, and the thread that gives back to the system what was of no
+ * use for a while.
+ */
+public final class PageMemory {
+  /** Kept for what comes next: taking memory from the system costs more than using it. */
+  private static final long KEPT_BYTES = 8L << 20;
+
+  /** So much more is kept as a part of what is in use. */
+  private static final int KEPT_PART = 16;
+
+  /** Growth by less does not concern the heap. */
+  private static final long UNTOLD_BYTES = 4L << 20;
+
+  private static final long LOOK_EVERY_NS = 1_000_000_000;
+
+  private final Thread thread = new Thread(this::giveBackForEver, "pages");
+  private final BuddyAllocator pool =
+      new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread));
+  private final HeapLimit heap = new HeapLimit();
+  private final PageLeakTracker claims = new PageLeakTracker(pool);
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+  private PageMemory() {}
+
+  /** Begins when the first long value comes. */
+  private static final class Process {
+    static final PageMemory MEMORY = begin();
+
+    private static PageMemory begin() {
+      PageMemory memory = new PageMemory();
+      memory.thread.setDaemon(true);
+      memory.thread.start();
+      return memory;
+    }
+  }
+
+  static PageMemory ofProcess() {
+    return Process.MEMORY;
+  }
+
+  PageLeakTracker claims() {
+    return claims;
+  }
+
+  /** Bytes that values of this process take outside of the heap. */
+  public static long usedBytes() {
+    return ofProcess().pool.usedBytes();
+  }
+
+  /** Bytes that the process has for such values beyond that. */
+  public static long unusedBytes() {
+    return ofProcess().pool.unusedBytes();
+  }
+
+  /** Has a lot of values let go by another thread than the caller's, within a second. */
+  public static void later(Runnable release) {
+    ofProcess().tasks.add(release);
+  }
+
+  private void giveBackForEver() {
+    Runnable look = new PeriodicTask("off-heap memory release", this::look);
+    Runnable tellHeap =
+        new PeriodicTask("heap sizing", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
+    long lookAt = System.nanoTime();
+    while (true) {
+      LockSupport.parkNanos(this, lookAt - System.nanoTime());
+      if (System.nanoTime() - lookAt >= 0) {
+        lookAt = System.nanoTime() + LOOK_EVERY_NS;
+        look.run();
+      }
+      tellHeap.run();
+    }
+  }
+
+  private void look() {
+    Runnable release = new PeriodicTask("release of large values", () -> tasks.remove().run());
+    while (!tasks.isEmpty()) {
+      release.run();
+    }
+    claims.endForgotten();
+    giveBackUnused();
+  }
+
+  private void giveBackUnused() {
+    long kept = KEPT_BYTES + pool.usedBytes() / KEPT_PART;
+    for (Extent unused = pool.takeUnused(kept); unused != null; unused = pool.takeUnused(kept)) {
+      SystemMemory.discard(unused.memory());
+      pool.discarded(unused);
+    }
+  }
+}

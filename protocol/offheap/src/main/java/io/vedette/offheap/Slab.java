@@ -1,0 +1,58 @@
+package io.vedette.offheap;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A stretch of memory that is handed out in pages, and what its {@link BuddyAllocator} notes of
+ * them: for the first page of every free block its size and its neighbours in the list of such
+ * blocks.
+ */
+final class Slab {
+  static final int PAGES = 8 * 1024;
+  static final int NONE = -1;
+
+  private static final byte UNUSED = 1;
+
+  /** Number of the slab's first page among all pages. */
+  final int firstPage;
+
+  final ByteBuffer memory;
+  final int[] next = new int[PAGES];
+  final int[] previous = new int[PAGES];
+
+  /** Of the first page of a free block one more than its order; else 0. */
+  private final byte[] free = new byte[PAGES];
+
+  /** Whether the machine's memory behind the first page's block may be in use. */
+  private final byte[] touched = new byte[PAGES];
+
+  Slab(int firstPage, ByteBuffer memory) {
+    this.firstPage = firstPage;
+    this.memory = memory;
+    Arrays.fill(next, NONE);
+    Arrays.fill(previous, NONE);
+  }
+
+  /** Order of the free block that begins at a page, or {@link #NONE}. */
+  int freeOrder(int page) {
+    return free[page] - 1;
+  }
+
+  boolean isTouched(int page) {
+    return touched[page] == UNUSED;
+  }
+
+  void free(int page, int order, boolean wasTouched) {
+    free[page] = (byte) (order + 1);
+    touched[page] = wasTouched ? UNUSED : 0;
+  }
+
+  void taken(int page) {
+    free[page] = 0;
+  }
+
+  ByteBuffer slice(int page, int pages) {
+    return memory.slice(page * BuddyAllocator.PAGE_BYTES, pages * BuddyAllocator.PAGE_BYTES);
+  }
+}

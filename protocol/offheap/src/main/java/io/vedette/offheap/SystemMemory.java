@@ -1,0 +1,95 @@
+package io.vedette.offheap;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+
+/**
+ * Memory from the operating system that costs nothing before it is used and can be given back in
+ * parts. Where there are no such calls, or the process may not make them, it comes from the JVM,
+ * and stays.
+ */
+@SuppressWarnings("restricted") // Calls into the C library.
+final class SystemMemory {
+  private static final int READ_AND_WRITE = 3;
+
+  /** {@code MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE} of Linux. */
+  private static final int PRIVATE_WITHOUT_FILE = 0x4022;
+
+  private static final int DONT_NEED = 4;
+  private static final long FAILED = -1;
+
+  private static final MethodHandle MAP =
+      handle(
+          "mmap",
+          FunctionDescriptor.of(
+              ValueLayout.ADDRESS,
+              ValueLayout.ADDRESS,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_INT,
+              ValueLayout.JAVA_INT,
+              ValueLayout.JAVA_INT,
+              ValueLayout.JAVA_LONG));
+  private static final MethodHandle ADVISE =
+      handle(
+          "madvise",
+          FunctionDescriptor.of(
+              ValueLayout.JAVA_INT,
+              ValueLayout.ADDRESS,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_INT));
+
+  private SystemMemory() {}
+
+  private static MethodHandle handle(String name, FunctionDescriptor type) {
+    if (!System.getProperty("os.name").equals("Linux")
+        || !SystemMemory.class.getModule().isNativeAccessEnabled()) {
+      return null;
+    }
+    Linker linker = Linker.nativeLinker();
+    return linker
+        .defaultLookup()
+        .find(name)
+        .map(at -> linker.downcallHandle(at, type))
+        .orElse(null);
+  }
+
+  /** New memory, all zero. */
+  static ByteBuffer map(int bytes) {
+    if (MAP == null || ADVISE == null) {
+      return ByteBuffer.allocateDirect(bytes);
+    }
+    try {
+      MemorySegment mapped =
+          (MemorySegment)
+              MAP.invokeExact(
+                  MemorySegment.NULL, (long) bytes, READ_AND_WRITE, PRIVATE_WITHOUT_FILE, -1, 0L);
+      if (mapped.address() == FAILED) {
+        throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
+      }
+      return mapped.reinterpret(bytes).asByteBuffer();
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Gives the memory back whose content is of no use; it is zero when it is used again. */
+  static void discard(ByteBuffer memory) {
+    if (ADVISE == null || MAP == null) {
+      return;
+    }
+    try {
+      MemorySegment part = MemorySegment.ofBuffer(memory);
+      int _ = (int) ADVISE.invokeExact(part, part.byteSize(), DONT_NEED);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.vedette.offheap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+
+class BuddyAllocatorTest {
+  private static final int LARGEST = 1 << BuddyAllocator.MAX_ORDER;
+
+  private int slabs;
+  private int told;
+
+  private final BuddyAllocator pool =
+      new BuddyAllocator(
+          bytes -> {
+            slabs++;
+            return ByteBuffer.allocate(bytes);
+          },
+          () -> told++);
+
+  @Test
+  void restOfABlockIsUsedByOthers() {
+    Extent first = pool.take(13);
+    Extent second = pool.take(2);
+    assertThat(first.pages()).isEqualTo(13);
+    assertThat(second.firstPage()).isEqualTo(first.firstPage() + 14);
+    assertThat(pool.usedBytes()).isEqualTo(15 * BuddyAllocator.PAGE_BYTES);
+  }
+
+  @Test
+  void whatWasFreedLastIsUsedFirst() {
+    pool.take(13);
+    Extent freed = pool.take(13);
+    pool.take(13);
+    pool.giveBack(freed);
+    assertThat(pool.take(13).firstPage()).isEqualTo(freed.firstPage());
+  }
+
+  @Test
+  void halvesBecomeWholeAgain() {
+    List<Extent> all = new ArrayList<>();
+    for (int i = 0; i < Slab.PAGES; i++) {
+      all.add(pool.take(1));
+    }
+    assertThat(slabs).isEqualTo(1);
+    all.forEach(pool::giveBack);
+    for (int i = 0; i < Slab.PAGES / LARGEST; i++) {
+      assertThat(pool.take(LARGEST).pages()).isEqualTo(LARGEST);
+    }
+    assertThat(slabs).isEqualTo(1);
+  }
+
+  /** Nothing is handed out twice, and nothing is lost. */
+  @Property(tries = 100)
+  void pagesBelongToOne(@ForAll long seed) {
+    slabs = 0;
+    BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {});
+    Random random = new Random(seed);
+    List<Extent> taken = new ArrayList<>();
+    boolean[] used = new boolean[4 * Slab.PAGES];
+    long pages = 0;
+    for (int i = 0; i < 300; i++) {
+      if (random.nextInt(3) > 0 || taken.isEmpty()) {
+        Extent extent = many.take(1 + random.nextInt(random.nextBoolean() ? 600 : 20));
+        for (int page = 0; page < extent.pages(); page++) {
+          assertThat(used[extent.firstPage() + page]).isFalse();
+          used[extent.firstPage() + page] = true;
+        }
+        assertThat(extent.memory().capacity())
+            .isEqualTo(extent.pages() * BuddyAllocator.PAGE_BYTES);
+        pages += extent.pages();
+        taken.add(extent);
+      } else {
+        Extent extent = taken.remove(random.nextInt(taken.size()));
+        for (int page = 0; page < extent.pages(); page++) {
+          used[extent.firstPage() + page] = false;
+        }
+        pages -= extent.pages();
+        many.giveBack(extent);
+      }
+      assertThat(many.usedBytes()).isEqualTo(pages * BuddyAllocator.PAGE_BYTES);
+    }
+  }
+
+  @Test
+  void onlyWhatWasUnusedForAWhileIsGivenBack() {
+    Extent one = pool.take(LARGEST);
+    Extent other = pool.take(LARGEST);
+    assertThat(pool.takeUnused(0)).isNull();
+    pool.giveBack(one);
+    assertThat(pool.takeUnused(0)).as("it was in use since the last look").isNull();
+    Extent unused = pool.takeUnused(0);
+    assertThat(unused.firstPage()).isEqualTo(one.firstPage());
+    pool.discarded(unused);
+    assertThat(pool.takeUnused(0)).as("nothing is left").isNull();
+    assertThat(pool.unusedBytes()).isZero();
+    pool.giveBack(other);
+    assertThat(pool.unusedBytes()).isEqualTo((long) LARGEST * BuddyAllocator.PAGE_BYTES);
+  }
+
+  @Test
+  void growthIsToldOnceForEveryQuestion() {
+    pool.take(1);
+    pool.take(LARGEST);
+    assertThat(told).isEqualTo(1);
+    long bytes = pool.memoryBytes(10 * BuddyAllocator.PAGE_BYTES);
+    assertThat(bytes).isEqualTo((LARGEST + 1L) * BuddyAllocator.PAGE_BYTES);
+    pool.take(9);
+    assertThat(told).isEqualTo(1);
+    pool.take(1);
+    pool.take(1);
+    assertThat(told).isEqualTo(2);
+  }
+}

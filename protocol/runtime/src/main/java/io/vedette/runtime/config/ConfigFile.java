@@ -1,0 +1,31 @@
+package io.vedette.runtime.config;
+
+import io.vedette.runtime.file.SharedFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The configuration file that a process was started with, for CONFIG REWRITE. Blocking; not for an
+ * event loop under load.
+ */
+public final class ConfigFile {
+  private final Path path;
+
+  /** The file at this path, relative to the directory that the process started in. */
+  public ConfigFile(Path path) {
+    this.path = path.toAbsolutePath().normalize();
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /** Puts the present values into the file. Durable when this returns. */
+  public void rewrite(ConfigSet config) throws IOException {
+    String present = Files.exists(path) ? ConfigText.read(path) : "";
+    byte[] text = ConfigRewriter.rewrite(present, config).getBytes(StandardCharsets.ISO_8859_1);
+    SharedFile.write(path, text, SharedFile.permissions(path));
+  }
+}

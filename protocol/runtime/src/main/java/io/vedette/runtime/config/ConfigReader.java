@@ -1,0 +1,97 @@
+package io.vedette.runtime.config;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Reads configuration texts into lines that set directives. Comments and empty lines are dropped;
+ * {@code include FILE} is replaced by the lines of that file, or of all files that match it if it
+ * is a pattern. A line that is wrong whatever it sets is told with the others, by {@link
+ * ConfigSet#load}.
+ */
+public final class ConfigReader {
+  private static final int MAX_INCLUDE_DEPTH = 16;
+  private static final String INCLUDE = "include";
+
+  private final List<ConfigLine> lines = new ArrayList<>();
+
+  private ConfigReader() {}
+
+  /** The lines of a file and of those that it includes. */
+  public static List<ConfigLine> readFile(Path file) throws ConfigException {
+    ConfigReader reader = new ConfigReader();
+    reader.include(file, 0);
+    return reader.lines;
+  }
+
+  /**
+   * The lines of a text, one char a byte.
+   *
+   * @param source what to call the text in errors
+   */
+  public static List<ConfigLine> readText(String source, String text) throws ConfigException {
+    ConfigReader reader = new ConfigReader();
+    reader.read(source, text, 0);
+    return reader.lines;
+  }
+
+  private void read(String source, String text, int depth) {
+    int number = 0;
+    for (String line : (Iterable<String>) text.lines()::iterator) {
+      readLine(source, ++number, line.strip(), depth);
+    }
+  }
+
+  private void readLine(String source, int number, String line, int depth) {
+    if (line.isEmpty() || line.startsWith("#")) {
+      return;
+    }
+    List<String> words = new ArrayList<>(ConfigTokenizer.split(line).orElse(List.of()));
+    if (words.isEmpty()) {
+      String problem = "Unbalanced quotes in configuration line";
+      lines.add(new ConfigLine(source, number, line, words, problem));
+      return;
+    }
+    words.set(0, words.getFirst().toLowerCase(Locale.ROOT));
+    ConfigLine parsed = new ConfigLine(source, number, line, words, null);
+    if (!parsed.name().equals(INCLUDE)) {
+      lines.add(parsed);
+      return;
+    }
+    try {
+      include(parsed, depth + 1);
+    } catch (ConfigException e) {
+      lines.add(new ConfigLine(source, number, line, words, e.reason()));
+    }
+  }
+
+  private void include(ConfigLine line, int depth) throws ConfigException {
+    if (line.arguments().size() != 1) {
+      throw new ConfigException("wrong number of arguments");
+    }
+    if (depth > MAX_INCLUDE_DEPTH) {
+      throw new ConfigException("include nested deeper than " + MAX_INCLUDE_DEPTH + " files");
+    }
+    byte[] name = line.arguments().getFirst().getBytes(StandardCharsets.ISO_8859_1);
+    for (Path file : IncludePattern.files(Path.of(new String(name, StandardCharsets.UTF_8)))) {
+      include(file, depth);
+    }
+  }
+
+  private void include(Path file, int depth) throws ConfigException {
+    String text;
+    try {
+      text = ConfigText.read(file);
+    } catch (NoSuchFileException e) {
+      throw new ConfigException("can't open config file '" + file + "': No such file or directory");
+    } catch (IOException e) {
+      throw new ConfigException("can't open config file '" + file + "': " + e.getMessage());
+    }
+    read(file.toString(), text, depth);
+  }
+}

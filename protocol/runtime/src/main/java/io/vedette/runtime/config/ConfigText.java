@@ -1,0 +1,50 @@
+package io.vedette.runtime.config;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A configuration file's text as an editor saved it, one char a byte: without a byte-order mark,
+ * and in UTF-8 where the file is in UTF-16. Other bytes stay as they are, since a password may be
+ * any.
+ */
+final class ConfigText {
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private ConfigText() {}
+
+  static String read(Path file) throws IOException {
+    return decode(Files.readAllBytes(file));
+  }
+
+  static String decode(byte[] bytes) {
+    Charset wide = wideCharset(bytes);
+    if (wide != null) {
+      String text = new String(bytes, wide);
+      byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+      return decode(plain);
+    }
+    String text = new String(bytes, StandardCharsets.ISO_8859_1);
+    String mark =
+        new String(BYTE_ORDER_MARK.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    return text.startsWith(mark) ? text.substring(mark.length()) : text;
+  }
+
+  /** UTF-16 by its mark, or by the zeros beside the letters that every directive begins with. */
+  private static Charset wideCharset(byte[] bytes) {
+    if (bytes.length < 2) {
+      return null;
+    }
+    int first = bytes[0] & 0xFF;
+    int second = bytes[1] & 0xFF;
+    if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
+      return StandardCharsets.UTF_16LE;
+    }
+    return first == 0xFE && second == 0xFF || first == 0 && second != 0
+        ? StandardCharsets.UTF_16BE
+        : null;
+  }
+}

@@ -1,0 +1,40 @@
+package io.vedette.runtime.config;
+
+import io.vedette.runtime.RedisVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a process prints instead of starting, when it is asked for its version or its use.
+ *
+ * @param role {@code server}, {@code node}, {@code proxy} or {@code sentinel}
+ * @param program whose version is told
+ * @param help how it is called
+ */
+public record Usage(String role, Class<?> program, String help) {
+  private static final Set<String> VERSION = Set.of("--version", "-v");
+  private static final Set<String> HELP = Set.of("--help", "-h");
+
+  /** The answer; empty if the arguments ask for something else. */
+  public Optional<String> answer(List<String> arguments) {
+    if (arguments.size() != 1) {
+      return Optional.empty();
+    }
+    if (VERSION.contains(arguments.getFirst())) {
+      return Optional.of(version());
+    }
+    return HELP.contains(arguments.getFirst()) ? Optional.of(help) : Optional.empty();
+  }
+
+  /** Tools look for the first number, and mean Redis's. */
+  private String version() {
+    String own = program.getPackage().getImplementationVersion();
+    return "Vedette "
+        + role
+        + " v="
+        + RedisVersion.REPORTED
+        + " sha=00000000:0 malloc=jvm bits=64 build="
+        + (own == null ? "development" : own);
+  }
+}

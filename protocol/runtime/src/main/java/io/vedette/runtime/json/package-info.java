@@ -1,0 +1,2 @@
+/** Texts that other programs read. */
+package io.vedette.runtime.json;

@@ -1,0 +1,68 @@
+package io.vedette.runtime.logging;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+
+/**
+ * A file that is appended to, and may be taken away at any time, as logrotate does: what follows
+ * goes to a new one of that name.
+ */
+final class LogFile extends OutputStream {
+  private final Path path;
+  private OutputStream out;
+
+  /** What the file is to the system, whatever its name; null where it has no such number. */
+  private Object inode;
+
+  LogFile(Path path) throws IOException {
+    this.path = path;
+    open();
+  }
+
+  private void open() throws IOException {
+    out = new FileOutputStream(path.toFile(), true);
+    inode = inode();
+  }
+
+  private Object inode() throws IOException {
+    return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+  }
+
+  @Override
+  public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+    if (isMoved()) {
+      OutputStream before = out;
+      try {
+        open();
+        before.close();
+      } catch (IOException _) {
+        // There is no place for a new one: the lines are at least in the old.
+        out = before;
+      }
+    }
+    out.write(bytes, offset, length);
+  }
+
+  private boolean isMoved() {
+    try {
+      Object now = inode();
+      return now != null && !now.equals(inode);
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  @Override
+  public void write(int oneByte) throws IOException {
+    write(new byte[] {(byte) oneByte}, 0, 1);
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    out.close();
+  }
+}

@@ -1,0 +1,22 @@
+package io.vedette.runtime.logging;
+
+import org.slf4j.event.Level;
+
+/** Redis's {@code loglevel}: how much is told. */
+public enum LogLevel {
+  DEBUG(Level.DEBUG),
+  VERBOSE(Level.INFO),
+  NOTICE(Level.INFO),
+  WARNING(Level.WARN),
+  NOTHING(null);
+
+  private final Level minimum;
+
+  LogLevel(Level minimum) {
+    this.minimum = minimum;
+  }
+
+  boolean tells(Level level) {
+    return minimum != null && level.toInt() >= minimum.toInt();
+  }
+}

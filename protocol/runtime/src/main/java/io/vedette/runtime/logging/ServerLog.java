@@ -1,0 +1,201 @@
+package io.vedette.runtime.logging;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Logger;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOPMDCAdapter;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+
+/**
+ * The log of a server or of a sentinel of Redis masters, a line an event as redis-server writes it:
+ * {@code 4711:M 22 Nov 2026 02:09:47.123 * Ready to accept connections}. Besides being what tools
+ * for Redis read, it starts in a fraction of the time that a full logging library takes.
+ *
+ * <p>Goes to standard output, or to a file that {@link #toFile} names. Any thread.
+ */
+public final class ServerLog implements SLF4JServiceProvider {
+  private static final String SLF4J_VERSION = "2.0.99";
+  private static final String[] MONTHS = {
+    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
+  };
+  private static final long PID = ProcessHandle.current().pid();
+
+  private static volatile LogLevel level = LogLevel.NOTICE;
+
+  /** As Redis marks lines: M at a master, S at a replica, X at a sentinel. */
+  private static volatile char role = 'M';
+
+  /** Null unless {@code syslog-enabled}. */
+  private static volatile SystemLog system;
+
+  private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
+  private final IMarkerFactory markers = new BasicMarkerFactory();
+  private final MDCAdapter context = new NOPMDCAdapter();
+
+  /** Created by SLF4J. */
+  public ServerLog() {}
+
+  /** Makes this the process's log; to be called before anything logs. */
+  public static void install() {
+    System.setProperty("slf4j.provider", ServerLog.class.getName());
+    System.setProperty("slf4j.internal.verbosity", "WARN");
+  }
+
+  /** Has the machine's log told as well. */
+  public static void toSystem(SystemLog log) {
+    system = log;
+  }
+
+  /** Says whether the server follows a master. */
+  public static void isReplica(boolean now) {
+    role = now ? 'S' : 'M';
+  }
+
+  /** Says that the process is a sentinel. */
+  public static void isSentinel() {
+    role = 'X';
+  }
+
+  /** Sets {@code loglevel}. */
+  public static void level(LogLevel now) {
+    level = now;
+  }
+
+  /**
+   * Sends standard output to the end of a file, or of the next one of its name.
+   *
+   * @throws IOException if it cannot be opened
+   */
+  public static void toFile(String path) throws IOException {
+    System.setOut(new PrintStream(new LogFile(Path.of(path)), true, StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public void initialize() {
+    // Everything is made with the object.
+  }
+
+  @Override
+  public ILoggerFactory getLoggerFactory() {
+    return name -> loggers.computeIfAbsent(name, LineLogger::new);
+  }
+
+  @Override
+  public IMarkerFactory getMarkerFactory() {
+    return markers;
+  }
+
+  @Override
+  public MDCAdapter getMDCAdapter() {
+    return context;
+  }
+
+  @Override
+  public String getRequestedApiVersion() {
+    return SLF4J_VERSION;
+  }
+
+  static String month(LocalDateTime at) {
+    return MONTHS[at.getMonthValue() - 1];
+  }
+
+  private static char sign(Level level) {
+    return switch (level) {
+      case ERROR, WARN -> '#';
+      case INFO -> '*';
+      case DEBUG, TRACE -> '.';
+    };
+  }
+
+  /** The line of an event, without its end. */
+  static String line(long pid, LocalDateTime at, Level level, String text) {
+    return String.format(
+        Locale.ROOT,
+        "%d:%c %02d %s %d %02d:%02d:%02d.%03d %c %s",
+        pid,
+        role,
+        at.getDayOfMonth(),
+        month(at),
+        at.getYear(),
+        at.getHour(),
+        at.getMinute(),
+        at.getSecond(),
+        at.getNano() / 1_000_000,
+        sign(level),
+        text);
+  }
+
+  /** Libraries are heard when they warn; with {@code loglevel debug} they may chat. */
+  private static final class LineLogger extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean library;
+
+    LineLogger(String name) {
+      this.name = name;
+      this.library = name.startsWith("akka.") || name.startsWith("io.netty.");
+    }
+
+    private boolean tells(Level at) {
+      return level.tells(at)
+          && (!library || at.toInt() >= Level.WARN.toInt() || level == LogLevel.DEBUG);
+    }
+
+    @Override
+    protected String getFullyQualifiedCallerName() {
+      return null;
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+        Level at, Marker marker, String pattern, Object[] arguments, Throwable cause) {
+      String text = MessageFormatter.basicArrayFormat(pattern, arguments);
+      String told = cause == null ? text : text + ": " + cause;
+      LocalDateTime now = LocalDateTime.now();
+      System.out.println(line(PID, now, at, told));
+      SystemLog copy = system;
+      if (copy != null) {
+        copy.tell(now, sign(at), told);
+      }
+    }
+
+    @Override
+    public boolean isTraceEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+      return tells(Level.DEBUG);
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+      return tells(Level.INFO);
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+      return tells(Level.WARN);
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+      return tells(Level.ERROR);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.vedette.runtime.logging;
+
+import io.vedette.runtime.process.UnixDatagrams;
+import java.time.LocalDateTime;
+import java.util.Locale;
+
+/**
+ * The machine's system log, as {@code syslog-enabled} asks for it: a copy of every line.
+ *
+ * @param socket where the machine's log listens
+ * @param ident {@code syslog-ident}
+ * @param facility {@code syslog-facility}
+ */
+public record SystemLog(String socket, String ident, Facility facility, long pid) {
+  /** Where Linux's logs listen. */
+  public static final String SOCKET = "/dev/log";
+
+  /** Those that Redis offers. */
+  public enum Facility {
+    USER(1),
+    LOCAL0(16),
+    LOCAL1(17),
+    LOCAL2(18),
+    LOCAL3(19),
+    LOCAL4(20),
+    LOCAL5(21),
+    LOCAL6(22),
+    LOCAL7(23);
+
+    private final int number;
+
+    Facility(int number) {
+      this.number = number;
+    }
+  }
+
+  /** How bad something is, from what the sign of a line in Redis's log says. */
+  private static int severity(char sign) {
+    return switch (sign) {
+      case '#' -> 4;
+      case '*' -> 5;
+      case '-' -> 6;
+      default -> 7;
+    };
+  }
+
+  /** Tells the log; false if there is none, or if it is too busy. */
+  public boolean tell(LocalDateTime at, char sign, String text) {
+    return UnixDatagrams.send(socket, line(at, sign, text));
+  }
+
+  String line(LocalDateTime at, char sign, String text) {
+    return String.format(
+        Locale.ROOT,
+        "<%d>%s %2d %02d:%02d:%02d %s[%d]: %s",
+        facility.number * 8 + severity(sign),
+        ServerLog.month(at),
+        at.getDayOfMonth(),
+        at.getHour(),
+        at.getMinute(),
+        at.getSecond(),
+        ident,
+        pid,
+        text);
+  }
+}

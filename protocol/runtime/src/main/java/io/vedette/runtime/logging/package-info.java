@@ -1,0 +1,2 @@
+/** The log that people read, which is not the replication log. */
+package io.vedette.runtime.logging;

@@ -1,0 +1,64 @@
+package io.vedette.runtime.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Processor time as the kernel counts it; 0 where there is no {@code /proc}.
+ *
+ * @param userSeconds in user mode
+ * @param systemSeconds in the kernel
+ */
+public record CpuTimes(double userSeconds, double systemSeconds) {
+  /** Linux shows times to user space in hundredths of a second on every architecture. */
+  private static final double TICKS_PER_SECOND = 100;
+
+  private static final int USER_TICKS_FIELD = 11;
+  private static final int IDLE_TICKS_FIELD = 4;
+
+  /** Of this process. */
+  public static CpuTimes ofProcess() {
+    return read("/proc/self/stat");
+  }
+
+  /** Of the thread that asks. */
+  public static CpuTimes ofThread() {
+    return read("/proc/thread-self/stat");
+  }
+
+  /** For how long the machine's processors have had nothing to do, all together. */
+  public static long machineIdleMs() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/stat"))) {
+      return lines.findFirst().map(CpuTimes::idleMs).orElse(0L);
+    } catch (IOException | UncheckedIOException e) {
+      return 0;
+    }
+  }
+
+  /** To wait for a disk is to be idle, too. */
+  static long idleMs(String sums) {
+    String[] fields = sums.split(" +");
+    long ticks =
+        Long.parseLong(fields[IDLE_TICKS_FIELD]) + Long.parseLong(fields[IDLE_TICKS_FIELD + 1]);
+    return Math.round(ticks * 1_000 / TICKS_PER_SECOND);
+  }
+
+  private static CpuTimes read(String path) {
+    try {
+      return parse(Files.readString(Path.of(path)).strip());
+    } catch (IOException e) {
+      return new CpuTimes(0, 0);
+    }
+  }
+
+  /** Fields count after the command's name, which may itself hold blanks and is in parentheses. */
+  static CpuTimes parse(String stat) {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+    return new CpuTimes(
+        Long.parseLong(fields[USER_TICKS_FIELD]) / TICKS_PER_SECOND,
+        Long.parseLong(fields[USER_TICKS_FIELD + 1]) / TICKS_PER_SECOND);
+  }
+}

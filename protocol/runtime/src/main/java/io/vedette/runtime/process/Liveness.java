@@ -1,0 +1,18 @@
+package io.vedette.runtime.process;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Whether threads get on. */
+public final class Liveness {
+  private Liveness() {}
+
+  /** Completes once each of them has taken a task, on the last one that does. */
+  public static CompletableFuture<Void> of(List<? extends Executor> threads) {
+    return CompletableFuture.allOf(
+        threads.stream()
+            .map(thread -> CompletableFuture.runAsync(() -> {}, thread))
+            .toArray(CompletableFuture[]::new));
+  }
+}

@@ -1,0 +1,22 @@
+package io.vedette.runtime.process;
+
+import java.security.Security;
+
+/** For how long the JDK remembers that a host's name was missing. */
+public final class NegativeDnsCache {
+  /** In seconds, by the command line. */
+  private static final String WANTED = "sun.net.inetaddr.negative.ttl";
+
+  /** The same by the JDK's own file, which wins and says ten. */
+  private static final String IN_FORCE = "networkaddress.cache.negative.ttl";
+
+  private NegativeDnsCache() {}
+
+  /** Lets the command line win; to be called before the first name is looked up. */
+  public static void heedCommandLine() {
+    String seconds = System.getProperty(WANTED);
+    if (seconds != null) {
+      Security.setProperty(IN_FORCE, seconds);
+    }
+  }
+}

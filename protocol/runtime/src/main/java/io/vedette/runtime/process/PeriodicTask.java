@@ -1,0 +1,52 @@
+package io.vedette.runtime.process;
+
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Work that comes again and again for as long as the process lives. Whatever goes wrong ends one
+ * turn of it: timers and threads drop for good, and without a word, what throws at them once.
+ */
+public final class PeriodicTask implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  /** Work that fails at each turn shall not fill the log. */
+  private static final long AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+
+  private final String name;
+  private final Runnable work;
+  private boolean isTold;
+  private long toldNs;
+
+  /**
+   * @param name of the work, for the log
+   */
+  public PeriodicTask(String name, Runnable work) {
+    this.name = name;
+    this.work = work;
+  }
+
+  /** Does the work once; never throws. By one thread at a time. */
+  @Override
+  public void run() {
+    try {
+      work.run();
+    } catch (RuntimeException | Error e) {
+      tell(e);
+    }
+  }
+
+  private void tell(Throwable failure) {
+    long nowNs = System.nanoTime();
+    if (!isTold || nowNs - toldNs >= AGAIN_NS) {
+      isTold = true;
+      toldNs = nowNs;
+      try {
+        LOG.error("Background task '{}' failed; later runs are not affected", name, failure);
+      } catch (RuntimeException | Error _) {
+        // Without memory nothing can be said; the next turn comes all the same.
+      }
+    }
+  }
+}

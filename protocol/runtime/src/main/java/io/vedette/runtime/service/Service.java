@@ -1,0 +1,116 @@
+package io.vedette.runtime.service;
+
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.logging.SystemLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a process owes to its machine: a log, a pid file, and word to who manages it. */
+public final class Service {
+  /** Of a daemon whose configuration names none. */
+  private static final String PID_FILE = "/var/run/redis.pid";
+
+  private final ConfigSet config;
+  private final Supervision supervision;
+  private final boolean daemon;
+  private final Path directory;
+
+  /** Null unless there is one. */
+  private Path pidFile;
+
+  /**
+   * @param directory from which the names of files are seen
+   */
+  public Service(ConfigSet config, Path directory) {
+    this.directory = directory;
+    this.config = config;
+    this.supervision = config.get(ServiceDirectives.SUPERVISED).in(System.getenv());
+    this.daemon = config.get(ServiceDirectives.DAEMONIZE) && supervision == Supervision.NO;
+  }
+
+  /**
+   * Where a daemon is asked for and this process is not the one: starts it, and ends.
+   *
+   * @param input what was read from standard input
+   */
+  public void leaveToDaemon(byte[] input) throws IOException {
+    if (daemon && !Daemon.isThis()) {
+      System.exit(Daemon.start(input));
+    }
+  }
+
+  /** Tells the log from now on. */
+  public void openLog() throws ConfigException {
+    if (daemon) {
+      Daemon.leaveSession();
+    }
+    ServerLog.level(config.get(ServiceDirectives.LOGLEVEL));
+    config.onChange(ServiceDirectives.LOGLEVEL, ServerLog::level);
+    if (!config.get(ServiceDirectives.LOGFILE).isEmpty()) {
+      try {
+        ServerLog.toFile(directory.resolve(config.get(ServiceDirectives.LOGFILE)).toString());
+      } catch (IOException e) {
+        throw new ConfigException("can't open the log file: " + e.getMessage());
+      }
+    }
+    if (config.get(ServiceDirectives.SYSLOG_ENABLED)) {
+      ServerLog.toSystem(
+          new SystemLog(
+              SystemLog.SOCKET,
+              config.get(ServiceDirectives.SYSLOG_IDENT),
+              config.get(ServiceDirectives.SYSLOG_FACILITY),
+              ProcessHandle.current().pid()));
+    }
+  }
+
+  /** The process's ports are open. */
+  public void began() throws IOException {
+    String name = config.get(ServiceDirectives.PIDFILE);
+    if (daemon || !name.isEmpty()) {
+      writePid(directory.resolve(name.isEmpty() ? PID_FILE : name));
+    }
+    if (daemon) {
+      Daemon.detach();
+    }
+  }
+
+  /**
+   * The process has loaded its data.
+   *
+   * @param threads that serve clients
+   */
+  public void serves(List<Executor> threads) {
+    supervision.ready(System.getenv(), threads);
+  }
+
+  /** The last that is done. */
+  public void ends() {
+    try {
+      if (pidFile != null) {
+        Files.deleteIfExists(pidFile);
+      }
+    } catch (IOException e) {
+      log().warn("Failed to remove the PID file: {}", e.getMessage());
+    }
+  }
+
+  /** As with redis-server a process without its pid file is better than none. */
+  private void writePid(Path file) {
+    try {
+      pidFile = Files.writeString(file, ProcessHandle.current().pid() + "\n");
+    } catch (IOException e) {
+      log().warn("Failed to write the PID file: {}", e.toString());
+    }
+  }
+
+  private static Logger log() {
+    return LoggerFactory.getLogger("Server");
+  }
+}

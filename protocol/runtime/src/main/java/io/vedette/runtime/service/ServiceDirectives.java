@@ -1,0 +1,42 @@
+package io.vedette.runtime.service;
+
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.logging.LogLevel;
+import io.vedette.runtime.logging.SystemLog;
+import java.util.List;
+
+/** What {@link Service} goes by. */
+public final class ServiceDirectives {
+  public static final Directive<LogLevel> LOGLEVEL = Directive.choice("loglevel", LogLevel.NOTICE);
+
+  /** Empty: standard output. */
+  public static final Directive<String> LOGFILE = Directive.text("logfile", "").immutable();
+
+  public static final Directive<Boolean> SYSLOG_ENABLED =
+      Directive.yesNo("syslog-enabled", false).immutable();
+  public static final Directive<String> SYSLOG_IDENT =
+      Directive.text("syslog-ident", "redis").immutable();
+  public static final Directive<SystemLog.Facility> SYSLOG_FACILITY =
+      Directive.choice("syslog-facility", SystemLog.Facility.LOCAL0).immutable();
+
+  /** Empty: none is written, unless the process is a daemon. */
+  public static final Directive<String> PIDFILE = Directive.text("pidfile", "").immutable();
+
+  public static final Directive<Boolean> DAEMONIZE =
+      Directive.yesNo("daemonize", false).immutable();
+  public static final Directive<Supervision> SUPERVISED =
+      Directive.choice("supervised", Supervision.NO).immutable();
+
+  public static final List<Directive<?>> ALL =
+      List.of(
+          LOGLEVEL,
+          LOGFILE,
+          SYSLOG_ENABLED,
+          SYSLOG_IDENT,
+          SYSLOG_FACILITY,
+          PIDFILE,
+          DAEMONIZE,
+          SUPERVISED);
+
+  private ServiceDirectives() {}
+}

@@ -1,0 +1,64 @@
+package io.vedette.runtime.process;
+
+import static io.vedette.runtime.process.StallDetector.State.AT_WORK;
+import static io.vedette.runtime.process.StallDetector.State.STILL;
+import static io.vedette.runtime.process.StallDetector.State.WELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.runtime.process.StallDetector.State;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+import org.junit.jupiter.api.Test;
+
+class StallDetectorTest {
+  private long nowMs = 7;
+  private final StallDetector watch = new StallDetector(nowMs);
+
+  private State look(int seconds, boolean hasTurned, boolean isActive) {
+    State state = WELL;
+    for (int i = 0; i < seconds; i++) {
+      nowMs += 1_000;
+      state = watch.look(nowMs, hasTurned, isActive);
+    }
+    return state;
+  }
+
+  @Test
+  void aThreadThatDoesNothingForAMinuteIsHopeless() {
+    assertThat(look(4, false, false)).isEqualTo(WELL);
+    assertThat(look(1, false, false)).isEqualTo(STILL);
+    assertThat(look(54, false, false)).isEqualTo(STILL);
+    assertThat(watch.isHopeless()).isFalse();
+    look(1, false, false);
+    assertThat(watch.isHopeless()).isTrue();
+    assertThat(watch.lateMs()).isEqualTo(60_000);
+  }
+
+  @Test
+  void aLongCommandIsNoFault() {
+    assertThat(look(300, false, true)).isEqualTo(AT_WORK);
+    assertThat(watch.isHopeless()).isFalse();
+    assertThat(look(1, true, true)).isEqualTo(WELL);
+    assertThat(watch.lateMs()).isZero();
+  }
+
+  @Test
+  void workWithoutAnEndIsHopeless() {
+    look(599, false, true);
+    assertThat(watch.isHopeless()).isFalse();
+    look(1, false, true);
+    assertThat(watch.isHopeless()).isTrue();
+  }
+
+  @Test
+  void neitherPausesNorBusyMachinesCount() {
+    RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(25);
+    for (int day = 0; day < 1_000; day++) {
+      // Suspended over night, or stopped; on going on, either thread may come first.
+      nowMs += random.nextLong(1L << 32);
+      assertThat(watch.look(nowMs, random.nextBoolean(), false)).isEqualTo(WELL);
+      assertThat(watch.isHopeless()).isFalse();
+      look(1, true, random.nextBoolean());
+    }
+  }
+}

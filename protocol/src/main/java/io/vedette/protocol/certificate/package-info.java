@@ -1,2 +1,0 @@
-/** The form in which certificates are written. */
-package io.vedette.protocol.certificate;

@@ -1,2 +1,0 @@
-/** Glob-style patterns over bytes, as KEYS, SCAN MATCH and CONFIG GET take them. */
-package io.vedette.protocol.glob;

@@ -1,2 +1,0 @@
-/** The log that people read, which is not the replication log. */
-package io.vedette.protocol.logging;

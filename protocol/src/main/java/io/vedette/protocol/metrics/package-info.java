@@ -1,2 +1,0 @@
-/** Figures as Prometheus reads them. */
-package io.vedette.protocol.metrics;

@@ -1,2 +1,0 @@
-/** What every process owes to the machine that runs it. */
-package io.vedette.protocol.process;

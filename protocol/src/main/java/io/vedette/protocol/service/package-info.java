@@ -1,2 +1,0 @@
-/** How a process that stands in for one of Redis's is run as a service of its machine. */
-package io.vedette.protocol.service;

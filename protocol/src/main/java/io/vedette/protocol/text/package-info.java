@@ -1,2 +1,0 @@
-/** Texts that other programs read. */
-package io.vedette.protocol.text;

@@ -1,0 +1,70 @@
+package io.vedette.transport;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
+import io.netty.channel.uring.IoUringSocketChannel;
+import io.netty.channel.uring.IoUringTcpInfo;
+import io.netty.util.concurrent.ScheduledFuture;
+import io.vedette.runtime.process.PeriodicTask;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Closes a connection whose path is cut, so that its owner makes a new one. Without it TCP goes on
+ * trying at ever longer intervals, and uses a path that is whole again up to two minutes late.
+ */
+final class DeadPeerDetector implements Runnable {
+  private static final int LOOK_MS = 500;
+
+  /** As long as it takes the kernel to try four times. */
+  private static final int CUT_MS = 2_000;
+
+  private final Channel channel;
+  private final TcpAckTimeout unacknowledged = new TcpAckTimeout(nowMs());
+  private final EpollTcpInfo epoll = new EpollTcpInfo();
+  private final IoUringTcpInfo uring = new IoUringTcpInfo();
+
+  private DeadPeerDetector(Channel channel) {
+    this.channel = channel;
+  }
+
+  /**
+   * Guards a connection for as long as it is open; without effect where the kernel is not asked.
+   */
+  static void stand(Channel channel) {
+    if (channel instanceof EpollSocketChannel || channel instanceof IoUringSocketChannel) {
+      ScheduledFuture<?> looks =
+          channel
+              .eventLoop()
+              .scheduleWithFixedDelay(
+                  new PeriodicTask("connection liveness check", new DeadPeerDetector(channel)),
+                  LOOK_MS,
+                  LOOK_MS,
+                  TimeUnit.MILLISECONDS);
+      channel.closeFuture().addListener(closed -> looks.cancel(false));
+    }
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  @Override
+  public void run() {
+    if (channel.isActive() && silentMs() >= CUT_MS) {
+      // A reset, since nothing that is still to be sent could arrive.
+      channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      channel.close();
+    }
+  }
+
+  private long silentMs() {
+    if (channel instanceof IoUringSocketChannel socket) {
+      socket.tcpInfo(uring);
+      return unacknowledged.look(uring.unacked(), uring.lastAckRecv(), nowMs());
+    }
+    ((EpollSocketChannel) channel).tcpInfo(epoll);
+    return unacknowledged.look(epoll.unacked(), epoll.lastAckRecv(), nowMs());
+  }
+}

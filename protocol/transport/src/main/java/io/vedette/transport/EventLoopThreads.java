@@ -1,0 +1,119 @@
+package io.vedette.transport;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Event loops that wait for requests without a time limit. Netty's own always have one, if only a
+ * second, for which io_uring sets and cancels a timer of the kernel at each wait.
+ */
+final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
+  EventLoopThreads(int count, String name, CpuList processors, IoHandlerFactory handlers) {
+    super(count, threads(name, processors), handlers);
+  }
+
+  private static ThreadFactory threads(String name, CpuList processors) {
+    // It is the actor system that keeps a process alive.
+    return new DefaultThreadFactory(name, true) {
+      @Override
+      public Thread newThread(Runnable loop) {
+        return super.newThread(
+            () -> {
+              CpuAffinity.keepTo(processors);
+              loop.run();
+            });
+      }
+    };
+  }
+
+  @Override
+  protected IoEventLoop newChild(Executor thread, IoHandlerFactory handlers, Object... none) {
+    return new Loop(this, thread, handlers);
+  }
+
+  /** That of one of these loops; of any other loop one that has no effect. */
+  static RequestCoalescing coalescing(Executor loop) {
+    return loop instanceof Loop own ? own.coalescing : new RequestCoalescing();
+  }
+
+  /** What runs the tasks of one of these loops that are due, on its thread. */
+  static Runnable tasks(Executor loop) {
+    return ((Loop) loop)::runTasks;
+  }
+
+  private static final class Loop extends SingleThreadIoEventLoop {
+    /** Tasks that bring forth others keep the sockets waiting for no longer. */
+    private static final long TASKS_NS = 100_000_000;
+
+    private final LoopTimer alarm = new LoopTimer(this);
+    private final RequestCoalescing coalescing = new RequestCoalescing();
+
+    /** Whether the sockets are only looked at, and not waited for. */
+    private boolean isLooking;
+
+    private boolean hasLastTurn;
+
+    Loop(EventLoopThreads group, Executor thread, IoHandlerFactory handlers) {
+      super(group, thread, handlers);
+      terminationFuture().addListener(_ -> alarm.end());
+    }
+
+    /**
+     * Netty closes a loop's sockets between its input and its tasks. One that is told to end later
+     * in its turn needs another, or they would stay open.
+     */
+    @Override
+    protected boolean confirmShutdown() {
+      if (isShuttingDown() && !hasLastTurn) {
+        hasLastTurn = true;
+        execute(() -> {});
+        return false;
+      }
+      return super.confirmShutdown();
+    }
+
+    @Override
+    protected int runIo() {
+      int done = gatherInput();
+      hasLastTurn = isShuttingDown();
+      return done;
+    }
+
+    private int gatherInput() {
+      long pauseNs = coalescing.pauseNs(System.nanoTime());
+      if (pauseNs > 0 && !hasTasks()) {
+        // With io_uring replies leave only now.
+        isLooking = true;
+        int done = super.runIo();
+        isLooking = false;
+        if (hasTasks() || hasScheduledTasks()) {
+          return done;
+        }
+        LockSupport.parkNanos(Math.max(1, pauseNs - RequestCoalescing.SHORTEST_NS));
+      }
+      return super.runIo();
+    }
+
+    private void runTasks() {
+      runAllTasks(TASKS_NS);
+    }
+
+    @Override
+    protected boolean hasTasks() {
+      return isLooking || super.hasTasks();
+    }
+
+    @Override
+    protected long deadlineNanos() {
+      long deadline = nextScheduledTaskDeadlineNanos();
+      boolean none = deadline == -1 || alarm.wakesIn(delayNanos(System.nanoTime()), deadline);
+      return none ? -1 : deadline;
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.vedette.transport;
+
+import io.netty.channel.IoEvent;
+import io.netty.channel.IoHandle;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.uring.IoUringIoEvent;
+import io.netty.channel.uring.IoUringIoHandle;
+
+/**
+ * Keeps a flood of input from holding up the tasks of an io_uring loop. Netty's handler goes on
+ * receiving for as long as more arrives, up to hundreds of megabytes, and meanwhile nobody executes
+ * a command or answers a health check. Confined to the loop's thread.
+ */
+final class FairIoHandler implements IoHandler {
+  /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a buffer was filled, and the receive goes on. */
+  private static final int RECEIVES_ON = 0b11;
+
+  private final IoHandler sockets;
+  private final int turnBytes;
+  private final Runnable tasks;
+  private int receivedBytes;
+
+  /**
+   * @param turnBytes so much may be received before tasks have their turn
+   * @param tasks runs those of the loop
+   */
+  FairIoHandler(IoHandler sockets, int turnBytes, Runnable tasks) {
+    this.sockets = sockets;
+    this.turnBytes = turnBytes;
+    this.tasks = tasks;
+  }
+
+  @Override
+  public int run(IoHandlerContext context) {
+    receivedBytes = 0;
+    return sockets.run(context);
+  }
+
+  @Override
+  public IoRegistration register(IoHandle socket) throws Exception {
+    return sockets.register(new Counted(socket));
+  }
+
+  /** Behind such a completion Netty has nothing left to do for it, so anything may happen here. */
+  private void received(int bytes) {
+    receivedBytes += bytes;
+    if (receivedBytes >= turnBytes) {
+      receivedBytes = 0;
+      tasks.run();
+    }
+  }
+
+  @Override
+  public void initialize() {
+    sockets.initialize();
+  }
+
+  @Override
+  public void prepareToDestroy() {
+    sockets.prepareToDestroy();
+  }
+
+  @Override
+  public void destroy() {
+    sockets.destroy();
+  }
+
+  @Override
+  public void wakeup() {
+    sockets.wakeup();
+  }
+
+  @Override
+  public boolean isCompatible(Class<? extends IoHandle> type) {
+    return sockets.isCompatible(type);
+  }
+
+  private final class Counted implements IoUringIoHandle {
+    private final IoHandle socket;
+
+    Counted(IoHandle socket) {
+      this.socket = socket;
+    }
+
+    @Override
+    public void handle(IoRegistration registration, IoEvent event) {
+      IoUringIoEvent completion = (IoUringIoEvent) event;
+      int bytes = (completion.flags() & RECEIVES_ON) == RECEIVES_ON ? completion.res() : 0;
+      socket.handle(registration, event);
+      if (bytes > 0) {
+        received(bytes);
+      }
+    }
+
+    @Override
+    public void registered() {
+      socket.registered();
+    }
+
+    @Override
+    public void unregistered() {
+      socket.unregistered();
+    }
+
+    @Override
+    public void close() {
+      try {
+        socket.close();
+      } catch (Exception e) {
+        throw new IllegalStateException("cannot close a socket", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.vedette.transport;
+
+import io.netty.resolver.AbstractAddressResolver;
+import io.netty.resolver.AddressResolver;
+import io.netty.resolver.AddressResolverGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Promise;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the addresses of the hosts that this process connects to. The system's own way blocks, for
+ * many seconds where no name server answers, so threads that do nothing else take it; {@link
+ * DnsCacheEntry} says what event loops go by meanwhile. Safe for all threads.
+ */
+final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
+  private static final Logger LOG = LoggerFactory.getLogger("Control");
+
+  private static final int IDLE_SECONDS = 5;
+
+  private static final HostResolver OF_PROCESS =
+      new HostResolver(InetAddress::getByName, newThreads());
+
+  /** The system's way to an address; blocks. */
+  @FunctionalInterface
+  interface LookUp {
+    InetAddress addressOf(String host) throws UnknownHostException;
+  }
+
+  private final LookUp system;
+  private final Executor threads;
+  private final Map<String, Name> names = new ConcurrentHashMap<>();
+
+  /**
+   * @param threads with one of its own for each name that is being looked up
+   */
+  HostResolver(LookUp system, Executor threads) {
+    this.system = system;
+    this.threads = threads;
+  }
+
+  /** Shared by all connections of this process, so that none has to ask what another knows. */
+  static HostResolver ofProcess() {
+    return OF_PROCESS;
+  }
+
+  private static Executor newThreads() {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        task -> Thread.ofPlatform().name("names").daemon().unstarted(task));
+  }
+
+  private static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  @Override
+  protected AddressResolver<InetSocketAddress> newResolver(EventExecutor loop) {
+    return new AbstractAddressResolver<>(loop, InetSocketAddress.class) {
+      @Override
+      protected boolean doIsResolved(InetSocketAddress address) {
+        return !address.isUnresolved();
+      }
+
+      @Override
+      protected void doResolve(InetSocketAddress to, Promise<InetSocketAddress> found) {
+        find(to.getHostString(), to.getPort(), found, loop);
+      }
+
+      @Override
+      protected void doResolveAll(InetSocketAddress to, Promise<List<InetSocketAddress>> found) {
+        throw new UnsupportedOperationException(
+            "resolving a host to multiple addresses is not supported");
+      }
+    };
+  }
+
+  private void find(String host, int port, Promise<InetSocketAddress> found, EventExecutor loop) {
+    Optional<InetAddress> literal = literal(host);
+    if (literal.isPresent()) {
+      found.setSuccess(new InetSocketAddress(literal.get(), port));
+      return;
+    }
+    Name name = names.computeIfAbsent(host, Name::new);
+    CompletableFuture<Void> answer = name.ask();
+    long timeoutMs = name.timeoutMs();
+    if (timeoutMs == 0) {
+      name.tell(found, port);
+    } else {
+      answer.thenRun(() -> name.tell(found, port));
+      loop.schedule(() -> name.tell(found, port), timeoutMs, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private static Optional<InetAddress> literal(String host) {
+    try {
+      return Optional.of(InetAddress.ofLiteral(host));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private final class Name {
+    private final String host;
+    private final DnsCacheEntry known = new DnsCacheEntry();
+    private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
+    private boolean isToldMissing;
+
+    Name(String host) {
+      this.host = host;
+    }
+
+    /** Begins a look-up where one is due; completes with the last that was begun. */
+    synchronized CompletableFuture<Void> ask() {
+      if (known.begins(nowMs())) {
+        try {
+          answer = CompletableFuture.runAsync(this::lookUp, threads);
+        } catch (OutOfMemoryError _) {
+          // There is no thread for it now.
+          known.onMissing(nowMs());
+        }
+      }
+      return answer;
+    }
+
+    synchronized long timeoutMs() {
+      return known.timeoutMs(nowMs());
+    }
+
+    private void lookUp() {
+      Optional<InetAddress> address = Optional.empty();
+      try {
+        address = Optional.of(system.addressOf(host));
+      } catch (UnknownHostException _) {
+        // Or no name server was there to ask: the JDK tells both alike.
+      } finally {
+        onAnswer(address);
+      }
+    }
+
+    private synchronized void onAnswer(Optional<InetAddress> address) {
+      address.ifPresentOrElse(
+          found -> known.onFound(found, nowMs()), () -> known.onMissing(nowMs()));
+      if (address.isEmpty() && !isToldMissing) {
+        LOG.warn(
+            "Cannot resolve host name {}{}",
+            host,
+            known
+                .last()
+                .map(last -> "; its last known address is " + last.getHostAddress())
+                .orElse(""));
+      }
+      isToldMissing = address.isEmpty();
+    }
+
+    /** Tells what is known by now, unless something was told before. */
+    void tell(Promise<InetSocketAddress> found, int port) {
+      lastAddress()
+          .ifPresentOrElse(
+              address -> found.trySuccess(new InetSocketAddress(address, port)),
+              () ->
+                  found.tryFailure(
+                      new UnknownHostException(host + ": cannot resolve the host name")));
+    }
+
+    private synchronized Optional<InetAddress> lastAddress() {
+      return known.last();
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.vedette.transport;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledUnsafeDirectByteBuf;
+import io.netty.channel.Channel;
+import io.vedette.offheap.PagedBytes;
+import java.nio.ByteBuffer;
+
+/** Memory of a long value that a socket fills or sends; the value is kept until it has. */
+public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
+  private final PagedBytes pages;
+
+  private PagesBuf(ByteBufAllocator allocator, PagedBytes pages, ByteBuffer part) {
+    super(allocator, part, part.capacity());
+    this.pages = pages.retain();
+  }
+
+  /** Writes a part of a value to a channel, which keeps it until it has left. */
+  public static void write(Channel channel, PagedBytes pages, int from, int length) {
+    ByteBufAllocator allocator = channel.alloc();
+    pages.visit(
+        from,
+        length,
+        part -> channel.write(new PagesBuf(allocator, pages, part), channel.voidPromise()));
+  }
+
+  /** Where the next bytes of a value go. */
+  static PagesBuf toFill(ByteBufAllocator allocator, PagedBytes pages) {
+    PagesBuf room = new PagesBuf(allocator, pages, pages.room());
+    room.clear();
+    return room;
+  }
+
+  boolean wraps(PagedBytes value) {
+    return pages == value;
+  }
+
+  @Override
+  protected void deallocate() {
+    super.deallocate();
+    pages.release();
+  }
+}

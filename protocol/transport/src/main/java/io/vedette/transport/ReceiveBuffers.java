@@ -1,0 +1,99 @@
+package io.vedette.transport;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.resp.CommandBatch;
+import java.util.function.Supplier;
+
+/**
+ * Has a socket read long values straight to where they stay. Before every read the connection is
+ * asked whether a value is on its way; what comes besides is read as usual.
+ */
+public final class ReceiveBuffers implements RecvByteBufAllocator {
+  /**
+   * Read at once behind a long value, where another one is likely: what is read of it before it is
+   * known to be one must be copied.
+   */
+  private static final int HEAD_BYTES = 4 * 1024;
+
+  private final RecvByteBufAllocator usual;
+  private final Supplier<PagedBytes> incomplete;
+
+  private ReceiveBuffers(RecvByteBufAllocator usual, Supplier<PagedBytes> incomplete) {
+    this.usual = usual;
+    this.incomplete = incomplete;
+  }
+
+  /** Asks from now on for the value of which more bytes are to come, or null. */
+  public static void install(Channel channel, Supplier<PagedBytes> incomplete) {
+    RecvByteBufAllocator usual = channel.config().getRecvByteBufAllocator();
+    channel.config().setRecvByteBufAllocator(new ReceiveBuffers(usual, incomplete));
+  }
+
+  /** Whether more may have arrived than one read brought. */
+  public static boolean isFull(ByteBuf bytes) {
+    // What the kernel put into a ring of buffers has no room left in any case.
+    return !bytes.isWritable() && bytes.readableBytes() >= HEAD_BYTES;
+  }
+
+  /** Appends what was read to a batch. */
+  public static void read(ByteBuf bytes, CommandBatch into) {
+    PagedBytes value = into.incomplete();
+    if (value != null) {
+      fill(bytes, value);
+      into.receivedLong();
+    }
+    int n = bytes.readableBytes();
+    byte[] array = into.reserve(n);
+    bytes.readBytes(array, into.writeIndex(), n);
+    into.received(n);
+  }
+
+  /**
+   * Appends what was read to a value. What comes behind that stays in the buffer, or is the value's
+   * {@linkplain PagedBytes#surplus surplus}.
+   */
+  public static void fill(ByteBuf bytes, PagedBytes value) {
+    int n = bytes.readableBytes();
+    if (bytes instanceof PagesBuf room && room.wraps(value)) {
+      value.filled(n);
+    } else {
+      n = Math.min(n, value.missing());
+      value.fill(bytes.nioBuffer(bytes.readerIndex(), n));
+    }
+    bytes.skipBytes(n);
+  }
+
+  @Override
+  public ExtendedHandle newHandle() {
+    return new Buffers((ExtendedHandle) usual.newHandle());
+  }
+
+  private final class Buffers extends DelegatingHandle implements ExtendedHandle {
+    private boolean behindValue;
+
+    Buffers(ExtendedHandle usual) {
+      super(usual);
+    }
+
+    @Override
+    public ByteBuf allocate(ByteBufAllocator allocator) {
+      PagedBytes value = incomplete.get();
+      boolean wasBehindValue = behindValue;
+      behindValue = value != null;
+      if (value != null) {
+        return PagesBuf.toFill(allocator, value);
+      }
+      return wasBehindValue ? allocator.directBuffer(HEAD_BYTES) : super.allocate(allocator);
+    }
+
+    @Override
+    public boolean continueReading(UncheckedBooleanSupplier mayBeMore) {
+      return ((ExtendedHandle) delegate()).continueReading(mayBeMore);
+    }
+  }
+}

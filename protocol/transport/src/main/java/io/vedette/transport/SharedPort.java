@@ -1,0 +1,90 @@
+package io.vedette.transport;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.unix.RawUnixChannelOption;
+import io.netty.channel.unix.UnixChannel;
+import io.netty.channel.unix.UnixChannelOption;
+import java.lang.foreign.MemorySegment;
+import java.lang.ref.Reference;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A port on which two processes listen for a while, so that the newer one can take the place of the
+ * older one without a moment in which nobody listens. A port is not shared before its owner {@link
+ * #allow allows} it, so that two processes do not share one by mistake.
+ */
+public final class SharedPort {
+  private static final int SOL_SOCKET = 1;
+  private static final int SO_ATTACH_REUSEPORT_CBPF = 51;
+
+  /** A {@code struct sock_fprog}: the number of instructions, and where they are. */
+  private static final int PROGRAM_BYTES = 16;
+
+  private static final int ADDRESS_AT = 8;
+
+  /** {@code BPF_RET | BPF_K}: the whole program is to return a number. */
+  private static final short RETURN = 0x06;
+
+  private static final int INSTRUCTION_BYTES = 8;
+  private static final int NUMBER_AT = 4;
+
+  private static final ChannelOption<ByteBuffer> PROGRAM =
+      new RawUnixChannelOption(
+          "SO_ATTACH_REUSEPORT_CBPF", SOL_SOCKET, SO_ATTACH_REUSEPORT_CBPF, PROGRAM_BYTES);
+
+  private SharedPort() {}
+
+  /** Lets another process of the same user listen where this channel does. */
+  public static void allow(Channel listening) {
+    listening.config().setOption(option(listening instanceof UnixChannel), true);
+  }
+
+  /** Has a listener share its port with a process that allows it. */
+  public static void share(Transport transport, ServerBootstrap listener) {
+    listener.option(option(transport != Transport.NIO), true);
+  }
+
+  private static ChannelOption<Boolean> option(boolean isNative) {
+    return isNative
+        ? UnixChannelOption.SO_REUSEPORT
+        : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT);
+  }
+
+  /**
+   * Has the kernel bring all new connections to the younger of two listeners, so that nobody waits
+   * at the older one when it closes. Where that is impossible both get some until then: with NIO,
+   * which does not tell its sockets' numbers.
+   */
+  public static void preferYounger(Channel listening) {
+    if (!(listening instanceof UnixChannel)) {
+      return;
+    }
+    // Listeners are counted from 0 in the order in which they came. Where there is no second one,
+    // the kernel takes the first.
+    ByteBuffer instruction = direct(INSTRUCTION_BYTES).putShort(0, RETURN).putInt(NUMBER_AT, 1);
+    ByteBuffer program =
+        direct(PROGRAM_BYTES)
+            .putShort(0, (short) 1)
+            .putLong(ADDRESS_AT, MemorySegment.ofBuffer(instruction).address());
+    try {
+      listening.config().setOption(PROGRAM, program);
+      Reference.reachabilityFence(instruction);
+    } catch (RuntimeException e) {
+      LoggerFactory.getLogger("Server")
+          .warn(
+              "Cannot steer all new connections to this process; the previous process"
+                  + " still receives some: {}",
+              e.getMessage());
+    }
+  }
+
+  private static ByteBuffer direct(int bytes) {
+    return ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
+  }
+}

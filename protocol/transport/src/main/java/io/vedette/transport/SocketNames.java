@@ -1,0 +1,28 @@
+package io.vedette.transport;
+
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What connections are called: by their ends, and by numbers. Any thread. */
+public final class SocketNames {
+  /** Unique in the process, as clients of all copies show up in one log. */
+  private static final AtomicLong IDS = new AtomicLong();
+
+  private SocketNames() {}
+
+  /** A number that no other connection has. */
+  public static long newId() {
+    return IDS.incrementAndGet();
+  }
+
+  /** {@code host:port}; empty if there is none, as when the connection is closed already. */
+  public static String of(SocketAddress address) {
+    if (!(address instanceof InetSocketAddress inet)) {
+      return "";
+    }
+    String host = NetUtil.toAddressString(inet.getAddress());
+    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + inet.getPort();
+  }
+}

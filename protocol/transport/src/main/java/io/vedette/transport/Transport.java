@@ -1,0 +1,282 @@
+package io.vedette.transport;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.ReflectiveChannelFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.uring.IoUring;
+import io.netty.channel.uring.IoUringChannelOption;
+import io.netty.channel.uring.IoUringServerDomainSocketChannel;
+import io.netty.channel.uring.IoUringServerSocketChannel;
+import io.netty.channel.uring.IoUringSocketChannel;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import jdk.net.ExtendedSocketOptions;
+
+/**
+ * A kernel interface for sockets, best first. Channels of one transport work only on event loops of
+ * the same transport, so a process asks {@link #best} once and makes everything from the answer.
+ */
+public enum Transport {
+  IO_URING(
+      () ->
+          new Channels(
+              IoUringServerSocketChannel.class,
+              IoUringServerDomainSocketChannel.class,
+              IoUringSocketChannel.class)),
+  EPOLL(
+      () ->
+          new Channels(
+              EpollServerSocketChannel.class,
+              EpollServerDomainSocketChannel.class,
+              EpollSocketChannel.class)),
+  NIO(
+      () ->
+          new Channels(
+              NioServerSocketChannel.class,
+              NioServerDomainSocketChannel.class,
+              NioSocketChannel.class));
+
+  private record Channels(
+      Class<? extends ServerChannel> server,
+      Class<? extends ServerChannel> unixServer,
+      Class<? extends Channel> client) {}
+
+  /**
+   * System property that forces a transport by name: {@code io_uring}, {@code epoll}, {@code nio}.
+   */
+  public static final String PROPERTY = "vedette.transport";
+
+  private static final int KEEP_ALIVE_PROBES = 3;
+
+  /** Netty's events for the JVM's recorder: the first buffer would wait until that is set up. */
+  private static final String RECORDED = "io.netty.jfr.enabled";
+
+  /**
+   * Whether io_uring asks once for all further input. It then tells of changes alone: a reset that
+   * came while a read was under way would be told to nobody, and the connection would stay.
+   */
+  private static final String POLLS_ONCE_FOR_ALL = "io.netty.iouring.pollAddMultishotEnabled";
+
+  static {
+    for (String choice : List.of(RECORDED, POLLS_ONCE_FOR_ALL)) {
+      if (System.getProperty(choice) == null) {
+        System.setProperty(choice, "false");
+      }
+    }
+  }
+
+  /** Asked for when they are used: not everybody has the classes of all transports. */
+  private final Supplier<Channels> channels;
+
+  Transport(Supplier<Channels> channels) {
+    this.channels = channels;
+  }
+
+  /**
+   * The first transport that this machine has, or the one that {@value #PROPERTY} names.
+   *
+   * @throws IllegalStateException when the named one is unknown or not available here
+   */
+  public static Transport best() {
+    String forced = System.getProperty(PROPERTY);
+    if (forced != null) {
+      return named(forced);
+    }
+    for (Transport transport : values()) {
+      if (transport.isAvailable()) {
+        return transport;
+      }
+    }
+    throw new IllegalStateException("no transport is available");
+  }
+
+  /**
+   * The transport of that name.
+   *
+   * @throws IllegalStateException when it is unknown or not available on this machine
+   */
+  public static Transport named(String name) {
+    for (Transport transport : values()) {
+      if (transport.label().equals(name.toLowerCase(Locale.ROOT))) {
+        if (!transport.isAvailable()) {
+          throw new IllegalStateException("transport " + name + " is not available on this system");
+        }
+        return transport;
+      }
+    }
+    throw new IllegalStateException("unknown transport: " + name);
+  }
+
+  /** Its name as INFO and configuration spell it. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public boolean isAvailable() {
+    return switch (this) {
+      case IO_URING -> IoUring.isAvailable();
+      case EPOLL -> Epoll.isAvailable();
+      case NIO -> true;
+    };
+  }
+
+  /** Event loops, one thread each, named {@code <name>-1} and up. */
+  public IoEventLoopGroup newEventLoops(int count, String name) {
+    return newEventLoops(count, name, CpuList.ANY);
+  }
+
+  /** The same, kept to some processors. */
+  public IoEventLoopGroup newEventLoops(int count, String name, CpuList processors) {
+    IoHandlerFactory handlers =
+        switch (this) {
+          case IO_URING -> ReceiveRing.handlers();
+          case EPOLL -> EpollIoHandler.newFactory();
+          case NIO -> NioIoHandler.newFactory();
+        };
+    return new EventLoopThreads(count, name, processors, handlers);
+  }
+
+  /**
+   * Has the kernel probe an idle connection's peer after the given time and, without an answer, end
+   * the connection after as long again; 0: never.
+   */
+  public void keepAlive(Channel channel, int seconds) {
+    ChannelConfig config = channel.config();
+    config.setOption(ChannelOption.SO_KEEPALIVE, seconds > 0);
+    if (seconds <= 0) {
+      return;
+    }
+    int interval = Math.max(1, seconds / KEEP_ALIVE_PROBES);
+    switch (this) {
+      case IO_URING -> {
+        config.setOption(IoUringChannelOption.TCP_KEEPIDLE, seconds);
+        config.setOption(IoUringChannelOption.TCP_KEEPINTVL, interval);
+        config.setOption(IoUringChannelOption.TCP_KEEPCNT, KEEP_ALIVE_PROBES);
+      }
+      case EPOLL -> {
+        config.setOption(EpollChannelOption.TCP_KEEPIDLE, seconds);
+        config.setOption(EpollChannelOption.TCP_KEEPINTVL, interval);
+        config.setOption(EpollChannelOption.TCP_KEEPCNT, KEEP_ALIVE_PROBES);
+      }
+      case NIO -> {
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), seconds);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
+        config.setOption(
+            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KEEP_ALIVE_PROBES);
+      }
+    }
+  }
+
+  /**
+   * Closes a connection that this process made once its path is cut, so that a new one takes its
+   * place; TCP by itself tries ever more seldom. A peer that is only busy keeps its connection.
+   */
+  public void guard(Channel connected) {
+    if (this != NIO) {
+      DeadPeerDetector.stand(connected);
+    }
+  }
+
+  /** To listen with, on these loops; replies to connections leave at once, however short. */
+  public ServerBootstrap listener(EventLoopGroup loops) {
+    ServerBootstrap listener =
+        new ServerBootstrap()
+            .group(loops)
+            .channelFactory(
+                FaultPoints.network()
+                    .accepting(new ReflectiveChannelFactory<>(channels.get().server())))
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true);
+    if (this == IO_URING) {
+      ReceiveRing.options().forEach(listener::childOption);
+    }
+    return listener;
+  }
+
+  /** To listen with at a socket of the file system, on these loops. */
+  public ServerBootstrap unixListener(EventLoopGroup loops) {
+    return new ServerBootstrap().group(loops).channel(channels.get().unixServer());
+  }
+
+  /** What the kernel calls a socket of the file system on this transport. */
+  public SocketAddress unixAddress(Path path) {
+    return this == NIO
+        ? UnixDomainSocketAddress.of(path)
+        : new DomainSocketAddress(path.toString());
+  }
+
+  /**
+   * A channel for a connection that another process {@linkplain SocketHandoffChannel gave} to this
+   * one.
+   *
+   * @throws IOException if this transport cannot have it
+   */
+  public Channel adopt(int descriptor) throws IOException {
+    return switch (this) {
+      case IO_URING -> adoptByIoUring(descriptor);
+      case EPOLL -> new EpollSocketChannel(descriptor);
+      case NIO ->
+          throw new IOException("the NIO transport cannot adopt sockets from another process");
+    };
+  }
+
+  /** As its listening channel does it, whose way in is not open to others. */
+  private static Channel adoptByIoUring(int descriptor) throws IOException {
+    try {
+      Class<?> socketType = Class.forName("io.netty.channel.uring.LinuxSocket");
+      Constructor<?> socket = socketType.getDeclaredConstructor(int.class);
+      Constructor<?> channel =
+          IoUringSocketChannel.class.getDeclaredConstructor(Channel.class, socketType);
+      socket.setAccessible(true);
+      channel.setAccessible(true);
+      Channel adopted = (Channel) channel.newInstance(null, socket.newInstance(descriptor));
+      ReceiveRing.use(adopted.config());
+      return adopted;
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      throw new IOException(
+          "the io_uring transport cannot adopt a socket from another process: " + e, e);
+    }
+  }
+
+  /** To connect with, on these loops; what is written leaves at once, however short. */
+  public Bootstrap connector(EventLoopGroup loops) {
+    Bootstrap connector =
+        new Bootstrap()
+            .group(loops)
+            .channelFactory(
+                FaultPoints.network()
+                    .connecting(new ReflectiveChannelFactory<>(channels.get().client())))
+            .resolver(HostResolver.ofProcess())
+            .option(ChannelOption.TCP_NODELAY, true)
+            .option(ChannelOption.SO_KEEPALIVE, true);
+    if (this == IO_URING) {
+      ReceiveRing.options().forEach(connector::option);
+    }
+    return connector;
+  }
+}

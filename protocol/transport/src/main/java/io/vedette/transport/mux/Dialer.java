@@ -1,0 +1,167 @@
+package io.vedette.transport.mux;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.transport.ReceiveBuffers;
+import io.vedette.transport.Transport;
+import io.vedette.transport.tls.Tls;
+import java.net.ProtocolException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Connects an event loop to ports of servers and copies; encrypted where that is configured, and
+ * closed when the path is cut. Confined to that loop.
+ *
+ * <p>Each connection begins as a socket of its own, so a port that is closed, filtered or another
+ * process's is found out as ever. If the copy there offers a trunk, the connection becomes a
+ * branch: of the trunk that leads to that copy's loop already, or else of its own socket.
+ */
+public final class Dialer {
+  /**
+   * Whom to connect to, and how.
+   *
+   * @param source the local address; empty: any
+   * @param muxLogin present if a trunk is to be asked for: the command that gives leave for that,
+   *     or no bytes
+   */
+  public record Call(Endpoint to, int timeoutMs, String source, Optional<byte[]> muxLogin) {}
+
+  private record Way(String source, long loop) {}
+
+  private final Transport transport;
+  private final EventLoop loop;
+  private final Map<Way, Dialled> muxes = new HashMap<>();
+
+  public Dialer(Transport transport, EventLoop loop) {
+    this.transport = transport;
+    this.loop = loop;
+  }
+
+  /** Begins to connect; returns what closes the connection, or gives up. */
+  public Runnable dial(Call call, OutboundHandler caller) {
+    Attempt attempt = new Attempt(call, caller);
+    attempt.begin();
+    return attempt::hangUp;
+  }
+
+  private final class Attempt extends ChannelInitializer<Channel> {
+    private final Call call;
+    private final OutboundHandler caller;
+
+    /** The socket at first; the branch, once there is one. */
+    private Channel channel;
+
+    private boolean hasFailed;
+
+    Attempt(Call call, OutboundHandler caller) {
+      this.call = call;
+      this.caller = caller;
+    }
+
+    void begin() {
+      Bootstrap connector =
+          transport
+              .connector(loop)
+              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, call.timeoutMs)
+              .handler(this);
+      if (!call.source.isEmpty()) {
+        connector.localAddress(call.source, 0);
+      }
+      ChannelFuture connecting = connector.connect(call.to.host(), call.to.port());
+      channel = connecting.channel();
+      connecting.addListener(
+          done -> {
+            if (done.isSuccess()) {
+              transport.guard(connecting.channel());
+            } else {
+              loop.execute(() -> fail(String.valueOf(done.cause().getMessage())));
+            }
+          });
+    }
+
+    @Override
+    protected void initChannel(Channel socket) {
+      Tls.ofProcess().dial(socket, () -> ReceiveBuffers.install(socket, this::incomplete));
+      socket
+          .pipeline()
+          .addLast(
+              call.muxLogin.isPresent()
+                  ? new MuxNegotiation(call.muxLogin.get(), this::answered, this::fail)
+                  : caller);
+    }
+
+    /** What a trunk reads is not the caller's alone. */
+    private PagedBytes incomplete() {
+      return channel instanceof MuxStream ? null : caller.incomplete();
+    }
+
+    private void answered(Optional<MuxOffer> offer) {
+      Channel socket = channel;
+      if (offer.isEmpty()) {
+        socket.pipeline().addLast(caller).fireChannelActive();
+        return;
+      }
+      Way way = new Way(call.source, offer.get().loop());
+      Dialled mux = muxes.get(way);
+      boolean isFirst = mux == null || !mux.socket.isActive();
+      if (isFirst) {
+        mux = new Dialled(socket, way);
+        muxes.put(way, mux);
+        socket.pipeline().addLast(mux);
+      }
+      MuxStream muxStream =
+          new MuxStream(mux, mux.nextId++, mux.socket.localAddress(), socket.remoteAddress());
+      if (!isFirst) {
+        socket.close();
+      }
+      channel = muxStream;
+      muxStream.pipeline().addLast(caller);
+      mux.send(MuxFrame.OPEN, muxStream.number(), offer.get().muxPort());
+      mux.add(muxStream);
+    }
+
+    private void fail(String reason) {
+      if (!hasFailed) {
+        hasFailed = true;
+        caller.failed(reason);
+      }
+    }
+
+    void hangUp() {
+      // One that could not be made has no loop to be closed on.
+      if (channel.isRegistered()) {
+        channel.close();
+      }
+    }
+  }
+
+  private final class Dialled extends MuxConnection {
+    private final Way way;
+    private int nextId;
+
+    Dialled(Channel socket, Way way) {
+      super(socket);
+      this.way = way;
+    }
+
+    @Override
+    void onOpen(int id, int muxPort) throws ProtocolException {
+      throw new ProtocolException(
+          "the accepting side of a multiplexed connection must not open streams");
+    }
+
+    @Override
+    void onBare() {
+      muxes.remove(way, this);
+      close();
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package io.vedette.transport.mux;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.ChannelOutputShutdownEvent;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One end of a socket that carries {@linkplain MuxStream branches} as {@linkplain MuxFrame frames}.
+ * What they write in one turn of the loop leaves together, behind the tasks that were waiting when
+ * the first of them wrote. The socket is always read: each branch has its own limit. Confined to
+ * its event loop.
+ */
+abstract class MuxConnection extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(MuxConnection.class);
+
+  /** Unsent bytes at which branches go on, and at which they wait for their turn. */
+  private static final WriteBufferWaterMark UNSENT =
+      new WriteBufferWaterMark(128 * 1024, 256 * 1024);
+
+  /** Frames gather in buffers of this size. */
+  private static final int BUFFER_BYTES = 32 * 1024;
+
+  /** Less room than that is not worth a frame of its own. */
+  private static final int MIN_ROOM_BYTES = 256;
+
+  final Channel socket;
+
+  private final IntObjectMap<MuxStream> muxStreams = new IntObjectHashMap<>();
+
+  /** Those that have something to send while the socket takes nothing, each once. */
+  private final ArrayDeque<MuxStream> waiting = new ArrayDeque<>();
+
+  private final Runnable flushTask = this::flush;
+  private boolean flushScheduled;
+  private ByteBuf out;
+
+  /** The beginning of a frame, as far as it has come. */
+  private final ByteBuf head = Unpooled.wrappedBuffer(new byte[MuxFrame.HEAD_BYTES]).clear();
+
+  /** Whose bytes are coming, and how many; null if that branch is closed already. */
+  private MuxStream receiver;
+
+  private int missingBytes;
+
+  MuxConnection(Channel socket) {
+    this.socket = socket;
+    socket.config().setWriteBufferWaterMark(UNSENT).setAutoRead(true);
+  }
+
+  /** The other side wants a new branch. */
+  abstract void onOpen(int id, int muxPort) throws ProtocolException;
+
+  /** The last branch has closed. */
+  abstract void onBare();
+
+  // ---- input
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) throws ProtocolException {
+    ByteBuf bytes = (ByteBuf) message;
+    try {
+      while (bytes.isReadable() && socket.isActive()) {
+        if (missingBytes > 0) {
+          readData(bytes);
+        } else {
+          readHead(bytes);
+        }
+      }
+    } finally {
+      bytes.release();
+    }
+  }
+
+  private void readData(ByteBuf bytes) {
+    int n = Math.min(missingBytes, bytes.readableBytes());
+    missingBytes -= n;
+    if (receiver == null) {
+      bytes.skipBytes(n);
+    } else {
+      receiver.receive(bytes.readRetainedSlice(n));
+    }
+  }
+
+  private void readHead(ByteBuf bytes) throws ProtocolException {
+    head.writeBytes(bytes, Math.min(head.writableBytes(), bytes.readableBytes()));
+    if (head.isWritable()) {
+      return;
+    }
+    MuxFrame kind = MuxFrame.of(head.readByte());
+    int id = head.readInt();
+    int number = head.readInt();
+    head.clear();
+    MuxStream muxStream = muxStreams.get(id);
+    if (kind == null || number < 0 || kind == MuxFrame.OPEN && muxStream != null) {
+      throw new ProtocolException("invalid frame on a multiplexed connection");
+    }
+    switch (kind) {
+      case OPEN -> onOpen(id, number);
+      case DATA -> {
+        receiver = muxStream;
+        missingBytes = number;
+        if (muxStream != null) {
+          muxStream.expect(number);
+        }
+      }
+      case CREDIT -> {
+        if (muxStream != null) {
+          muxStream.onCredit(number);
+        }
+      }
+      case END -> {
+        if (muxStream != null) {
+          muxStream.onEnd();
+        }
+      }
+    }
+  }
+
+  // ---- for branches
+
+  /** Makes a branch's handlers hear of it, and it of its frames. */
+  final void add(MuxStream muxStream) {
+    muxStreams.put(muxStream.number(), muxStream);
+    socket.eventLoop().register(muxStream);
+  }
+
+  /** A branch is closed; the other side is told. */
+  final void remove(MuxStream muxStream) {
+    muxStreams.remove(muxStream.number());
+    waiting.remove(muxStream);
+    send(MuxFrame.END, muxStream.number(), 0);
+    if (muxStreams.isEmpty()) {
+      onBare();
+    }
+  }
+
+  /** Whether a branch may send now; if not, it is told when. */
+  final boolean isTurnOf(MuxStream muxStream) {
+    if (!socket.isWritable() && !waiting.contains(muxStream)) {
+      waiting.add(muxStream);
+    }
+    return socket.isWritable();
+  }
+
+  final void send(MuxFrame kind, int id, int number) {
+    if (socket.isActive()) {
+      kind.write(room(), id, number);
+    }
+  }
+
+  /** Takes a copy of the first bytes, at most so many; answers how many. */
+  final int sendData(int id, ByteBuf bytes, int maxBytes) {
+    ByteBuf to = room();
+    int n = Math.min(maxBytes, to.writableBytes() - MuxFrame.HEAD_BYTES);
+    MuxFrame.DATA.write(to, id, n);
+    to.writeBytes(bytes, bytes.readerIndex(), n);
+    return n;
+  }
+
+  /** Closes the socket behind all that was sent. */
+  final void close() {
+    writeOut();
+    socket.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  // ---- output
+
+  private ByteBuf room() {
+    if (out != null && out.writableBytes() < MIN_ROOM_BYTES) {
+      writeOut();
+    }
+    if (out == null) {
+      out = socket.alloc().directBuffer(BUFFER_BYTES, BUFFER_BYTES);
+    }
+    if (!flushScheduled) {
+      flushScheduled = true;
+      socket.eventLoop().execute(flushTask);
+    }
+    return out;
+  }
+
+  private void writeOut() {
+    ByteBuf full = out;
+    out = null;
+    if (full != null) {
+      socket.write(full, socket.voidPromise());
+    }
+  }
+
+  private void flush() {
+    flushScheduled = false;
+    writeOut();
+    socket.flush();
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    while (socket.isWritable() && !waiting.isEmpty()) {
+      waiting.poll().goOn();
+    }
+  }
+
+  // ---- the end
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == ChannelInputShutdownEvent.INSTANCE
+        || event == ChannelOutputShutdownEvent.INSTANCE) {
+      context.close();
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (cause instanceof ProtocolException) {
+      LOG.warn(
+          "Closing the multiplexed connection to {}: {}",
+          socket.remoteAddress(),
+          cause.getMessage());
+    } else if (!(cause instanceof IOException)) {
+      LOG.warn(
+          "Closing the multiplexed connection to {} after an error", socket.remoteAddress(), cause);
+    }
+    context.close();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    List.copyOf(muxStreams.values()).forEach(MuxStream::onEnd);
+  }
+}

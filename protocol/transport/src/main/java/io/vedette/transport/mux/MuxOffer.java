@@ -1,0 +1,31 @@
+package io.vedette.transport.mux;
+
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a copy answers when a connection has become a trunk.
+ *
+ * @param loop the same for all copies that one trunk can lead to
+ * @param muxPort the number by which a branch leads to this one
+ */
+record MuxOffer(long loop, int muxPort) {
+  private static final Pattern REPLY = Pattern.compile("\\+TRUNK ([0-9a-f]{16}) (\\d{1,5})");
+
+  /** As the text of a status reply. */
+  String text() {
+    return "TRUNK " + HexFormat.of().toHexDigits(loop) + " " + muxPort;
+  }
+
+  /** Empty for any other reply; it has no line end. */
+  static Optional<MuxOffer> in(String reply) {
+    Matcher words = REPLY.matcher(reply);
+    return words.matches()
+        ? Optional.of(
+            new MuxOffer(
+                HexFormat.fromHexDigitsToLong(words.group(1)), Integer.parseInt(words.group(2))))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,231 @@
+package io.vedette.transport.mux;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.AbstractChannel;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelMetadata;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.DefaultChannelConfig;
+import io.netty.channel.EventLoop;
+import java.net.ProtocolException;
+import java.net.SocketAddress;
+import java.util.ArrayDeque;
+
+/**
+ * One connection within a {@link MuxConnection}. It does as a socket of its own would: who does not
+ * read holds up its peer and nobody else, and what was sent before the end is read before the end.
+ */
+final class MuxStream extends AbstractChannel {
+  /** So much may be on its way or unread, in each direction. */
+  static final int WINDOW_BYTES = 1 << 20;
+
+  /** The peer hears of what was read in such steps. */
+  private static final int CREDIT_BYTES = WINDOW_BYTES / 8;
+
+  private static final int HELD_PIECE_BYTES = 16 * 1024;
+  private static final ChannelMetadata METADATA = new ChannelMetadata(false);
+
+  private final ChannelConfig config = new DefaultChannelConfig(this);
+  private final MuxConnection mux;
+  private final int number;
+  private final SocketAddress local;
+  private final SocketAddress remote;
+
+  /** What came while nothing was to be read. */
+  private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
+
+  private boolean readScheduled;
+  private int maySendBytes = WINDOW_BYTES;
+  private int mayComeBytes = WINDOW_BYTES;
+
+  /** Read, and not told to the peer. */
+  private int readBytes;
+
+  private boolean isEnded;
+  private boolean isOpen = true;
+
+  MuxStream(MuxConnection mux, int number, SocketAddress local, SocketAddress remote) {
+    super(mux.socket);
+    this.mux = mux;
+    this.number = number;
+    this.local = local;
+    this.remote = remote;
+  }
+
+  int number() {
+    return number;
+  }
+
+  // ---- input
+
+  /** So many bytes are about to come. */
+  void expect(int bytes) throws ProtocolException {
+    if (bytes > mayComeBytes || isEnded) {
+      throw new ProtocolException(
+          "the peer sent data beyond the flow control window or after the end of the stream");
+    }
+    mayComeBytes -= bytes;
+  }
+
+  /** Takes over bytes of the peer. */
+  void receive(ByteBuf bytes) {
+    if (isOpen && held.isEmpty() && config.isAutoRead()) {
+      deliver(bytes);
+      return;
+    }
+    // A copy: the socket's buffers are few, and all need them.
+    while (isOpen && bytes.isReadable()) {
+      if (held.isEmpty() || !held.peekLast().isWritable()) {
+        held.add(Unpooled.wrappedBuffer(new byte[HELD_PIECE_BYTES]).clear());
+      }
+      ByteBuf last = held.peekLast();
+      last.writeBytes(bytes, Math.min(last.writableBytes(), bytes.readableBytes()));
+    }
+    bytes.release();
+  }
+
+  private void deliver(ByteBuf bytes) {
+    readBytes += bytes.readableBytes();
+    if (readBytes >= CREDIT_BYTES) {
+      mux.send(MuxFrame.CREDIT, number, readBytes);
+      mayComeBytes += readBytes;
+      readBytes = 0;
+    }
+    pipeline().fireChannelRead(bytes).fireChannelReadComplete();
+  }
+
+  /** Who begins to read again does not expect input in the middle of that call. */
+  @Override
+  protected void doBeginRead() {
+    if (!held.isEmpty() && !readScheduled) {
+      readScheduled = true;
+      eventLoop().execute(this::deliverHeld);
+    }
+  }
+
+  private void deliverHeld() {
+    while (config.isAutoRead() && !held.isEmpty()) {
+      deliver(held.poll());
+    }
+    readScheduled = false;
+    closeIfOver();
+  }
+
+  /** The peer has closed, or the trunk is lost. */
+  void onEnd() {
+    isEnded = true;
+    goOn();
+    closeIfOver();
+  }
+
+  private void closeIfOver() {
+    if (isEnded && held.isEmpty()) {
+      unsafe().close(voidPromise());
+    }
+  }
+
+  // ---- output
+
+  void onCredit(int bytes) throws ProtocolException {
+    if (bytes > WINDOW_BYTES - maySendBytes) {
+      throw new ProtocolException("the peer acknowledged more bytes than were sent");
+    }
+    maySendBytes += bytes;
+    goOn();
+  }
+
+  /** Sends what was flushed and had to wait. */
+  void goOn() {
+    ((StreamUnsafe) unsafe()).goOn();
+  }
+
+  @Override
+  protected void doWrite(ChannelOutboundBuffer unsent) {
+    while (unsent.current() instanceof ByteBuf bytes) {
+      if (isEnded || !bytes.isReadable()) {
+        unsent.remove();
+      } else if (maySendBytes > 0 && mux.isTurnOf(this)) {
+        int n = mux.sendData(number, bytes, Math.min(maySendBytes, bytes.readableBytes()));
+        maySendBytes -= n;
+        unsent.removeBytes(n);
+      } else {
+        return;
+      }
+    }
+  }
+
+  @Override
+  protected void doClose() {
+    isOpen = false;
+    held.clear();
+    mux.remove(this);
+  }
+
+  // ---- what else Netty asks of a channel
+
+  @Override
+  public ChannelConfig config() {
+    return config;
+  }
+
+  @Override
+  public boolean isOpen() {
+    return isOpen;
+  }
+
+  @Override
+  public boolean isActive() {
+    return isOpen;
+  }
+
+  @Override
+  public ChannelMetadata metadata() {
+    return METADATA;
+  }
+
+  @Override
+  protected boolean isCompatible(EventLoop loop) {
+    return loop == parent().eventLoop();
+  }
+
+  @Override
+  protected SocketAddress localAddress0() {
+    return local;
+  }
+
+  @Override
+  protected SocketAddress remoteAddress0() {
+    return remote;
+  }
+
+  @Override
+  protected void doBind(SocketAddress address) {
+    throw new UnsupportedOperationException(
+        "a multiplexed stream uses the address of its connection");
+  }
+
+  @Override
+  protected void doDisconnect() {
+    doClose();
+  }
+
+  @Override
+  protected AbstractUnsafe newUnsafe() {
+    return new StreamUnsafe();
+  }
+
+  private final class StreamUnsafe extends AbstractUnsafe {
+    @Override
+    public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
+      promise.setFailure(
+          new UnsupportedOperationException(
+              "a multiplexed stream is already connected when it is created"));
+    }
+
+    void goOn() {
+      flush0();
+    }
+  }
+}

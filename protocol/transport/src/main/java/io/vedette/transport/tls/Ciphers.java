@@ -1,0 +1,104 @@
+package io.vedette.transport.tls;
+
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.security.PrivateKey;
+import java.security.Security;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * How connections may be encrypted.
+ *
+ * @param protocols versions of TLS
+ * @param suites of TLS 1.3
+ * @param older ciphers of TLS 1.2 by Java's names, best first; empty: the usual ones
+ */
+record Ciphers(List<String> protocols, List<String> suites, List<String> older) {
+  private static final String NEWER = "TLSv1.3";
+  private static final List<String> PROTOCOLS = List.of(NEWER, "TLSv1.2");
+  private static final List<String> SUITES =
+      List.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256");
+
+  static {
+    // Java refuses ciphers that encrypt the key with the certificate's, even to who names them.
+    // It reads this once, when TLS is first used.
+    String property = "jdk.tls.disabledAlgorithms";
+    String disabled = String.valueOf(Security.getProperty(property));
+    Security.setProperty(property, disabled.replaceFirst("TLS_RSA_\\*,? *", ""));
+  }
+
+  /**
+   * What directives say.
+   *
+   * @throws IllegalArgumentException if nobody could connect, or a word is unknown
+   */
+  static Ciphers of(String protocols, String ciphers, String ciphersuites) {
+    List<String> older = ciphers.isBlank() ? List.of() : CipherNames.choose(ciphers);
+    if (older.isEmpty() && !ciphers.isBlank()) {
+      throw new IllegalArgumentException("tls-ciphers: no supported cipher matches " + ciphers);
+    }
+    return new Ciphers(
+        words("tls-protocols", protocols, PROTOCOLS),
+        words("tls-ciphersuites", ciphersuites, SUITES),
+        older);
+  }
+
+  private static List<String> words(String directive, String text, List<String> known) {
+    if (text.isBlank()) {
+      return known;
+    }
+    return Stream.of(text.strip().split("[:, ]+"))
+        .map(
+            word ->
+                known.stream()
+                    .filter(word::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(
+                        () ->
+                            new IllegalArgumentException(
+                                String.format(
+                                    Locale.ROOT,
+                                    "%s: %s is not supported; supported values: %s",
+                                    directive,
+                                    word,
+                                    String.join(" ", known)))))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether somebody can connect to who has this key. */
+  boolean suit(PrivateKey key) {
+    boolean rsa = key.getAlgorithm().startsWith("RSA");
+    return protocols.contains(NEWER)
+        || older.isEmpty()
+        || older.stream().anyMatch(cipher -> cipher.contains("_ECDSA_") != rsa);
+  }
+
+  /** Has connections offer these. */
+  void offer(SslContextBuilder builder) {
+    builder.protocols(protocols);
+    if (!older.isEmpty() || !suites.equals(SUITES)) {
+      List<String> named = older.isEmpty() ? CipherNames.choose("ECDHE") : older;
+      builder
+          .sslProvider(provider(named))
+          .ciphers(
+              Stream.concat(suites.stream(), named.stream()).toList(),
+              SupportedCipherSuiteFilter.INSTANCE);
+    }
+  }
+
+  /** The quick library lacks some of the older ciphers, and offers all suites of TLS 1.3 always. */
+  SslProvider provider(List<String> named) {
+    boolean all = !protocols.contains(NEWER) || Set.copyOf(suites).equals(Set.copyOf(SUITES));
+    return all
+            && OpenSsl.isAvailable()
+            && named.stream().anyMatch(OpenSsl.availableJavaCipherSuites()::contains)
+        ? SslProvider.OPENSSL
+        : SslProvider.JDK;
+  }
+}

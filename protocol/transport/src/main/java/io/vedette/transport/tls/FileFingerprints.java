@@ -1,0 +1,44 @@
+package io.vedette.transport.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * By what files are known to be others than before: not only younger ones, since a mounted folder
+ * may be changed for another with older files. Immutable.
+ */
+record FileFingerprints(Map<Path, Stamp> files) {
+  static final FileFingerprints NONE = new FileFingerprints(Map.of());
+
+  private record Stamp(FileTime written, long bytes, String inode) {
+    static final Stamp NONE = new Stamp(FileTime.fromMillis(0), 0, "");
+
+    static Stamp of(Path file) {
+      try {
+        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+        return new Stamp(now.lastModifiedTime(), now.size(), String.valueOf(now.fileKey()));
+      } catch (IOException e) {
+        return NONE;
+      }
+    }
+  }
+
+  /** These and that of a file as it is now: to be taken before it is read. */
+  FileFingerprints and(Path file) {
+    Map<Path, Stamp> more = new TreeMap<>(files);
+    more.put(file, Stamp.of(file));
+    return new FileFingerprints(more);
+  }
+
+  /** Of the same files as they are now. */
+  FileFingerprints renewed() {
+    Map<Path, Stamp> now = new TreeMap<>();
+    files.keySet().forEach(file -> now.put(file, Stamp.of(file)));
+    return new FileFingerprints(now);
+  }
+}

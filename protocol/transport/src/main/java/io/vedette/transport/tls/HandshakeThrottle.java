@@ -1,0 +1,158 @@
+package io.vedette.transport.tls;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Stands before the encryption of a connection until its handshake is done, and makes it when the
+ * first bytes come. That and each step of a handshake take the event loop some time, also without
+ * the signature, and a thousand clients may come at once: so a turn of the loop spends little on
+ * all of them together, and those who are connected are served between. Belongs to the connection's
+ * event loop.
+ *
+ * @param <H> what encrypts
+ */
+final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHandler {
+  /** How long a turn of an event loop may go on with handshakes. */
+  private static final long MAX_TURN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private static final FastThreadLocal<Turns> TURNS =
+      new FastThreadLocal<>() {
+        @Override
+        protected Turns initialValue() {
+          return new Turns();
+        }
+      };
+
+  private final Supplier<H> makes;
+  private final Predicate<H> isDone;
+  private final Queue<Object> received = new ArrayDeque<>();
+  private ChannelHandlerContext context;
+
+  /** Null until something is to be said. */
+  private H encryption;
+
+  /**
+   * A connection that begins.
+   *
+   * @param makes its encryption
+   * @param isDone whether its handshake is
+   */
+  HandshakeThrottle(Supplier<H> makes, Predicate<H> isDone) {
+    this.makes = makes;
+    this.isDone = isDone;
+  }
+
+  /** The connections of an event loop with bytes that wait for their turn. */
+  private static final class Turns implements Runnable {
+    private final Queue<HandshakeThrottle<?>> waiting = new ArrayDeque<>();
+
+    void add(HandshakeThrottle<?> connection) {
+      waiting.add(connection);
+      if (waiting.size() == 1) {
+        connection.context.executor().execute(this);
+      }
+    }
+
+    @Override
+    public void run() {
+      long startedNs = System.nanoTime();
+      EventExecutor loop = null;
+      while (!waiting.isEmpty() && (loop == null || System.nanoTime() - startedNs < MAX_TURN_NS)) {
+        HandshakeThrottle<?> next = waiting.element();
+        loop = next.context.executor();
+        next.goOn();
+        waiting.remove();
+      }
+      if (!waiting.isEmpty()) {
+        // Scheduled tasks wait for the loop's next turn, others would run in this one.
+        loop.schedule(this, 1, TimeUnit.NANOSECONDS);
+      }
+    }
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext added) {
+    context = added;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext from, Object message) {
+    received.add(message);
+    if (received.size() == 1) {
+      TURNS.get().add(this);
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext from) {
+    if (received.isEmpty()) {
+      from.fireChannelReadComplete();
+    }
+  }
+
+  private void goOn() {
+    if (context.isRemoved()) {
+      return;
+    }
+    begin();
+    pass();
+    if (isDone.test(encryption) && !context.isRemoved()) {
+      context.pipeline().remove(this);
+    }
+  }
+
+  private void begin() {
+    if (encryption == null) {
+      encryption = makes.get();
+      context.pipeline().addAfter(context.name(), null, encryption);
+    }
+  }
+
+  /** Whoever is refused at once is told so before he has said anything. */
+  @Override
+  public void write(ChannelHandlerContext from, Object message, ChannelPromise promise) {
+    if (encryption == null) {
+      begin();
+      from.pipeline().writeAndFlush(message, promise);
+    } else {
+      from.write(message, promise);
+    }
+  }
+
+  private void pass() {
+    boolean some = !received.isEmpty();
+    for (Object message = received.poll(); message != null; message = received.poll()) {
+      context.fireChannelRead(message);
+    }
+    if (some) {
+      context.fireChannelReadComplete();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext from, Object event) {
+    pass();
+    from.fireUserEventTriggered(event);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext from) {
+    pass();
+    from.fireChannelInactive();
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext from) {
+    pass();
+  }
+}

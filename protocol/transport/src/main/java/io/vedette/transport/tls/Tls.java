@@ -1,0 +1,213 @@
+package io.vedette.transport.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Encrypts the connections of this process. Certificates that are replaced, by CONFIG SET or in
+ * their files, count for every connection from then on. Safe for all threads.
+ */
+public final class Tls {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final Tls OF_PROCESS = new Tls();
+
+  /** The first byte of a connection that begins with TLS; no command begins so. */
+  private static final byte HANDSHAKE = 0x16;
+
+  /** How clients of a port begin. */
+  public enum Entry {
+    PLAIN,
+    TLS,
+    EITHER
+  }
+
+  private ConfigSet config;
+  private Supplier<Entry> otherPorts;
+  private volatile TlsContexts contexts;
+
+  /** Files that were changed in a way that cannot be used; null: none. */
+  private volatile FileFingerprints unusable;
+
+  private final TlsFailures failures = new TlsFailures();
+
+  /** Signatures of handshakes are made beside the event loops: others wait there. */
+  private volatile ExecutorService signers;
+
+  private Tls() {}
+
+  /** Of all ports and connections of this process. */
+  public static Tls ofProcess() {
+    return OF_PROCESS;
+  }
+
+  /**
+   * Does as the directives say, now and after each CONFIG SET.
+   *
+   * @param others how connections to other ports than {@code tls-port} begin, once there is a
+   *     certificate
+   * @throws ConfigException if they ask for TLS and it cannot be; the message is for the operator
+   */
+  public void follow(ConfigSet directives, Supplier<Entry> others) throws ConfigException {
+    config = directives;
+    otherPorts = others;
+    try {
+      load();
+    } catch (IOException e) {
+      throw new ConfigException("Failed to configure TLS: " + e.getMessage());
+    }
+    directives.onApply(TlsDirectives.OF_CONTEXTS, this::change);
+    directives.onApply(List.of(TlsDirectives.PORT), this::change);
+  }
+
+  private void change() throws InvalidValueException {
+    try {
+      load();
+    } catch (IOException e) {
+      LOG.warn(
+          "Failed to update the TLS configuration; keeping the previous one: {}", e.getMessage());
+      throw new InvalidValueException("Unable to update TLS configuration: " + e.getMessage());
+    }
+  }
+
+  private synchronized void load() throws IOException {
+    boolean wanted =
+        config.get(TlsDirectives.PORT) != 0
+            || config.get(TlsDirectives.REPLICATION)
+            || otherPorts.get() != Entry.PLAIN && !config.get(TlsDirectives.CERT_FILE).isEmpty();
+    if (wanted && signers == null) {
+      signers = Executors.newFixedThreadPool(1, Thread.ofPlatform().name("tls").daemon().factory());
+    }
+    contexts = wanted ? TlsContexts.load(config) : null;
+  }
+
+  /** {@code tls-port}; 0: none. */
+  public int port() {
+    return contexts == null ? 0 : config.get(TlsDirectives.PORT);
+  }
+
+  private TlsContexts fresh() {
+    TlsContexts known = contexts;
+    FileFingerprints now = known.files().renewed();
+    if (!now.equals(known.files()) && !now.equals(unusable)) {
+      renew(now);
+    }
+    return contexts;
+  }
+
+  private synchronized void renew(FileFingerprints now) {
+    if (now.equals(contexts.files()) || now.equals(unusable)) {
+      return; // Another event loop was quicker.
+    }
+    try {
+      load();
+      LOG.info("Reloaded the changed TLS certificates");
+    } catch (IOException e) {
+      // They are looked at again once they change: they may be half written.
+      unusable = now;
+      LOG.warn(
+          "The TLS certificate files changed but cannot be loaded; keeping the previous"
+              + " certificates: {}",
+          e.getMessage());
+    }
+  }
+
+  /**
+   * Takes a connection that came in as its port says; to be called before its other handlers join.
+   *
+   * @param plain called if it is, or turns out to be, not encrypted
+   */
+  public void accept(Channel accepted, Runnable plain) {
+    accept(accepted, entry(accepted), plain);
+  }
+
+  /**
+   * The same at a port that has its own rule.
+   *
+   * @param entry how connections begin there while the process has a certificate
+   */
+  public void accept(Channel accepted, Entry entry, Runnable plain) {
+    switch (contexts == null ? Entry.PLAIN : entry) {
+      case PLAIN -> plain.run();
+      case TLS -> accepted.pipeline().addFirst(pace(accepted), failures);
+      case EITHER -> accepted.pipeline().addFirst(new FirstByte(plain));
+    }
+  }
+
+  private Entry entry(Channel accepted) {
+    if (contexts == null || !(accepted.localAddress() instanceof InetSocketAddress here)) {
+      return Entry.PLAIN;
+    }
+    return here.getPort() == config.get(TlsDirectives.PORT) ? Entry.TLS : otherPorts.get();
+  }
+
+  /**
+   * Has a connection to another server encrypted, where {@code tls-replication} says so.
+   *
+   * @param plain called if it is not
+   */
+  public void dial(Channel connecting, Runnable plain) {
+    if (contexts == null || contexts.client() == null) {
+      plain.run();
+    } else {
+      connecting.pipeline().addFirst(handler(connecting, fresh().client()), failures);
+    }
+  }
+
+  private ChannelHandler pace(Channel accepted) {
+    return new HandshakeThrottle<>(
+        () -> handler(accepted, fresh().server()),
+        encryption -> encryption.handshakeFuture().isDone());
+  }
+
+  private SslHandler handler(Channel channel, SslContext context) {
+    SSLEngine engine = context.newEngine(channel.alloc());
+    if (context.isServer()) {
+      SSLParameters parameters = engine.getSSLParameters();
+      parameters.setUseCipherSuitesOrder(config.get(TlsDirectives.PREFER_SERVER));
+      engine.setSSLParameters(parameters);
+    }
+    return new SslHandler(engine, signers);
+  }
+
+  /** Looks at what a client begins with, and makes place for it. */
+  private final class FirstByte extends ChannelInboundHandlerAdapter {
+    private final Runnable plain;
+
+    FirstByte(Runnable plain) {
+      this.plain = plain;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      if (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
+        ChannelPipeline pipeline = context.pipeline();
+        pipeline.addAfter(context.name(), null, failures);
+        pipeline.addAfter(context.name(), null, pace(context.channel()));
+      } else {
+        plain.run();
+      }
+      context.fireChannelRead(message);
+      context.pipeline().remove(this);
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.vedette.transport.tls;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directive;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the directives and their files say at one time.
+ *
+ * @param server for connections that come in
+ * @param client for those that the process makes; null unless they are to be encrypted
+ * @param files that were read, as they were right before
+ */
+record TlsContexts(SslContext server, SslContext client, FileFingerprints files) {
+  /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */
+  private static final int SHORTEST_SECONDS = 1;
+
+  /**
+   * Reads the files.
+   *
+   * @throws IOException if one cannot be used; the message is for the operator
+   */
+  static TlsContexts load(ConfigSet config) throws IOException {
+    try {
+      return new Loading(config).load();
+    } catch (NoSuchFileException e) {
+      throw new IOException("file not found: " + e.getFile(), e);
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new IOException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static final class Loading {
+    private final ConfigSet config;
+    private FileFingerprints files = FileFingerprints.NONE;
+
+    Loading(ConfigSet config) {
+      this.config = config;
+    }
+
+    TlsContexts load() throws IOException, GeneralSecurityException {
+      List<X509Certificate> authorities = authorities();
+      boolean dials = config.get(TlsDirectives.REPLICATION);
+      TlsDirectives.ClientCertificates wanted = config.get(TlsDirectives.AUTH_CLIENTS);
+      if (authorities.isEmpty() && (dials || wanted != TlsDirectives.ClientCertificates.NO)) {
+        throw new IOException(
+            "Either tls-ca-cert-file or tls-ca-cert-dir must be specified when tls-replication or"
+                + " tls-auth-clients are enabled!");
+      }
+      X509Certificate[] chain = chain(TlsDirectives.CERT_FILE);
+      PrivateKey key = key(TlsDirectives.KEY_FILE, TlsDirectives.KEY_PASS, chain[0]);
+      checkParameters();
+      Ciphers ciphers = ciphers();
+      if (!ciphers.suit(key)) {
+        throw new IOException(
+            "tls-ciphers: no listed cipher is compatible with the key type of tls-cert-file");
+      }
+      SslContextBuilder server =
+          common(SslContextBuilder.forServer(key, chain), authorities, ciphers)
+              .clientAuth(
+                  switch (wanted) {
+                    case NO -> ClientAuth.NONE;
+                    case YES -> ClientAuth.REQUIRE;
+                    case OPTIONAL -> ClientAuth.OPTIONAL;
+                  });
+      return new TlsContexts(
+          server.build(), dials ? client(chain, key, authorities, ciphers) : null, files);
+    }
+
+    private SslContext client(
+        X509Certificate[] chain, PrivateKey key, List<X509Certificate> authorities, Ciphers ciphers)
+        throws IOException, GeneralSecurityException {
+      boolean own = !config.get(TlsDirectives.CLIENT_CERT_FILE).isEmpty();
+      X509Certificate[] shown = own ? chain(TlsDirectives.CLIENT_CERT_FILE) : chain;
+      PrivateKey proof =
+          own ? key(TlsDirectives.CLIENT_KEY_FILE, TlsDirectives.CLIENT_KEY_PASS, shown[0]) : key;
+      return common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
+          // As with Redis: whoever has a certificate of these authorities is trusted.
+          .endpointIdentificationAlgorithm(null)
+          .build();
+    }
+
+    private Ciphers ciphers() {
+      return Ciphers.of(
+          config.get(TlsDirectives.PROTOCOLS),
+          config.get(TlsDirectives.CIPHERS),
+          config.get(TlsDirectives.CIPHERSUITES));
+    }
+
+    /** They are not needed, but whoever names a file wants to know that it is none. */
+    private void checkParameters() throws IOException {
+      if (!config.get(TlsDirectives.DH_PARAMETERS).isEmpty()) {
+        PemFile.checkParameters(file(TlsDirectives.DH_PARAMETERS));
+      }
+    }
+
+    private SslContextBuilder common(
+        SslContextBuilder builder, List<X509Certificate> authorities, Ciphers ciphers) {
+      boolean caches = config.get(TlsDirectives.CACHING);
+      ciphers.offer(builder);
+      return builder
+          .trustManager(authorities)
+          .sessionCacheSize(config.get(TlsDirectives.CACHE_SIZE))
+          .sessionTimeout(caches ? config.get(TlsDirectives.CACHE_SECONDS) : SHORTEST_SECONDS);
+    }
+
+    private Path file(Directive<String> directive) throws IOException {
+      String name = config.get(directive);
+      if (name.isEmpty()) {
+        throw new IOException("No " + directive.name() + " configured!");
+      }
+      return seen(Path.of(name));
+    }
+
+    private Path seen(Path file) {
+      files = files.and(file);
+      return file;
+    }
+
+    private X509Certificate[] chain(Directive<String> directive)
+        throws IOException, GeneralSecurityException {
+      return PemFile.certificates(file(directive)).toArray(X509Certificate[]::new);
+    }
+
+    private PrivateKey key(
+        Directive<String> directive, Directive<String> password, X509Certificate certificate)
+        throws IOException, GeneralSecurityException {
+      Path file = file(directive);
+      PrivateKey key = PemFile.key(file, config.get(password));
+      if (!matches(key, certificate)) {
+        throw new IOException(
+            file + " does not contain the private key that matches the certificate");
+      }
+      return key;
+    }
+
+    private static boolean matches(PrivateKey key, X509Certificate certificate)
+        throws GeneralSecurityException {
+      if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
+        return false;
+      }
+      String algorithm =
+          switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> key.getAlgorithm();
+          };
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      signature.update((byte) 1);
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate.getPublicKey());
+      signature.update((byte) 1);
+      return signature.verify(signed);
+    }
+
+    private List<X509Certificate> authorities() throws IOException, GeneralSecurityException {
+      List<X509Certificate> all = new ArrayList<>();
+      if (!config.get(TlsDirectives.CA_FILE).isEmpty()) {
+        all.addAll(PemFile.certificates(file(TlsDirectives.CA_FILE)));
+      }
+      if (!config.get(TlsDirectives.CA_DIRECTORY).isEmpty()) {
+        Path directory = file(TlsDirectives.CA_DIRECTORY);
+        try (Stream<Path> inside = Files.list(directory)) {
+          for (Path file : inside.filter(Files::isRegularFile).sorted().toList()) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("CERTIFICATE-----")) {
+              all.addAll(PemFile.certificates(seen(file)));
+            }
+          }
+        }
+      }
+      return all;
+    }
+  }
+}

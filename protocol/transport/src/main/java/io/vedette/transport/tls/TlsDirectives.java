@@ -1,0 +1,92 @@
+package io.vedette.transport.tls;
+
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Redis's directives for TLS, with its defaults. */
+public final class TlsDirectives {
+  /** Whether clients must have a certificate. */
+  enum ClientCertificates {
+    NO,
+    YES,
+    OPTIONAL
+  }
+
+  /** 0: none. */
+  public static final Directive<Integer> PORT = Directive.integer("tls-port", 0, 0, 65_535);
+
+  /** Whether connections that the process makes to servers are encrypted. */
+  public static final Directive<Boolean> REPLICATION = Directive.yesNo("tls-replication", false);
+
+  static final Directive<String> CERT_FILE = Directive.text("tls-cert-file", "").reread();
+  static final Directive<String> KEY_FILE = Directive.text("tls-key-file", "").reread();
+  public static final Directive<String> KEY_PASS = Directive.text("tls-key-file-pass", "").reread();
+  static final Directive<String> CLIENT_CERT_FILE =
+      Directive.text("tls-client-cert-file", "").reread();
+  static final Directive<String> CLIENT_KEY_FILE =
+      Directive.text("tls-client-key-file", "").reread();
+  public static final Directive<String> CLIENT_KEY_PASS =
+      Directive.text("tls-client-key-file-pass", "").reread();
+  static final Directive<String> CA_FILE = Directive.text("tls-ca-cert-file", "").reread();
+  static final Directive<String> CA_DIRECTORY = Directive.text("tls-ca-cert-dir", "").reread();
+  static final Directive<ClientCertificates> AUTH_CLIENTS =
+      Directive.choice("tls-auth-clients", ClientCertificates.YES);
+  static final Directive<String> PROTOCOLS = Directive.text("tls-protocols", "");
+  static final Directive<String> CIPHERS = Directive.text("tls-ciphers", "");
+  static final Directive<String> CIPHERSUITES = Directive.text("tls-ciphersuites", "");
+  static final Directive<String> DH_PARAMETERS =
+      Directive.text("tls-dh-params-file", "")
+          .reread()
+          .idle("key exchange uses standard named groups");
+  static final Directive<Boolean> PREFER_SERVER =
+      Directive.yesNo("tls-prefer-server-ciphers", false);
+  static final Directive<Boolean> CACHING = Directive.yesNo("tls-session-caching", true);
+  static final Directive<Integer> CACHE_SIZE =
+      Directive.integer("tls-session-cache-size", 20_480, 0, Integer.MAX_VALUE);
+  static final Directive<Integer> CACHE_SECONDS =
+      Directive.integer("tls-session-cache-timeout", 300, 0, Integer.MAX_VALUE);
+
+  /** All that a change of makes other contexts. */
+  static final List<Directive<?>> OF_CONTEXTS =
+      List.of(
+          REPLICATION,
+          CERT_FILE,
+          KEY_FILE,
+          KEY_PASS,
+          CLIENT_CERT_FILE,
+          CLIENT_KEY_FILE,
+          CLIENT_KEY_PASS,
+          CA_FILE,
+          CA_DIRECTORY,
+          AUTH_CLIENTS,
+          PROTOCOLS,
+          CIPHERS,
+          CIPHERSUITES,
+          DH_PARAMETERS,
+          PREFER_SERVER,
+          CACHING,
+          CACHE_SIZE,
+          CACHE_SECONDS);
+
+  private TlsDirectives() {}
+
+  /** These and the other directives of a process. */
+  public static Directives with(Directive<?>... others) {
+    return Directives.of(Stream.concat(all().stream(), Stream.of(others)).toList());
+  }
+
+  /** All of them. */
+  public static List<Directive<?>> all() {
+    return Stream.concat(
+            OF_CONTEXTS.stream(),
+            Stream.<Directive<?>>of(
+                PORT,
+                Directive.yesNo("tls-cluster", false)
+                    .idle(
+                        "control traffic between cluster processes is encrypted with"
+                            + " control-secret-file")))
+        .toList();
+  }
+}

@@ -1,0 +1,40 @@
+package io.vedette.transport.tls;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends connections whose other end does not speak TLS, or does not trust this one or is not
+ * trusted. One a minute is told, since anybody can cause it.
+ */
+@Sharable
+final class TlsFailures extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
+
+  private final AtomicLong toldNs = new AtomicLong(System.nanoTime() - QUIET_NS);
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    Throwable reason = cause.getCause() instanceof SSLException inner ? inner : cause;
+    if (!(reason instanceof SSLException)) {
+      context.fireExceptionCaught(cause);
+      return;
+    }
+    long nowNs = System.nanoTime();
+    long beforeNs = toldNs.get();
+    if (nowNs - beforeNs >= QUIET_NS && toldNs.compareAndSet(beforeNs, nowNs)) {
+      // The bytes that were no TLS may be a password.
+      String text = String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", "");
+      LOG.warn("TLS connection with {} failed: {}", context.channel().remoteAddress(), text);
+    }
+    context.fireExceptionCaught(reason);
+    context.close();
+  }
+}

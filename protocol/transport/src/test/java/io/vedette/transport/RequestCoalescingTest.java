@@ -1,0 +1,66 @@
+package io.vedette.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RequestCoalescingTest {
+  private final RequestCoalescing coalescing = new RequestCoalescing();
+  private final long[] heardNs = new long[1000];
+  private long nowNs;
+
+  @BeforeEach
+  void allowPauses() {
+    coalescing.atMost(100_000);
+  }
+
+  @Test
+  void aCrowdWaitsNoLongerThanIsAllowed() {
+    assertThat(pauseUs(10, request -> request % 1000)).isEqualTo(100);
+    coalescing.atMost(0);
+    assertThat(pauseUs(10, request -> request % 1000)).isZero();
+  }
+
+  @Test
+  void connectionsThatAskMoreOftenWaitLess() {
+    assertThat(pauseUs(10, request -> request % 30)).isEqualTo(50);
+    assertThat(pauseUs(10, request -> request % 8)).isZero();
+  }
+
+  @Test
+  void oneClientInAHurryEndsThePausesOfAll() {
+    assertThat(pauseUs(10, request -> request % 10 == 0 ? 0 : request % 1000)).isZero();
+  }
+
+  @Test
+  void fewRequestsAreNotWorthAPause() {
+    assertThat(pauseUs(100, request -> request % 1000)).isZero();
+  }
+
+  @Test
+  void aLoopSleepsWhenTheCrowdIsGone() {
+    assertThat(pauseUs(10, request -> request % 1000)).isPositive();
+    assertThat(coalescing.pauseNs(nowNs)).isZero();
+  }
+
+  @Test
+  void whoComesLongAfterACrowdDoesNotWait() {
+    assertThat(pauseUs(10, request -> request % 1000)).isPositive();
+    coalescing.heard(heardNs[0]);
+    assertThat(coalescing.pauseNs(nowNs + 1_000_000_000)).isZero();
+  }
+
+  /** The pause behind many requests, which come so often, each from one of the connections. */
+  private long pauseUs(int everyUs, IntUnaryOperator connection) {
+    long pauseNs = 0;
+    for (int request = 0; request < 10 * RequestCoalescing.WINDOW; request++) {
+      int from = connection.applyAsInt(request);
+      heardNs[from] = coalescing.heard(heardNs[from]);
+      nowNs += everyUs * 1000L;
+      pauseNs = coalescing.pauseNs(nowNs);
+    }
+    return pauseNs / 1000;
+  }
+}

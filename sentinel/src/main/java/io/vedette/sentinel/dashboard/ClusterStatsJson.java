@@ -1,0 +1,139 @@
+package io.vedette.sentinel.dashboard;
+
+import io.vedette.control.KnownMember;
+import io.vedette.control.message.HealthReport;
+import io.vedette.control.message.Role;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Shard;
+import io.vedette.sentinel.metrics.SentinelMetrics;
+import io.vedette.sentinel.view.CopyView;
+import io.vedette.sentinel.view.MoveView;
+import io.vedette.sentinel.view.ProcessView;
+import io.vedette.sentinel.view.SentinelViews;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** A database as its page reads it. To be made on the sentinel's thread. */
+public final class ClusterStatsJson {
+  private final SentinelViews views;
+  private final List<String> troubles = new ArrayList<>();
+  private final Set<String> silentNodes = new HashSet<>();
+
+  private final Map<Endpoint, KnownMember> members;
+
+  private ClusterStatsJson(SentinelViews views, Map<Endpoint, KnownMember> members) {
+    this.views = views;
+    this.members = members;
+  }
+
+  /**
+   * Maps and lists for JSON.
+   *
+   * @param members what the membership knows, by control address
+   */
+  public static Map<String, Object> of(SentinelViews views, Map<Endpoint, KnownMember> members) {
+    ClusterStatsJson stats = new ClusterStatsJson(views, members);
+    stats.troubles.addAll(SentinelMetrics.troubles(views));
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("epoch", views.topology().version().epoch());
+    json.put("processes", views.processes().stream().map(stats::process).toList());
+    json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
+    json.put("replicas", views.replicas());
+    json.put("moves", views.moves().stream().map(stats::move).toList());
+    json.put("troubles", stats.troubles);
+    return json;
+  }
+
+  private Map<String, Object> process(ProcessView process) {
+    String role = process.role().name().toLowerCase(Locale.ROOT);
+    if (!process.alive()) {
+      troubles.add(
+          role + " " + process.name() + " at " + process.endpoint().host() + " is not responding");
+      if (process.role() == Role.NODE) {
+        silentNodes.add(process.name());
+      }
+    } else if (!process.trouble().isEmpty()) {
+      troubles.add(role + " " + process.name() + ": " + process.trouble());
+    }
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("role", role);
+    json.put("name", process.name());
+    json.put("host", process.endpoint().host());
+    json.put("port", process.endpoint().port());
+    json.put("alive", process.alive());
+    KnownMember member = members.get(process.control());
+    json.put("release", member == null ? "" : member.release());
+    json.put("membership", member == null ? "none" : member.state().text());
+    return json;
+  }
+
+  private Map<String, Object> move(MoveView view) {
+    if (!view.trouble().isEmpty()) {
+      troubles.add("migration of slots " + view.move().slots() + " is stalled: " + view.trouble());
+    }
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("slots", view.move().slots().toString());
+    json.put("from", view.move().from());
+    json.put("to", view.move().to());
+    json.put("phase", view.move().phase().name().toLowerCase(Locale.ROOT));
+    json.put("keys", view.keys());
+    json.put("expectedKeys", view.expectedKeys());
+    return json;
+  }
+
+  private Map<String, Object> shard(Shard shard) {
+    List<CopyView> copies = views.copies(shard.name());
+    long written = offset(copies.getFirst());
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", shard.name());
+    json.put("slots", shard.slots().toString());
+    json.put("master", shard.master());
+    json.put(
+        "doing",
+        views.master(shard.name()).map(master -> master.get("failover-state")).orElse(null));
+    json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
+    views
+        .checkQuorum(shard.name())
+        .filter(text -> text.startsWith("NOQUORUM") && !troubles.contains(text))
+        .ifPresent(troubles::add);
+    return json;
+  }
+
+  private Map<String, Object> copy(Shard shard, CopyView copy, long written) {
+    boolean isMaster = copy.node().equals(shard.master());
+    String trouble =
+        copy.report().map(report -> trouble(isMaster, report)).orElse("no health report yet");
+    if (copy.down() && (isMaster || !silentNodes.contains(copy.node()))) {
+      troubles.add(
+          shard.name()
+              + (isMaster ? ": the master on " : ": the replica on ")
+              + copy.node()
+              + " is down");
+    } else if (!copy.down() && !trouble.isEmpty()) {
+      troubles.add(shard.name() + " on " + copy.node() + ": " + trouble);
+    }
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("node", copy.node());
+    json.put("down", copy.down());
+    json.put("trouble", trouble);
+    json.put("offset", offset(copy));
+    json.put("lag", Math.max(0, written - offset(copy)));
+    return json;
+  }
+
+  private static String trouble(boolean isMaster, HealthReport report) {
+    if (isMaster) {
+      return report.leaseHeld() ? "" : "rejecting writes: no lease";
+    }
+    return report.linkUp() ? "" : "link to the master is down";
+  }
+
+  private static long offset(CopyView copy) {
+    return copy.report().map(report -> report.progress().appliedOffset()).orElse(-1L);
+  }
+}

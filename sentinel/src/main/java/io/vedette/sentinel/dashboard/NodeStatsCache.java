@@ -1,0 +1,99 @@
+package io.vedette.sentinel.dashboard;
+
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.json.Json;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * What nodes tell of themselves when somebody looks. They are asked once for all who look at the
+ * same time, and one that does not answer holds nobody up. Any thread.
+ */
+public final class NodeStatsCache {
+  /** Whoever looks so soon after another gets the same. */
+  static final int FRESH_MS = 900;
+
+  /** For nodes to answer; those that come later are seen at the next look. */
+  static final int WAIT_TIMEOUT_MS = 250;
+
+  /** What is older is shown no more. */
+  static final int OUTDATED_MS = 3_000;
+
+  private static final class Node {
+    private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
+    private long askedMs;
+    private long toldMs;
+    private String told;
+  }
+
+  private final Function<Endpoint, CompletableFuture<String>> question;
+  private final LongSupplier clockMs;
+  private final Map<String, Node> nodes = new HashMap<>();
+
+  /**
+   * @param question asks the process at a control address for JSON
+   * @param clockMs monotonic
+   */
+  public NodeStatsCache(
+      Function<Endpoint, CompletableFuture<String>> question, LongSupplier clockMs) {
+    this.question = question;
+    this.clockMs = clockMs;
+  }
+
+  /**
+   * What is known of each node after a moment.
+   *
+   * @param controls of the nodes to ask, by name; all others are forgotten
+   */
+  public CompletableFuture<Map<String, Json.Written>> look(Map<String, Endpoint> controls) {
+    CompletableFuture<?>[] asking;
+    synchronized (this) {
+      nodes.keySet().retainAll(controls.keySet());
+      asking =
+          controls.entrySet().stream()
+              .map(entry -> ask(entry.getKey(), entry.getValue()))
+              .toArray(CompletableFuture[]::new);
+    }
+    return CompletableFuture.allOf(asking)
+        .completeOnTimeout(null, WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .thenApply(_ -> known());
+  }
+
+  private CompletableFuture<Void> ask(String name, Endpoint control) {
+    Node node = nodes.get(name);
+    if (node == null) {
+      node = new Node();
+      nodes.put(name, node);
+    } else if (!node.asking.isDone() || clockMs.getAsLong() - node.askedMs < FRESH_MS) {
+      return node.asking;
+    }
+    Node asked = node;
+    asked.askedMs = clockMs.getAsLong();
+    asked.asking = question.apply(control).handle((text, _) -> tell(asked, text));
+    return asked.asking;
+  }
+
+  private synchronized Void tell(Node node, String text) {
+    if (text != null) {
+      node.told = text;
+      node.toldMs = clockMs.getAsLong();
+    }
+    return null;
+  }
+
+  private synchronized Map<String, Json.Written> known() {
+    Map<String, Json.Written> known = new LinkedHashMap<>();
+    nodes.forEach(
+        (name, node) -> {
+          if (node.told != null && clockMs.getAsLong() - node.toldMs < OUTDATED_MS) {
+            known.put(name, new Json.Written(node.told));
+          }
+        });
+    return known;
+  }
+}

@@ -1,2 +1,0 @@
-/** What the page for people shows of a database. */
-package io.vedette.sentinel.page;

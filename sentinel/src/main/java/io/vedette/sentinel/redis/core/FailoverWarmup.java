@@ -1,0 +1,113 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.logging.LogLevel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * A failover among imagined servers, without sockets or files. Code that runs for the first time is
+ * loaded and linked, which takes longer than all the rest; and most failovers are a process's
+ * first.
+ */
+public final class FailoverWarmup {
+  private static final String NAME = "rehearsal";
+  private static final String HOST = "127.0.0.1";
+  private static final String ID = "a";
+  private static final String PEER_ID = "b";
+
+  /** The master's port; its replicas have 2 and 3, the sentinels 4 and 5. */
+  private static final int FORMER = 1;
+
+  private static final int ROUNDS = 12;
+  private static final long ROUND_MS = 40;
+
+  private final RedisSentinelCore watch;
+  private final Map<Long, Integer> ports = new HashMap<>();
+
+  /** Whom each replica follows, by their ports. */
+  private final Map<Integer, String> leaders = new HashMap<>(Map.of(2, "1", 3, "1"));
+
+  private long masterLink;
+  private long nowMs = ROUND_MS;
+
+  public FailoverWarmup(RandomGenerator random) {
+    watch =
+        new RedisSentinelCore(
+            new LocalSentinel(ID, 5, "", LogLevel.NOTHING, _ -> false), random, nowMs);
+  }
+
+  /** Plays the leader and then a voter; says whether the master was replaced. */
+  public boolean play() {
+    ask("monitor", NAME, HOST, "1", "2");
+    hear(FORMER, 0);
+    goOn();
+    watch.closed(masterLink, nowMs);
+    watch.refused(masterLink, nowMs);
+    ask("is-master-down-by-addr", HOST, "1", "0", "*");
+    goOn();
+    boolean isReplaced = leaders.equals(Map.of(3, "2"));
+    ask("is-master-down-by-addr", HOST, "2", "2", PEER_ID);
+    hear(3, 2);
+    ask("get-master-addr-by-name", NAME);
+    return isReplaced;
+  }
+
+  private void ask(String... words) {
+    watch.answer(
+        Stream.concat(Stream.of("sentinel"), Stream.of(words)).toList(), nowMs, new ReplyBuffer());
+  }
+
+  private void hear(int master, long epoch) {
+    Hello hello =
+        new Hello(new Endpoint(HOST, 4), PEER_ID, epoch, NAME, new Endpoint(HOST, master), epoch);
+    watch.heard(hello.toString(), nowMs);
+  }
+
+  private void goOn() {
+    for (int round = 0; round < ROUNDS; round++) {
+      nowMs += ROUND_MS;
+      watch.tick(nowMs);
+      for (RedisSentinelEffect order : watch.takeOrders()) {
+        if (order instanceof RedisSentinelEffect.Connect connect) {
+          ports.put(connect.link(), connect.endpoint().port());
+          masterLink = connect.endpoint().port() == FORMER ? connect.link() : masterLink;
+          watch.opened(connect.link(), HOST, nowMs);
+        } else if (order instanceof RedisSentinelEffect.Send send) {
+          watch.replied(send.link(), reply(ports.get(send.link()), send.words()), nowMs);
+        }
+      }
+    }
+  }
+
+  private RedisReply reply(int port, List<String> words) {
+    return switch (words.getFirst()) {
+      case "PING" -> line("PONG");
+      case "INFO" -> line(info(port));
+      case "SENTINEL" ->
+          new RedisReply('*', null, List.of(line("1"), line(words.get(5)), line(words.get(4))));
+      case "SLAVEOF" -> {
+        leaders.compute(port, (_, _) -> words.get(1).equals(HOST) ? words.get(2) : null);
+        yield line("QUEUED");
+      }
+      default -> line("OK");
+    };
+  }
+
+  private String info(int port) {
+    return leaders.containsKey(port)
+        ? "role:slave\nmaster_link_status:up\nmaster_host:"
+            + HOST
+            + "\nmaster_port:"
+            + leaders.get(port)
+        : "role:master\nslave0:port=2,ip=" + HOST + "\nslave1:port=3,ip=" + HOST;
+  }
+
+  private static RedisReply line(String text) {
+    return new RedisReply('+', text, List.of());
+  }
+}

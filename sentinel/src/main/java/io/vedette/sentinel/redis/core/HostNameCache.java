@@ -1,0 +1,102 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The addresses of hosts that are known by name. Nothing waits for a name server: a question is
+ * answered by what is known, and has the name looked up for the next time.
+ */
+final class HostNameCache {
+  private static final Pattern ADDRESS =
+      Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*(%\\w+)?");
+  private static final long REFRESH_MS = 1_000;
+  private static final long FORGET_MS = 60_000;
+  private static final int MAX_NAMES = 10_000;
+
+  private static final class Name {
+    /** The last that was found; null if none was. */
+    String address;
+
+    boolean isAsked;
+    long dueMs;
+    long usedMs;
+  }
+
+  private final SentinelContext context;
+  private final Map<String, Name> names = new HashMap<>();
+
+  HostNameCache(SentinelContext context) {
+    this.context = context;
+  }
+
+  static boolean isAddress(String host) {
+    return ADDRESS.matcher(host).matches();
+  }
+
+  /** Whether it is an address, or names may be used. */
+  boolean isAllowed(String host) {
+    return isAddress(host) || context.settings.resolvesNames();
+  }
+
+  /** Whether it can be told from other processes, which takes its address. */
+  boolean isKnown(Endpoint endpoint) {
+    return isAllowed(endpoint.host()) && isAddress(address(endpoint.host()));
+  }
+
+  boolean areSame(Endpoint one, Endpoint other) {
+    return one.port() == other.port()
+        && (one.host().equalsIgnoreCase(other.host())
+            || address(one.host()).equals(address(other.host())));
+  }
+
+  /** How clients, servers, other sentinels and the file are told of it. */
+  Endpoint announced(Endpoint endpoint) {
+    return context.settings.announcesNames()
+        ? endpoint
+        : new Endpoint(address(endpoint.host()), endpoint.port());
+  }
+
+  /** The host itself as long as no address is known. */
+  String address(String host) {
+    if (isAddress(host)) {
+      return host;
+    }
+    Name name = use(host);
+    if (name == null) {
+      return host;
+    }
+    if (context.settings.resolvesNames() && !name.isAsked && context.nowMs >= name.dueMs) {
+      name.isAsked = true;
+      context.order(new RedisSentinelEffect.LookUp(host));
+    }
+    return name.address == null ? host : name.address;
+  }
+
+  /**
+   * @param address null if none was found; the last one then holds, since name servers fail too
+   */
+  void found(String host, String address) {
+    Name name = use(host);
+    if (name != null) {
+      name.isAsked = false;
+      name.dueMs = context.nowMs + REFRESH_MS;
+      name.address = address == null ? name.address : address;
+    }
+  }
+
+  void forgetUnused() {
+    names.values().removeIf(name -> context.nowMs - name.usedMs > FORGET_MS);
+  }
+
+  /** Null if there is no room for another name. */
+  private Name use(String host) {
+    Name name = names.computeIfAbsent(host, _ -> names.size() < MAX_NAMES ? new Name() : null);
+    if (name != null) {
+      name.usedMs = context.nowMs;
+    }
+    return name;
+  }
+}

@@ -1,0 +1,36 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+
+/** Another process that is watched: a server or a sentinel. */
+abstract class Instance {
+  final Endpoint endpoint;
+  InstanceLink link;
+  private long downSinceMs = -1;
+  long helloSentMs;
+
+  Instance(Endpoint endpoint, InstanceLink link) {
+    this.endpoint = endpoint;
+    this.link = link;
+  }
+
+  /** Whether this sentinel finds it down. */
+  boolean isDown() {
+    return downSinceMs >= 0;
+  }
+
+  long downSinceMs() {
+    return downSinceMs;
+  }
+
+  void down(long nowMs) {
+    downSinceMs = nowMs;
+  }
+
+  void up() {
+    downSinceMs = -1;
+  }
+
+  /** Its id of 40 hex digits; empty until it is known. */
+  abstract String runId();
+}

@@ -1,0 +1,119 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.function.Consumer;
+
+/** What is said to the servers of one master, by the names that their commands have there. */
+final class InstanceCommands {
+  /** Hears what a server tells of itself. */
+  interface Listener {
+    void told(RedisInstance server, String info, long askedMs);
+  }
+
+  private final SentinelContext context;
+  private final MonitoredMaster master;
+  private final Listener listener;
+
+  InstanceCommands(SentinelContext context, MonitoredMaster master, Listener listener) {
+    this.context = context;
+    this.master = master;
+    this.listener = listener;
+  }
+
+  void askInfo(RedisInstance server) {
+    long askedMs = context.nowMs;
+    server.infoAskedMs = askedMs;
+    context.send(
+        server.link,
+        reply -> {
+          if (!reply.isError() && reply.text() != null) {
+            listener.told(server, reply.text(), askedMs);
+          }
+        },
+        name("INFO"));
+  }
+
+  /**
+   * Has a server follow another one, remember it, and send its clients to look for their master.
+   *
+   * @param leader null if it shall be a master itself
+   * @param done gets the reply to the transaction
+   */
+  void follow(RedisInstance server, Endpoint leader, Consumer<RedisReply> done) {
+    send(server, "MULTI");
+    if (leader == null) {
+      send(server, "SLAVEOF", "NO", "ONE");
+    } else {
+      send(server, "SLAVEOF", leader.host(), Integer.toString(leader.port()));
+    }
+    // Fails where the server has no file; then there is nothing that a restart would read.
+    send(server, "CONFIG", "REWRITE");
+    send(server, "CLIENT", "KILL", "TYPE", "normal");
+    send(server, "CLIENT", "KILL", "TYPE", "pubsub");
+    context.send(server.link, done, name("EXEC"));
+  }
+
+  private void send(RedisInstance server, String... words) {
+    words[0] = name(words[0]);
+    context.send(server.link, reply -> {}, words);
+  }
+
+  /** Tells the other sentinels, who listen there, of this one and of the master. */
+  void hello(Instance instance) {
+    instance.helloSentMs = context.nowMs;
+    Hello hello =
+        new Hello(
+            new Endpoint(
+                context.settings.announcedHost(instance.link.localHost),
+                context.settings.announcedPort()),
+            context.id,
+            context.epoch,
+            master.name,
+            master.announced(),
+            master.configEpoch);
+    String publish = instance instanceof PeerSentinel ? "PUBLISH" : name("PUBLISH");
+    context.send(instance.link, reply -> {}, publish, Hello.CHANNEL, hello.toString());
+  }
+
+  void helloToAll() {
+    master.servers().stream().filter(server -> server.link.isOpen()).forEach(this::hello);
+    master.peers.values().stream().filter(peer -> peer.link.isOpen()).forEach(this::hello);
+  }
+
+  void ping(Instance instance) {
+    InstanceLink link = instance.link;
+    link.pingedMs = context.nowMs;
+    if (link.unansweredMs < 0) {
+      link.unansweredMs = context.nowMs;
+    }
+    context.send(
+        link,
+        reply -> answered(instance, reply),
+        instance instanceof PeerSentinel ? "PING" : name("PING"));
+  }
+
+  private void answered(Instance instance, RedisReply reply) {
+    InstanceLink link = instance.link;
+    link.answeredMs = context.nowMs;
+    link.roundTripMs = context.nowMs - link.pingedMs;
+    boolean isLoading = reply.beginsWith("LOADING");
+    if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
+      link.letIn();
+      link.wellMs = context.nowMs;
+      link.unansweredMs = -1;
+      if (instance instanceof RedisInstance server && !isLoading) {
+        server.rebootedMs = -1;
+      }
+    } else if (reply.beginsWith("NOAUTH")) {
+      link.shutOut();
+    } else if (reply.beginsWith("BUSY")
+        && instance.isDown()
+        && instance instanceof RedisInstance server) {
+      send(server, "SCRIPT", "KILL");
+    }
+  }
+
+  private String name(String command) {
+    return master.settings.commandName(command);
+  }
+}

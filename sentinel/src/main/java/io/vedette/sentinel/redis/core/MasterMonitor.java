@@ -1,0 +1,371 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The watch over one master: looks after its connections, and judges by what they bring. */
+final class MasterMonitor {
+  private static final long BUSY_INFO_MS = 1_000;
+  private static final long MIN_PING_MS = 20;
+
+  /** A master that calls itself a replica is down so many INFOs later than one that is silent. */
+  private static final int WRONG_ROLE_INFOS = 10;
+
+  /** So long nothing is found out after a reset: whoever asked for it can see that it was done. */
+  private static final long BLANK_MS = 200;
+
+  /** So long the first connections of a process may take on a busy machine. */
+  private static final long START_MS = 5_000;
+
+  /** Most replicas and most sentinels of one master that are followed up. */
+  static final int MAX_INSTANCES = 1_000;
+
+  final MonitoredMaster master;
+  final RedisFailover failover;
+  final InstanceCommands talk;
+  private final SentinelContext context;
+  private final RedisElection ballot;
+  private final ReplicaReconfiguration following;
+  private final Map<Long, MasterMonitor> byLink;
+  private long blankUntilMs;
+
+  /**
+   * @param byLink where all vigils enter their connections
+   */
+  MasterMonitor(SentinelContext context, MonitoredMaster master, Map<Long, MasterMonitor> byLink) {
+    this.context = context;
+    this.master = master;
+    this.byLink = byLink;
+    this.ballot = new RedisElection(context);
+    this.talk = new InstanceCommands(context, master, this::told);
+    this.following = new ReplicaReconfiguration(context, master, talk);
+    this.failover = new RedisFailover(context, master, ballot, talk, following);
+  }
+
+  RedisInstance connect(Endpoint endpoint, boolean isMaster) {
+    InstanceLink link = context.connectServer(endpoint, master.settings);
+    byLink.put(link.id, this);
+    return new RedisInstance(endpoint, link, context.nowMs, isMaster);
+  }
+
+  /** Null if it is known already, or there are too many. */
+  RedisInstance knowReplica(Endpoint endpoint) {
+    if (master.serverAt(endpoint) != null || master.replicas.size() >= MAX_INSTANCES) {
+      return null;
+    }
+    RedisInstance replica = connect(endpoint, false);
+    master.replicas.put(endpoint, replica);
+    return replica;
+  }
+
+  PeerSentinel knowPeer(String runId, Endpoint endpoint) {
+    InstanceLink link = context.connectSentinel(endpoint);
+    byLink.put(link.id, this);
+    PeerSentinel peer = new PeerSentinel(runId, endpoint, link, context.nowMs);
+    master.peers.put(runId, peer);
+    return peer;
+  }
+
+  /** Makes the connections to the servers anew, with the settings that hold now. */
+  void reconnectServers() {
+    master
+        .servers()
+        .forEach(each -> relink(each, context.connectServer(each.endpoint, master.settings)));
+  }
+
+  void reconnectPeers() {
+    master.peers.values().forEach(each -> relink(each, context.connectSentinel(each.endpoint)));
+  }
+
+  private void relink(Instance instance, InstanceLink link) {
+    drop(instance);
+    instance.link = link;
+    byLink.put(link.id, this);
+  }
+
+  /** Forgets all but the master's address, to find out anew. */
+  void reset() {
+    master.replicas.values().forEach(this::drop);
+    master.replicas.clear();
+    master.peers.values().forEach(this::drop);
+    master.peers.clear();
+    failover.overtaken();
+    following.leave();
+    drop(master.server);
+    master.server = connect(master.endpoint(), true);
+    master.agreedDownMs = -1;
+    blankUntilMs = context.nowMs + BLANK_MS;
+    context.warn(master, "+reset-master", master.describe());
+    context.save();
+  }
+
+  void drop(Instance instance) {
+    byLink.remove(instance.link.id);
+    context.disconnect(instance);
+  }
+
+  List<Instance> instances() {
+    List<Instance> all = new ArrayList<>(master.servers());
+    all.addAll(master.peers.values());
+    return all;
+  }
+
+  Instance find(long link) {
+    return instances().stream().filter(each -> each.link.id == link).findFirst().orElseThrow();
+  }
+
+  void opened(Instance instance) {
+    talk.ping(instance);
+    if (instance instanceof RedisInstance server && context.nowMs >= blankUntilMs) {
+      talk.askInfo(server);
+    }
+    talk.hello(instance);
+  }
+
+  /** Does all that time has made due. */
+  void tick(boolean isTilted) {
+    for (Instance instance : instances()) {
+      tend(instance);
+    }
+    react(isTilted);
+  }
+
+  private void tend(Instance instance) {
+    InstanceLink link = instance.link;
+    long nowMs = context.nowMs;
+    // Keeps it at hand for the moment of a failover.
+    context.names.address(instance.endpoint.host());
+    if (!link.isOpen() || nowMs < blankUntilMs) {
+      return;
+    }
+    long downAfterMs = master.settings.downAfterMs;
+    long pingMs = context.ms(SentinelPeriod.PING_PERIOD);
+    if (link.silentMs(nowMs) > downAfterMs / 2
+            && link.isOpenFor(context.ms(SentinelPeriod.MIN_LINK_RECONNECT_PERIOD), nowMs)
+        || link.needsNewLogin() && link.isOpenFor(pingMs, nowMs)) {
+      context.order(new RedisSentinelEffect.Renew(link.id));
+      link.closed();
+      return;
+    }
+    if (nowMs - link.pingedMs >= Math.min(pingMs, Math.max(MIN_PING_MS, downAfterMs / 4))) {
+      talk.ping(instance);
+    }
+    if (nowMs - instance.helloSentMs >= context.ms(SentinelPeriod.PUBLISH_PERIOD)) {
+      talk.hello(instance);
+    }
+    long infoMs = context.ms(SentinelPeriod.INFO_PERIOD);
+    boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
+    if (instance instanceof RedisInstance server
+        && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
+      talk.askInfo(server);
+    }
+  }
+
+  /**
+   * Judges anew by all that is known, and acts. After an absence of this sentinel silence proves
+   * nothing, but a refusal still does.
+   */
+  void react(boolean isTilted) {
+    for (Instance instance : instances()) {
+      if (!isTilted || instance.isDown() || instance.link.isProvenDead()) {
+        judge(instance);
+      }
+    }
+    if (isTilted && !findsMasterDown(true) && failover.step() != RedisFailover.Step.REWIRING) {
+      return;
+    }
+    if (master.server.isDown()) {
+      ballot.ask(master, failover.electionEpoch());
+    }
+    agree();
+    failover.advance();
+    if (failover.electionEpoch() >= 0) {
+      ballot.ask(master, failover.electionEpoch());
+    }
+    if (failover.step() == RedisFailover.Step.NONE && !isTilted) {
+      List.copyOf(master.replicas.values()).stream()
+          .filter(replica -> replica.infoMs >= 0)
+          .forEach(following::correct);
+    }
+  }
+
+  boolean findsMasterDown(boolean isTilted) {
+    return master.server.isDown() && (!isTilted || master.server.link.isProvenDead());
+  }
+
+  /** Somebody asks about the master, so one that had not noticed its end may have by now. */
+  void askDoubters() {
+    for (PeerSentinel peer : master.peers.values()) {
+      if (master.agreedDownMs < 0 && !peer.saysDown) {
+        ballot.ask(master, peer, failover.electionEpoch());
+      }
+    }
+  }
+
+  private void judge(Instance instance) {
+    boolean isDown = isSilent(instance) || instance == master.server && isUseless(master.server);
+    if (isDown && !instance.isDown()) {
+      instance.down(context.nowMs);
+      context.warn(master, "+sdown", master.describe(instance));
+      if (instance == master.server) {
+        master.replicas.values().forEach(talk::askInfo);
+      }
+    } else if (!isDown && instance.isDown()) {
+      instance.up();
+      if (instance == master.server) {
+        master.peers.values().forEach(peer -> peer.saysDown = false);
+      }
+      context.warn(master, "-sdown", master.describe(instance));
+    }
+  }
+
+  private boolean isSilent(Instance instance) {
+    if (context.nowMs - context.begunMs < START_MS && !instance.link.hasShownAnything()) {
+      return false;
+    }
+    return instance.link.silentMs(context.nowMs) > master.settings.downAfterMs
+        || instance.link.isProvenDead();
+  }
+
+  private boolean isUseless(RedisInstance server) {
+    MasterSettings settings = master.settings;
+    return !server.info.isMaster()
+            && context.nowMs - server.roleSinceMs
+                > settings.downAfterMs + WRONG_ROLE_INFOS * context.ms(SentinelPeriod.INFO_PERIOD)
+        || server.rebootedMs >= 0
+            && settings.rebootDownAfterMs > 0
+            && context.nowMs - server.rebootedMs > settings.rebootDownAfterMs;
+  }
+
+  private void agree() {
+    int opinions = ballot.opinions(master);
+    boolean isAgreed = master.server.isDown() && opinions >= master.settings.quorum;
+    if (isAgreed && master.agreedDownMs < 0) {
+      master.agreedDownMs = context.nowMs;
+      String count = " #quorum " + opinions + "/" + master.settings.quorum;
+      context.warn(master, "+odown", master.describe() + count);
+      failover.agreed();
+    } else if (!isAgreed && master.agreedDownMs >= 0) {
+      master.agreedDownMs = -1;
+      context.warn(master, "-odown", master.describe());
+    }
+  }
+
+  private void told(RedisInstance server, String text, long askedMs) {
+    ReplicationStatus before = server.info;
+    ReplicationStatus info = ReplicationStatus.parse(text);
+    boolean isRestarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
+    if (isRestarted) {
+      context.tell("+reboot", master.describe(server));
+      server.hasFollowed = false;
+      if (server == master.server) {
+        server.rebootedMs = context.nowMs;
+      }
+    }
+    if (info.isMaster() != before.isMaster() || server.infoMs < 0) {
+      server.roleSinceMs = context.nowMs;
+    }
+    server.hasFollowed |= !info.isMaster();
+    server.info = info;
+    server.told(text, askedMs, context.nowMs);
+    if (server == master.server && info.isMaster()) {
+      for (Endpoint replica : info.replicas()) {
+        RedisInstance found = context.names.isKnown(replica) ? knowReplica(replica) : null;
+        if (found != null) {
+          context.tell("+slave", master.describe(found));
+          context.saveIn(0);
+        }
+      }
+    }
+  }
+
+  /** Another sentinel tells of itself and of the master. */
+  void heard(Hello hello) {
+    PeerSentinel peer = master.peers.get(hello.runId());
+    if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
+      peer = context.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
+      if (peer == null) {
+        return;
+      }
+    }
+    peer.helloMs = context.nowMs;
+    peer.configEpoch = hello.configEpoch();
+    context.reach(hello.epoch(), master);
+    if (hello.configEpoch() <= master.configEpoch) {
+      return;
+    }
+    RedisInstance successor = master.serverAt(hello.master());
+    if (successor == null && !context.names.isKnown(hello.master())) {
+      // The next hello says it again.
+      return;
+    }
+    if (successor == master.server) {
+      master.configEpoch = hello.configEpoch();
+      context.save();
+      return;
+    }
+    context.warn(master, "+config-update-from", master.describe(peer));
+    failover.overtaken();
+    following.leave();
+    if (successor == null) {
+      successor = connect(hello.master(), true);
+    }
+    following.appoint(successor, hello.configEpoch(), "observer");
+  }
+
+  /** A sentinel that is new here, or has another address than before. */
+  private PeerSentinel meet(Hello hello, PeerSentinel before) {
+    if (before == null && master.peers.size() >= MAX_INSTANCES) {
+      return null;
+    }
+    List<PeerSentinel> replaced =
+        master.peers.values().stream()
+            .filter(
+                peer -> peer == before || context.names.areSame(peer.endpoint, hello.sentinel()))
+            .toList();
+    for (PeerSentinel each : replaced) {
+      master.peers.remove(each.runId());
+      drop(each);
+    }
+    PeerSentinel peer = knowPeer(hello.runId(), hello.sentinel());
+    if (before == null) {
+      context.tell("+sentinel", master.describe(peer));
+    } else {
+      // Its votes are its own, wherever it is.
+      peer.leader = before.leader;
+      peer.leaderEpoch = before.leaderEpoch;
+      context.tell("+sentinel-address-switch", master.describe(peer));
+    }
+    context.saveIn(0);
+    return peer;
+  }
+
+  /** Casts this sentinel's vote if it is still free. */
+  void vote(long epoch, String candidate) {
+    if (ballot.vote(master, epoch, candidate) && !candidate.equals(context.id)) {
+      failover.leaveTo(epoch);
+    }
+  }
+
+  /** What SENTINEL CKQUORUM tells. */
+  String quorumVerdict() {
+    int usable = 1 + (int) master.peers.values().stream().filter(peer -> !peer.isDown()).count();
+    boolean isQuorum = usable >= master.settings.quorum;
+    boolean isMajority = usable > master.sentinels() / 2;
+    if (isQuorum && isMajority) {
+      return "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached";
+    }
+    return "NOQUORUM "
+        + usable
+        + " usable Sentinels. "
+        + (isQuorum
+            ? ""
+            : "Not enough available Sentinels to reach the specified quorum for this master")
+        + (isMajority
+            ? ""
+            : (isQuorum ? "" : ". ")
+                + "Not enough available Sentinels to reach the majority and authorize a failover");
+  }
+}

@@ -1,0 +1,126 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What operators change through the API. Each method gives the reply's line, {@code OK} or why not.
+ */
+final class MonitorCommands {
+  private static final String OK = "OK";
+
+  /** After these the servers are to be greeted anew. */
+  private static final Set<String> GREETINGS = Set.of("auth-pass", "auth-user", "rename-command");
+
+  private static final Set<String> SCRIPTS =
+      Set.of(MasterSettings.NOTIFICATION_SCRIPT, MasterSettings.RECONFIG_SCRIPT);
+
+  private static final int FIRST_OPTION = 3;
+
+  private final RedisSentinelCore watch;
+
+  MonitorCommands(RedisSentinelCore watch) {
+    this.watch = watch;
+  }
+
+  String monitor(List<String> args) {
+    String name = args.get(2);
+    int quorum;
+    try {
+      quorum = Integer.parseInt(args.get(5));
+    } catch (NumberFormatException e) {
+      return "ERR Invalid quorum";
+    }
+    try {
+      Integer.parseInt(args.get(4));
+    } catch (NumberFormatException e) {
+      return "ERR Invalid port";
+    }
+    if (quorum < 1) {
+      return "ERR Quorum must be 1 or greater.";
+    }
+    if (watch.masterMonitors.containsKey(name)) {
+      return "ERR Duplicate master name.";
+    }
+    Endpoint endpoint = ReplicationStatus.endpoint(args.get(3), args.get(4));
+    if (endpoint == null && !args.get(3).isEmpty()) {
+      return "ERR Invalid port number.";
+    }
+    if (endpoint == null || !watch.context.names.isKnown(endpoint)) {
+      return "ERR Invalid IP address or hostname specified";
+    }
+    watch.monitor(name, endpoint, new MasterSettings(quorum, watch.context));
+    watch.context.save();
+    return OK;
+  }
+
+  String remove(MasterMonitor masterMonitor) {
+    watch.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
+    watch.remove(masterMonitor);
+    watch.context.save();
+    return OK;
+  }
+
+  String failover(MasterMonitor masterMonitor) {
+    if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
+      return "INPROG Failover already in progress";
+    }
+    if (RedisReplicaSelector.best(masterMonitor.master, watch.context).isEmpty()) {
+      return "NOGOODSLAVE No suitable replica to promote";
+    }
+    masterMonitor.failover.force();
+    return OK;
+  }
+
+  String set(MasterMonitor masterMonitor, List<String> args) {
+    int at = FIRST_OPTION;
+    while (at < args.size()) {
+      String option = StateLine.option(args.get(at));
+      int next = at + 1 + MasterSettings.arguments(option);
+      if (!MasterSettings.has(option) || next > args.size()) {
+        return "ERR Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'";
+      }
+      if (SCRIPTS.contains(option) && watch.context.settings.deniesScripts) {
+        return "ERR Reconfiguration of scripts path is denied for security reasons. Check the"
+            + " deny-scripts-reconfig configuration directive in your Sentinel configuration";
+      }
+      List<String> values = args.subList(at + 1, next);
+      if (SCRIPTS.contains(option) && !isProgramOrNone(values.getFirst())) {
+        return (option.equals(MasterSettings.NOTIFICATION_SCRIPT)
+                ? "ERR Notification"
+                : "ERR Client reconfiguration")
+            + " script seems non existing or non executable";
+      }
+      try {
+        masterMonitor.master.settings.set(option, values);
+      } catch (IllegalArgumentException e) {
+        return "ERR Invalid argument '"
+            + values.getFirst()
+            + "' for SENTINEL SET '"
+            + args.get(at)
+            + "'";
+      }
+      changed(masterMonitor, option, values);
+      at = next;
+    }
+    return OK;
+  }
+
+  private boolean isProgramOrNone(String path) {
+    return path.isEmpty() || watch.context.settings.self.isProgram().test(path);
+  }
+
+  /** Holds even if a later option of the same command is refused. */
+  private void changed(MasterMonitor masterMonitor, String option, List<String> values) {
+    String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
+    watch.context.warn(
+        masterMonitor.master, "+set", masterMonitor.master.describe() + " " + option + " " + shown);
+    watch.context.save();
+    if (GREETINGS.contains(option)) {
+      masterMonitor.reconnectServers();
+    } else if (option.equals(MasterSettings.QUORUM) && masterMonitor.master.server.isDown()) {
+      masterMonitor.failover.lookAgainFirst();
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A monitored master with its replicas and the other sentinels that watch it. */
+final class MonitoredMaster {
+  final String name;
+  final MasterSettings settings;
+  private final HostNameCache names;
+  final Map<Endpoint, RedisInstance> replicas = new LinkedHashMap<>();
+
+  /** By their ids. */
+  final Map<String, PeerSentinel> peers = new LinkedHashMap<>();
+
+  RedisInstance server;
+
+  /** In which epoch the server was appointed. */
+  long configEpoch;
+
+  /** For whom this sentinel voted last; null if for nobody. */
+  String leader;
+
+  long leaderEpoch;
+
+  /** Since when enough sentinels find it down; -1 if they do not. */
+  long agreedDownMs = -1;
+
+  MonitoredMaster(String name, MasterSettings settings, HostNameCache names) {
+    this.names = names;
+    this.name = name;
+    this.settings = settings;
+  }
+
+  Endpoint endpoint() {
+    return server.endpoint;
+  }
+
+  /** Where others are told that the master is. */
+  Endpoint announced() {
+    return announced(server);
+  }
+
+  Endpoint announced(Instance instance) {
+    return names.announced(instance.endpoint);
+  }
+
+  boolean isAt(Endpoint endpoint) {
+    return serverAt(endpoint) == server;
+  }
+
+  /** By any of its names; null if none is known there. */
+  RedisInstance serverAt(Endpoint endpoint) {
+    // The very name first: the last address of a host that is gone may be another's by now.
+    RedisInstance named = endpoint.equals(endpoint()) ? server : replicas.get(endpoint);
+    return named != null
+        ? named
+        : servers().stream()
+            .filter(each -> names.areSame(each.endpoint, endpoint))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Whether a server follows the master, or is that very process under another name. */
+  boolean leads(RedisInstance replica) {
+    Endpoint followed = replica.info.master();
+    return followed != null && names.areSame(followed, endpoint())
+        || !replica.runId().isEmpty() && replica.runId().equals(server.runId());
+  }
+
+  Collection<RedisInstance> servers() {
+    List<RedisInstance> all = new ArrayList<>(replicas.values());
+    all.addFirst(server);
+    return all;
+  }
+
+  int sentinels() {
+    return peers.size() + 1;
+  }
+
+  int votesNeeded() {
+    return Math.max(settings.quorum, sentinels() / 2 + 1);
+  }
+
+  /** How events name the master, a replica or a sentinel of it. */
+  String describe(Instance instance) {
+    Endpoint at = announced(instance);
+    String address = at.host() + " " + at.port();
+    if (instance == server) {
+      return "master " + name + " " + address;
+    }
+    String own = announced().host() + " " + endpoint().port();
+    return instance instanceof PeerSentinel peer
+        ? "sentinel " + peer.runId() + " " + address + " @ " + name + " " + own
+        : "slave " + at + " " + address + " @ " + name + " " + own;
+  }
+
+  String describe() {
+    return describe(server);
+  }
+}

@@ -1,0 +1,150 @@
+package io.vedette.sentinel.redis.core;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Asks the other sentinels what they think of a master and for their votes, and gives this one's.
+ * One question of Redis's protocol serves both.
+ */
+final class RedisElection {
+  /** How an election stands for this sentinel. */
+  enum Outcome {
+    OPEN,
+    WON,
+    /** Another has won. */
+    LOST,
+    /** Enough have voted, and nobody can win any more. */
+    SPLIT
+  }
+
+  /** How soon a sentinel that has not noticed yet is asked again at first. */
+  private static final long EAGER_MS = 50;
+
+  private static final long EAGER_FOR_MS = 3_000;
+
+  /** How soon a vote is asked for again that has not come. */
+  private static final long VOTE_AGAIN_MS = 200;
+
+  /** Nobody waits for a sentinel that is silent for so long to decide between rivals. */
+  private static final long ABSENT_MS = 2_000;
+
+  /** Whose vote or opinion is not asked for. */
+  private static final String NOBODY = "*";
+
+  private final SentinelContext context;
+
+  RedisElection(SentinelContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Asks whoever has not been asked lately.
+   *
+   * @param epoch in which this sentinel stands for election; -1 if it does not
+   */
+  void ask(MonitoredMaster master, long epoch) {
+    long nowMs = context.nowMs;
+    boolean isEager = nowMs - master.server.downSinceMs() < EAGER_FOR_MS;
+    long patientMs = context.ms(SentinelPeriod.ASK_PERIOD);
+    long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
+    for (PeerSentinel peer : master.peers.values()) {
+      boolean hasSaid = epoch >= 0 ? peer.answeredEpoch == epoch : peer.saysDown;
+      if (peer.askedEpoch != epoch || nowMs - peer.askedMs >= (hasSaid ? patientMs : againMs)) {
+        ask(master, peer, epoch);
+      }
+    }
+  }
+
+  void ask(MonitoredMaster master, PeerSentinel peer, long epoch) {
+    if (!peer.link.isOpen()) {
+      return;
+    }
+    peer.askedEpoch = epoch;
+    peer.askedMs = context.nowMs;
+    RedisInstance server = master.server;
+    context.send(
+        peer.link,
+        reply -> {
+          if (server == master.server && server.isDown()) {
+            take(peer, epoch, reply);
+          }
+        },
+        "SENTINEL",
+        "is-master-down-by-addr",
+        master.announced().host(),
+        Integer.toString(master.endpoint().port()),
+        Long.toString(epoch >= 0 ? epoch : context.epoch),
+        epoch >= 0 ? context.id : NOBODY);
+  }
+
+  private void take(PeerSentinel peer, long epoch, RedisReply reply) {
+    if (reply.items().size() != 3) {
+      return;
+    }
+    peer.saysDown = reply.number(0) == 1;
+    peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
+    peer.saidMs = context.nowMs;
+    String leader = reply.items().get(1).text();
+    if (leader != null && !leader.equals(NOBODY)) {
+      peer.leader = leader;
+      peer.leaderEpoch = reply.number(2);
+    }
+  }
+
+  /** How many sentinels find the master down, if this one does. */
+  int opinions(MonitoredMaster master) {
+    long others =
+        master.peers.values().stream()
+            .filter(
+                peer ->
+                    peer.saysDown
+                        && context.nowMs - peer.saidMs
+                            <= context.validMs(SentinelPeriod.ASK_PERIOD))
+            .count();
+    return 1 + (int) others;
+  }
+
+  /** Counts the votes of an epoch in which this sentinel stands. */
+  Outcome count(MonitoredMaster master, long epoch) {
+    Map<String, Integer> votes = new HashMap<>();
+    boolean isOwn = master.leaderEpoch == epoch && context.id.equals(master.leader);
+    votes.put(context.id, isOwn ? 1 : 0);
+    int answered = 1;
+    int awaited = 0;
+    for (PeerSentinel peer : master.peers.values()) {
+      if (peer.leaderEpoch == epoch) {
+        votes.put(peer.leader, votes.getOrDefault(peer.leader, 0) + 1);
+      }
+      if (peer.answeredEpoch == epoch && peer.leaderEpoch <= epoch) {
+        answered++;
+      } else if (!peer.isDown() && peer.link.silentMs(context.nowMs) < ABSENT_MS) {
+        awaited++;
+      }
+    }
+    int needed = master.votesNeeded();
+    int maximum = Collections.max(votes.values());
+    if (maximum >= needed) {
+      return votes.get(context.id) == maximum ? Outcome.WON : Outcome.LOST;
+    }
+    return answered >= needed && maximum + awaited < needed ? Outcome.SPLIT : Outcome.OPEN;
+  }
+
+  /**
+   * Votes for a sentinel unless this one has voted in that epoch or a later one.
+   *
+   * @return whether the vote is new
+   */
+  boolean vote(MonitoredMaster master, long epoch, String candidate) {
+    context.reach(epoch, master);
+    if (master.leaderEpoch >= epoch || context.epoch > epoch) {
+      return false;
+    }
+    master.leader = candidate;
+    master.leaderEpoch = epoch;
+    context.save();
+    context.warn(master, "+vote-for-leader", candidate + " " + epoch);
+    return true;
+  }
+}

@@ -1,0 +1,299 @@
+package io.vedette.sentinel.redis.core;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Replaces one master: an election, the choice of a replica, its promotion. What the others have to
+ * follow then is {@link ReplicaReconfiguration}'s.
+ */
+final class RedisFailover {
+  /** How far it is; the names are those that SENTINEL MASTER tells. */
+  enum Step {
+    NONE("none"),
+    ELECTION("wait_start"),
+    CHOICE("select_slave"),
+    PROMOTION("wait_promotion"),
+    REWIRING("reconf_slaves");
+
+    final String text;
+
+    Step(String text) {
+      this.text = text;
+    }
+  }
+
+  /**
+   * The sentinels stand for election one after another, so that votes are not split: so long after
+   * each other at least, and so many times what a question takes.
+   */
+  private static final long TURN_MS = 100;
+
+  private static final int TURN_ROUND_TRIPS = 4;
+
+  private static final long MAX_TURN_MS = 1_000;
+
+  /** So many split votes in a row are repeated without waiting for the election's end. */
+  private static final int MAX_QUICK_REPEATS = 5;
+
+  /** How long replicas may take to say how much they have. */
+  private static final long CHOICE_MS = 1_000;
+
+  /** How soon the next attempt follows one for which there was no replica. */
+  private static final long AGAIN_MS = 5_000;
+
+  private static final long ASK_MS = 100;
+  private static final String NOT_ELECTED = "-failover-abort-not-elected";
+
+  private final SentinelContext context;
+  private final MonitoredMaster master;
+  private final RedisElection ballot;
+  private final InstanceCommands talk;
+  private final ReplicaReconfiguration following;
+
+  private Step step = Step.NONE;
+  private boolean isForced;
+  private long epoch;
+  private long stepMs;
+  private int lostElections;
+  private long notBeforeMs;
+  private RedisInstance chosen;
+  private boolean isObeyed;
+
+  RedisFailover(
+      SentinelContext context,
+      MonitoredMaster master,
+      RedisElection ballot,
+      InstanceCommands talk,
+      ReplicaReconfiguration following) {
+    this.context = context;
+    this.master = master;
+    this.ballot = ballot;
+    this.talk = talk;
+    this.following = following;
+  }
+
+  Step step() {
+    return step;
+  }
+
+  boolean isForced() {
+    return isForced && step != Step.NONE;
+  }
+
+  RedisInstance chosen() {
+    return chosen;
+  }
+
+  /** The epoch in which this sentinel asks for votes; -1 if it does not. */
+  long electionEpoch() {
+    return step == Step.ELECTION ? epoch : -1;
+  }
+
+  /** Enough sentinels have just agreed that the master is down. */
+  void agreed() {
+    notBeforeMs = Math.max(notBeforeMs, ownTurnMs(peer -> peer.link.isOpen(), TURN_MS));
+  }
+
+  /** When all such sentinels with lower ids have had their turn. */
+  private long ownTurnMs(Predicate<PeerSentinel> stands, long minMs) {
+    long turnMs = minMs;
+    int before = 0;
+    for (PeerSentinel peer : master.peers.values()) {
+      if (stands.test(peer) && !peer.isDown() && peer.runId().compareTo(context.id) < 0) {
+        before++;
+        turnMs = Math.max(turnMs, TURN_ROUND_TRIPS * peer.link.roundTripMs);
+      }
+    }
+    return context.nowMs + before * Math.min(turnMs, MAX_TURN_MS);
+  }
+
+  /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
+  void lookAgainFirst() {
+    notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelPeriod.PING_PERIOD));
+  }
+
+  /** Another sentinel got this one's vote. */
+  void leaveTo(long otherEpoch) {
+    if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
+      abort(NOT_ELECTED);
+    }
+    standBack();
+  }
+
+  private void standBack() {
+    notBeforeMs =
+        context.nowMs
+            + context.ms(SentinelPeriod.ELECTION_TIMEOUT)
+            + context.random.nextLong(MAX_TURN_MS);
+  }
+
+  /** Another sentinel has appointed a master, whose own failure need not wait for anybody. */
+  void overtaken() {
+    lostElections = 0;
+    notBeforeMs = 0;
+    step = Step.NONE;
+    chosen = null;
+  }
+
+  /** Begins because an operator says so, without votes. */
+  void force() {
+    isForced = true;
+    begin();
+    choose();
+  }
+
+  private void begin() {
+    context.reach(context.epoch + 1, master);
+    epoch = context.epoch;
+    chosen = null;
+    enter(Step.ELECTION);
+    context.warn(master, "+try-failover", master.describe());
+    ballot.vote(master, epoch, context.id);
+  }
+
+  private void enter(Step next) {
+    step = next;
+    stepMs = context.nowMs;
+  }
+
+  /** Does what can be done now; called whenever something was heard, and by the clock. */
+  void advance() {
+    if (context.isUnsaved && (step == Step.ELECTION || step == Step.CHOICE)) {
+      abort(NOT_ELECTED);
+    }
+    if (step == Step.NONE
+        && !context.isUnsaved
+        && master.agreedDownMs >= 0
+        && context.nowMs >= notBeforeMs) {
+      isForced = false;
+      begin();
+    }
+    if (step == Step.ELECTION) {
+      elect();
+    }
+    if (step == Step.CHOICE) {
+      pick();
+    }
+    if (step == Step.PROMOTION) {
+      promote();
+    }
+    if (step == Step.REWIRING && master.agreedDownMs >= 0) {
+      // The replicas would wait for a dead master until the time is up.
+      following.leave();
+      step = Step.NONE;
+    } else if (step == Step.REWIRING && following.isDone(stepMs)) {
+      step = Step.NONE;
+    }
+  }
+
+  private void elect() {
+    if (!master.server.isDown()) {
+      abort(NOT_ELECTED);
+      return;
+    }
+    RedisElection.Outcome outcome = ballot.count(master, epoch);
+    if (outcome == RedisElection.Outcome.WON) {
+      lostElections = 0;
+      context.warn(master, "+elected-leader", master.describe());
+      choose();
+    } else if (outcome == RedisElection.Outcome.LOST) {
+      // A new election would only interrupt the winner.
+      abort(NOT_ELECTED);
+      standBack();
+    } else if (outcome == RedisElection.Outcome.SPLIT && lostElections < MAX_QUICK_REPEATS) {
+      lostElections++;
+      abort(NOT_ELECTED);
+      // The turns were too short for these machines. The first of the rivals goes on at once.
+      notBeforeMs =
+          ownTurnMs(
+              peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
+    } else if (context.nowMs - stepMs >= context.ms(SentinelPeriod.ELECTION_TIMEOUT)) {
+      lostElections++;
+      abort(NOT_ELECTED);
+      notBeforeMs = context.nowMs + context.random.nextLong(MAX_TURN_MS);
+    }
+  }
+
+  /** What replicas told before the master ended is not all that they have. */
+  private void choose() {
+    enter(Step.CHOICE);
+    context.warn(master, "+failover-state-select-slave", master.describe());
+    master.replicas.values().forEach(talk::askInfo);
+  }
+
+  private void pick() {
+    context.pass(CrashPoint.AFTER_ELECTION);
+    boolean allHeard =
+        master.replicas.values().stream()
+            .filter(replica -> replica.link.isOpen() && !replica.isDown())
+            .allMatch(replica -> replica.infoHeardSince(stepMs));
+    if (!allHeard && context.nowMs - stepMs < CHOICE_MS) {
+      return;
+    }
+    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context);
+    if (best.isEmpty()) {
+      abort("-failover-abort-no-good-slave");
+      notBeforeMs = context.nowMs + AGAIN_MS;
+      return;
+    }
+    chosen = best.get();
+    isObeyed = false;
+    context.warn(master, "+selected-slave", master.describe(chosen));
+    context.tell("+failover-state-send-slaveof-noone", master.describe(chosen));
+    enter(Step.PROMOTION);
+    context.tell("+failover-state-wait-promotion", master.describe(chosen));
+    command();
+  }
+
+  private void command() {
+    RedisInstance server = chosen;
+    server.rewiredMs = context.nowMs;
+    talk.follow(
+        server,
+        null,
+        reply -> {
+          if (reply.isError() && server == chosen && step == Step.PROMOTION) {
+            abort("-failover-abort-slave-timeout");
+            notBeforeMs = context.nowMs + AGAIN_MS;
+          } else {
+            isObeyed = true;
+            talk.askInfo(server);
+          }
+        });
+  }
+
+  private void promote() {
+    if (chosen.info.isMaster() && chosen.infoHeardSince(stepMs)) {
+      promoted();
+    } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
+      abort("-failover-abort-slave-timeout");
+    } else if (context.nowMs - chosen.rewiredMs >= ASK_MS * (isObeyed ? 1 : 10)) {
+      // The connection may have been lost with the command or its reply.
+      chosen.rewiredMs = context.nowMs;
+      if (isObeyed) {
+        talk.askInfo(chosen);
+      } else {
+        command();
+      }
+    }
+  }
+
+  private void promoted() {
+    RedisInstance promoted = chosen;
+    context.warn(master, "+promoted-slave", master.describe(promoted));
+    context.warn(master, "+failover-state-reconf-slaves", master.describe());
+    enter(Step.REWIRING);
+    chosen = null;
+    notBeforeMs = 0;
+    following.appoint(promoted, epoch, "leader");
+    following.begin();
+    context.pass(CrashPoint.AFTER_PROMOTION);
+  }
+
+  private void abort(String event) {
+    context.warn(master, event, master.describe());
+    step = Step.NONE;
+    chosen = null;
+  }
+}

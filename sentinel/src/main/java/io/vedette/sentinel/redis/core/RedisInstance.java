@@ -1,0 +1,64 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+
+/** A Redis or Valkey server: a master or one of its replicas. */
+final class RedisInstance extends Instance {
+  /** How far a replica has got in following a new master. */
+  enum Rewiring {
+    NONE,
+    SENT,
+    IN_PROGRESS
+  }
+
+  ReplicationStatus info = ReplicationStatus.UNKNOWN;
+  String infoText = "";
+
+  /** When INFO was answered last; -1 if never. */
+  long infoMs = -1;
+
+  long infoAskedMs;
+
+  /** When the question was asked that was answered last. */
+  private long infoAnsweredFromMs = -1;
+
+  /** Since when it says that it is what it says. */
+  long roleSinceMs;
+
+  /** Since when it follows somebody else than it should; -1 if it does not. */
+  long astraySinceMs = -1;
+
+  /**
+   * Whether this process was seen as a replica. A master that was not has come back from its end;
+   * one that was has been promoted by somebody.
+   */
+  boolean hasFollowed;
+
+  /** Since when it loads its data after a restart; -1 if it does not. */
+  long rebootedMs = -1;
+
+  Rewiring rewiring = Rewiring.NONE;
+  long rewiredMs;
+
+  RedisInstance(Endpoint endpoint, InstanceLink link, long nowMs, boolean isMaster) {
+    super(endpoint, link);
+    roleSinceMs = nowMs;
+    info = ReplicationStatus.UNKNOWN.withRole(isMaster);
+  }
+
+  @Override
+  String runId() {
+    return info.runId();
+  }
+
+  void told(String text, long askedMs, long nowMs) {
+    infoText = text;
+    infoMs = nowMs;
+    infoAnsweredFromMs = askedMs;
+  }
+
+  /** Whether it has answered INFO to a question of that time or later. */
+  boolean infoHeardSince(long ms) {
+    return infoMs >= 0 && infoAnsweredFromMs >= ms;
+  }
+}

@@ -1,0 +1,77 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** SENTINEL CONFIG. */
+final class RedisSentinelConfigCommands {
+  private final RedisSentinelCore watch;
+  private final LocalSentinelSettings settings;
+
+  RedisSentinelConfigCommands(RedisSentinelCore watch) {
+    this.watch = watch;
+    this.settings = watch.context.settings;
+  }
+
+  void answer(List<String> words, ReplyBuffer out) {
+    List<String> rest = words.subList(1, words.size());
+    switch (words.getFirst().toLowerCase(Locale.ROOT)) {
+      case "get" -> RedisSentinelReplies.state(get(rest), out);
+      case "set" -> RedisSentinelReplies.result(set(rest), out);
+      default ->
+          out.error(
+              "ERR Only SENTINEL CONFIG GET <param> [<param> <param> ...] / SET <param> <value>"
+                  + " [<param> <value> ...] are supported.");
+    }
+  }
+
+  private Map<String, String> get(List<String> patterns) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (String pattern : patterns) {
+      for (Map.Entry<String, String> option : settings.all().entrySet()) {
+        if (RedisSentinelReplies.matches(pattern.toLowerCase(Locale.ROOT), option.getKey())) {
+          found.put(option.getKey(), option.getValue());
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Changes all, or nothing. */
+  private String set(List<String> words) {
+    Map<String, String> wanted = new LinkedHashMap<>();
+    for (int i = 0; i < words.size(); i += 2) {
+      String said = words.get(i);
+      String option = said.toLowerCase(Locale.ROOT);
+      if (!settings.has(option)) {
+        return "ERR Invalid argument '" + said + "' to SENTINEL CONFIG SET";
+      }
+      if (wanted.containsKey(option)) {
+        return "ERR Duplicate argument '" + said + "' to SENTINEL CONFIG SET";
+      }
+      if (i + 1 == words.size()) {
+        return "ERR Missing argument '" + said + "' value";
+      }
+      try {
+        wanted.put(option, LocalSentinelSettings.checked(option, words.get(i + 1)));
+      } catch (IllegalArgumentException e) {
+        return "ERR Invalid value '" + words.get(i + 1) + "' to SENTINEL CONFIG SET '" + said + "'";
+      }
+    }
+    wanted.forEach(settings::set);
+    if (wanted.containsKey(LocalSentinelSettings.LOGLEVEL)) {
+      watch.context.order(
+          new RedisSentinelEffect.Log(
+              LocalSentinelSettings.level(wanted.get(LocalSentinelSettings.LOGLEVEL))));
+    }
+    if (wanted.containsKey(LocalSentinelSettings.USER)
+        || wanted.containsKey(LocalSentinelSettings.PASSWORD)) {
+      watch.masterMonitors.values().forEach(MasterMonitor::reconnectPeers);
+    }
+    watch.context.save();
+    return "OK";
+  }
+}

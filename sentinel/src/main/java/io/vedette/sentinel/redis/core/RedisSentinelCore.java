@@ -1,0 +1,230 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.monitor.Tilt;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * A sentinel of any number of masters. Whoever calls a method carries out what {@link #takeOrders}
+ * gives afterwards, before the next one.
+ */
+public final class RedisSentinelCore {
+  private static final long SAVE_AGAIN_MS = 1_000;
+
+  /** What a pause between two inputs has more than this is held against nobody else. */
+  private static final long AWAY_MS = 200;
+
+  final SentinelContext context;
+  final Map<String, MasterMonitor> masterMonitors = new LinkedHashMap<>();
+  private final Map<Long, MasterMonitor> byLink = new HashMap<>();
+  private Tilt tilt;
+  private boolean hasBegun;
+  private final RedisSentinelReplies answers;
+
+  public RedisSentinelCore(LocalSentinel self, RandomGenerator random, long nowMs) {
+    context = new SentinelContext(self, random, nowMs);
+    tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
+    answers = new RedisSentinelReplies(this);
+  }
+
+  /** What shall be done since the last call. */
+  public List<RedisSentinelEffect> takeOrders() {
+    return context.takeOrders();
+  }
+
+  /** Goes by the clock; to be called every 20 to 50 ms. */
+  public void tick(long nowMs) {
+    at(nowMs);
+    context.tick();
+    if (tilt.endsNow(nowMs)) {
+      context.tell("-tilt", "#tilt mode exited");
+    }
+    masterMonitors.values().forEach(masterMonitor -> masterMonitor.tick(tilt.isActive()));
+  }
+
+  private void at(long nowMs) {
+    if (!hasBegun) {
+      // The process may have taken long to start.
+      hasBegun = true;
+      tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
+      context.begunMs = nowMs;
+    }
+    if (nowMs - context.nowMs > AWAY_MS) {
+      forgive(nowMs - context.nowMs - AWAY_MS);
+    }
+    boolean wasActive = tilt.isActive();
+    tilt.onInput(nowMs, ms(SentinelPeriod.TILT_TRIGGER), ms(SentinelPeriod.TILT_PERIOD));
+    context.nowMs = nowMs;
+    if (tilt.isActive() && !wasActive) {
+      context.tell("+tilt", "#tilt mode entered");
+    }
+  }
+
+  private void forgive(long awayMs) {
+    masterMonitors.values().stream()
+        .flatMap(masterMonitor -> masterMonitor.instances().stream())
+        .forEach(instance -> instance.link.forgive(awayMs));
+  }
+
+  /**
+   * A connection stands, and its server has been told who is there.
+   *
+   * @param localHost this side's address
+   */
+  public void opened(long link, String localHost, long nowMs) {
+    at(nowMs);
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      Instance instance = masterMonitor.find(link);
+      instance.link.opened(localHost, nowMs);
+      masterMonitor.opened(instance);
+    }
+  }
+
+  public void closed(long link, long nowMs) {
+    at(nowMs);
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      masterMonitor.find(link).link.closed();
+    }
+  }
+
+  /** Nobody listens at the other end. */
+  public void refused(long link, long nowMs) {
+    at(nowMs);
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      masterMonitor.find(link).link.refused();
+      masterMonitor.react(tilt.isActive());
+    }
+  }
+
+  public void replied(long link, RedisReply reply, long nowMs) {
+    at(nowMs);
+    MasterMonitor masterMonitor = byLink.get(link);
+    if (masterMonitor != null) {
+      InstanceLink from = masterMonitor.find(link).link;
+      if (!from.awaited.isEmpty()) {
+        from.awaited.poll().accept(reply);
+        masterMonitor.react(tilt.isActive());
+      }
+    }
+  }
+
+  /** What was published on {@value Hello#CHANNEL} of a server, or here. */
+  public void heard(String text, long nowMs) {
+    at(nowMs);
+    Hello.parse(text)
+        .filter(hello -> !hello.runId().equals(context.id))
+        .ifPresent(
+            hello -> {
+              MasterMonitor masterMonitor = masterMonitors.get(hello.name());
+              if (masterMonitor != null) {
+                masterMonitor.heard(hello);
+              }
+            });
+  }
+
+  /**
+   * Answers SENTINEL and its subcommands.
+   *
+   * @param args with both names
+   */
+  public void answer(List<String> args, long nowMs, ReplyBuffer out) {
+    at(nowMs);
+    answers.write(args, out);
+  }
+
+  /** The host that must have been looked up before this command can be answered. */
+  public Optional<String> hostNeededBy(List<String> args) {
+    return args.size() > 3 && args.get(1).equalsIgnoreCase("monitor")
+        ? Optional.of(args.get(3))
+            .filter(host -> !HostNameCache.isAddress(host) && context.settings.resolvesNames())
+        : Optional.empty();
+  }
+
+  /**
+   * A name has been looked up.
+   *
+   * @param address null if none was found
+   */
+  public void found(String host, String address, long nowMs) {
+    at(nowMs);
+    context.names.found(host, address);
+  }
+
+  /** What became of an attempt to write the state. */
+  public void saved(boolean isOnDisk) {
+    context.isUnsaved = !isOnDisk;
+    if (!isOnDisk) {
+      context.saveIn(SAVE_AGAIN_MS);
+    }
+  }
+
+  public long ms(SentinelPeriod period) {
+    return context.ms(period);
+  }
+
+  /** What SENTINEL SIMULATE-FAILURE has asked for, a bit each. */
+  public int crashFlags() {
+    return context.crashPoints.stream().mapToInt(point -> 1 << point.ordinal()).sum();
+  }
+
+  /** The masters' lines in INFO. */
+  public List<String> infoLines() {
+    return answers.infoLines();
+  }
+
+  public Collection<String> names() {
+    return masterMonitors.keySet();
+  }
+
+  public long tiltMs(long nowMs) {
+    return tilt.activeMs(nowMs);
+  }
+
+  boolean isTilted() {
+    return tilt.isActive();
+  }
+
+  /** The state as lines of {@code sentinel.conf}. */
+  public List<StateLine> lines() {
+    return StateLines.of(this);
+  }
+
+  /**
+   * Takes over lines of {@code sentinel.conf}, in any order.
+   *
+   * @param lines without their first word
+   * @param refused hears of each line that cannot be used, by its place in the list, and why
+   */
+  public void load(List<List<String>> lines, BiConsumer<Integer, String> refused) {
+    new StateReader(this, refused).load(lines);
+  }
+
+  /** Begins to watch a master that is not watched yet. */
+  MasterMonitor monitor(String name, Endpoint endpoint, MasterSettings settings) {
+    MasterMonitor masterMonitor =
+        new MasterMonitor(context, new MonitoredMaster(name, settings, context.names), byLink);
+    masterMonitor.master.server = masterMonitor.connect(endpoint, true);
+    masterMonitors.put(name, masterMonitor);
+    context.warn(
+        masterMonitor.master,
+        "+monitor",
+        masterMonitor.master.describe() + " quorum " + settings.quorum);
+    return masterMonitor;
+  }
+
+  void remove(MasterMonitor masterMonitor) {
+    masterMonitor.instances().forEach(masterMonitor::drop);
+    masterMonitors.remove(masterMonitor.master.name);
+  }
+}

@@ -1,0 +1,183 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.List;
+
+/** Appoints a master's successor, and has all other servers follow it. */
+final class ReplicaReconfiguration {
+  /** For so many hellos a server may be astray, since a newer appointment may be on its way. */
+  private static final int ASTRAY_HELLOS = 4;
+
+  /** So long a server that was told whom to follow may take until it says so. */
+  private static final long TOLD_MS = 3_000;
+
+  private static final long ASK_MS = 200;
+
+  private final SentinelContext context;
+  private final MonitoredMaster master;
+  private final InstanceCommands talk;
+  private boolean isRewiring;
+
+  ReplicaReconfiguration(SentinelContext context, MonitoredMaster master, InstanceCommands talk) {
+    this.context = context;
+    this.master = master;
+    this.talk = talk;
+  }
+
+  /**
+   * Makes a server the master, and the former one a replica.
+   *
+   * @param role what the operator's program is told of this sentinel's part in it
+   */
+  void appoint(RedisInstance successor, long epoch, String role) {
+    RedisInstance former = master.server;
+    master.configEpoch = epoch;
+    master.replicas.remove(successor.endpoint);
+    master.server = successor;
+    master.replicas.put(former.endpoint, former);
+    master.agreedDownMs = -1;
+    // What it was until now is held against it only if it stays so.
+    successor.roleSinceMs = context.nowMs;
+    master.peers.values().forEach(peer -> peer.saysDown = false);
+    context.save();
+    Endpoint from = master.announced(former);
+    Endpoint to = master.announced();
+    String fromHost = from.host();
+    String fromPort = Integer.toString(from.port());
+    String toPort = Integer.toString(to.port());
+    String change = String.join(" ", master.name, fromHost, fromPort, to.host(), toPort);
+    context.warn(master, "+switch-master", change);
+    master.servers().forEach(server -> server.astraySinceMs = -1);
+    context.tell("+slave", master.describe(former));
+    if (!master.settings.reconfigScript.isEmpty()) {
+      context.run(
+          master.settings.reconfigScript,
+          List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort));
+    }
+    talk.helloToAll();
+  }
+
+  /** Has the replicas follow the master that this sentinel has just appointed. */
+  void begin() {
+    isRewiring = true;
+  }
+
+  /** Another sentinel has appointed a master and sees to that. */
+  void leave() {
+    isRewiring = false;
+    master.replicas.values().forEach(replica -> replica.rewiring = RedisInstance.Rewiring.NONE);
+  }
+
+  /**
+   * Goes on with the replicas, a few at a time.
+   *
+   * @param beganMs when it began
+   * @return whether all that are there follow, or the time is up
+   */
+  boolean isDone(long beganMs) {
+    boolean isLate = context.nowMs - beganMs > master.settings.failoverTimeoutMs;
+    long busy = master.replicas.values().stream().filter(ReplicaReconfiguration::isBusy).count();
+    boolean areAllDone = true;
+    for (RedisInstance replica : master.replicas.values()) {
+      if (replica.isDown() || !replica.link.isOpen()) {
+        replica.rewiring = RedisInstance.Rewiring.NONE;
+        continue;
+      }
+      if (isBusy(replica)) {
+        look(replica);
+      } else if (!master.leads(replica) && (isLate || busy < master.settings.parallelSyncs)) {
+        busy++;
+        tell(replica, "+slave-reconf-sent");
+      }
+      areAllDone &= !isBusy(replica) && master.leads(replica);
+    }
+    if (areAllDone || isLate) {
+      if (isLate) {
+        context.warn(master, "+failover-end-for-timeout", master.describe());
+      }
+      context.warn(master, "+failover-end", master.describe());
+      leave();
+      return true;
+    }
+    return false;
+  }
+
+  private static boolean isBusy(RedisInstance replica) {
+    return replica.rewiring != RedisInstance.Rewiring.NONE;
+  }
+
+  private void look(RedisInstance replica) {
+    boolean follows = master.leads(replica);
+    if (replica.rewiring == RedisInstance.Rewiring.SENT && follows) {
+      replica.rewiring = RedisInstance.Rewiring.IN_PROGRESS;
+      context.tell("+slave-reconf-inprog", master.describe(replica));
+    }
+    if (replica.rewiring == RedisInstance.Rewiring.IN_PROGRESS
+        && follows
+        && replica.info.linkUp()) {
+      replica.rewiring = RedisInstance.Rewiring.NONE;
+      context.tell("+slave-reconf-done", master.describe(replica));
+    } else if (replica.rewiring == RedisInstance.Rewiring.SENT
+        && context.nowMs - replica.rewiredMs > context.ms(SentinelPeriod.SLAVE_RECONF_TIMEOUT)) {
+      replica.rewiring = RedisInstance.Rewiring.NONE;
+      context.tell("-slave-reconf-sent-timeout", master.describe(replica));
+    } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
+      talk.askInfo(replica);
+    }
+  }
+
+  private void tell(RedisInstance replica, String event) {
+    replica.rewiring = RedisInstance.Rewiring.SENT;
+    command(replica, event);
+  }
+
+  private void command(RedisInstance replica, String event) {
+    replica.rewiredMs = context.nowMs;
+    replica.astraySinceMs = -1;
+    talk.follow(replica, master.announced(), reply -> talk.askInfo(replica));
+    context.tell(event, master.describe(replica));
+  }
+
+  /** Brings back a server that is master beside the master, or follows somebody else. */
+  void correct(RedisInstance replica) {
+    if (isRewiring || master.leads(replica) || !replica.link.isOpen()) {
+      replica.astraySinceMs = -1;
+      return;
+    }
+    boolean isTold = replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
+    if (isTold || !replica.infoHeardSince(replica.rewiredMs)) {
+      return;
+    }
+    if (replica.astraySinceMs < 0) {
+      replica.astraySinceMs = context.nowMs;
+    }
+    boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed;
+    if (isMasterSane()
+        && (hasComeBack && isAgreed()
+            || context.nowMs - replica.astraySinceMs
+                >= ASTRAY_HELLOS * context.ms(SentinelPeriod.PUBLISH_PERIOD))) {
+      command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");
+    }
+  }
+
+  private boolean isMasterSane() {
+    RedisInstance server = master.server;
+    return !server.isDown()
+        && server.link.isOpen()
+        && server.info.isMaster()
+        && server.infoMs >= 0
+        && context.nowMs - server.infoMs <= context.validMs(SentinelPeriod.INFO_PERIOD);
+  }
+
+  /** Whether a majority has just told of this very appointment. */
+  private boolean isAgreed() {
+    long others =
+        master.peers.values().stream()
+            .filter(peer -> peer.configEpoch == master.configEpoch)
+            .filter(
+                peer ->
+                    context.nowMs - peer.helloMs <= context.validMs(SentinelPeriod.PUBLISH_PERIOD))
+            .count();
+    return others + 1 > master.sentinels() / 2;
+  }
+}

@@ -1,0 +1,92 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What INFO tells of a server's replication.
+ *
+ * @param master whom it follows; null for a master, or if it is not said
+ * @param linkDownMs for how long it has not heard its master; 0 while it does
+ * @param replicas of a master, by the addresses that they announce
+ */
+record ReplicationStatus(
+    String runId,
+    boolean isMaster,
+    Endpoint master,
+    boolean linkUp,
+    long linkDownMs,
+    long offset,
+    int priority,
+    boolean isAnnounced,
+    List<Endpoint> replicas) {
+  static final ReplicationStatus UNKNOWN =
+      new ReplicationStatus("", true, null, false, 0, 0, 100, true, List.of());
+
+  ReplicationStatus withRole(boolean master) {
+    return new ReplicationStatus(
+        runId, master, null, linkUp, linkDownMs, offset, priority, isAnnounced, replicas);
+  }
+
+  static ReplicationStatus parse(String text) {
+    Map<String, String> fields = new HashMap<>();
+    List<Endpoint> replicas = new ArrayList<>();
+    for (String line : (Iterable<String>) text.lines()::iterator) {
+      int colon = line.indexOf(':');
+      if (colon > 0) {
+        String name = line.substring(0, colon);
+        String value = line.substring(colon + 1);
+        fields.put(name, value);
+        if (name.startsWith("slave") && Character.isDigit(name.charAt(name.length() - 1))) {
+          replica(value, replicas);
+        }
+      }
+    }
+    boolean isMaster = !fields.getOrDefault("role", "master").equals("slave");
+    return new ReplicationStatus(
+        fields.getOrDefault("run_id", ""),
+        isMaster,
+        isMaster ? null : endpoint(fields.get("master_host"), fields.get("master_port")),
+        fields.getOrDefault("master_link_status", "").equals("up"),
+        1000 * Math.max(0, number(fields, "master_link_down_since_seconds", 0)),
+        number(fields, "slave_repl_offset", 0),
+        (int) number(fields, "slave_priority", 100),
+        number(fields, "replica_announced", 1) != 0,
+        replicas);
+  }
+
+  /** {@code ip=10.0.0.2,port=6379,state=online,...}. */
+  private static void replica(String value, List<Endpoint> found) {
+    Map<String, String> parts = new HashMap<>();
+    for (String part : value.split(",")) {
+      int equals = part.indexOf('=');
+      if (equals > 0) {
+        parts.put(part.substring(0, equals), part.substring(equals + 1));
+      }
+    }
+    Endpoint endpoint = endpoint(parts.get("ip"), parts.get("port"));
+    if (endpoint != null) {
+      found.add(endpoint);
+    }
+  }
+
+  private static long number(Map<String, String> fields, String name, long otherwise) {
+    try {
+      return Long.parseLong(fields.getOrDefault(name, ""));
+    } catch (NumberFormatException e) {
+      return otherwise;
+    }
+  }
+
+  /** Null where one of both is missing or impossible. */
+  static Endpoint endpoint(String host, String port) {
+    try {
+      return host == null ? null : new Endpoint(host, Integer.parseInt(port));
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** This sentinel itself, and by which ways it acts: what all that it watches has in common. */
+final class SentinelContext {
+  private static final long MIN_VALID_MS = 5_000;
+  private static final int VALID_PERIODS = 2;
+
+  final String id;
+  final RandomGenerator random;
+  final LocalSentinelSettings settings;
+  final HostNameCache names = new HostNameCache(this);
+
+  /** Those that SENTINEL DEBUG has changed. */
+  final Map<SentinelPeriod, Long> periodsMs = new EnumMap<>(SentinelPeriod.class);
+
+  final Set<CrashPoint> crashPoints = EnumSet.noneOf(CrashPoint.class);
+  long epoch;
+  long nowMs;
+  long begunMs;
+
+  /** The state could not be written. No vote counts then: once forgotten it may be given again. */
+  boolean isUnsaved;
+
+  private List<RedisSentinelEffect> orders = new ArrayList<>();
+  private final List<RedisSentinelEffect> news = new ArrayList<>();
+  private boolean mustSave;
+  private long saveDueMs = Long.MAX_VALUE;
+  private RedisSentinelEffect.Crash crash;
+  private long links;
+
+  SentinelContext(LocalSentinel self, RandomGenerator random, long nowMs) {
+    this.id = self.id();
+    this.settings = new LocalSentinelSettings(self);
+    this.random = random;
+    this.nowMs = nowMs;
+  }
+
+  long ms(SentinelPeriod period) {
+    return periodsMs.getOrDefault(period, period.standardMs);
+  }
+
+  /** For how long something counts that is heard once in such a period. */
+  long validMs(SentinelPeriod period) {
+    return Math.max(MIN_VALID_MS, VALID_PERIODS * ms(period));
+  }
+
+  /**
+   * Commands do not wait for the disk, since none carries a vote, and the longer a candidate keeps
+   * silent the more rivals it gets. Clients and programs hear only what is saved.
+   */
+  List<RedisSentinelEffect> takeOrders() {
+    List<RedisSentinelEffect> taken = crash == null ? orders : new ArrayList<>();
+    orders = new ArrayList<>();
+    if (mustSave) {
+      mustSave = false;
+      saveDueMs = Long.MAX_VALUE;
+      taken.add(new RedisSentinelEffect.Save());
+    }
+    taken.addAll(news);
+    news.clear();
+    if (crash != null) {
+      taken.add(crash);
+    }
+    return taken;
+  }
+
+  void order(RedisSentinelEffect order) {
+    orders.add(order);
+  }
+
+  void save() {
+    mustSave = true;
+  }
+
+  /** Leaves the saving to a tick, so that many changes are one write. */
+  void saveIn(long ms) {
+    saveDueMs = Math.min(saveDueMs, nowMs + ms);
+  }
+
+  void tick() {
+    names.forgetUnused();
+    if (nowMs >= saveDueMs) {
+      save();
+    }
+  }
+
+  void pass(CrashPoint point) {
+    if (crashPoints.contains(point)) {
+      crash = new RedisSentinelEffect.Crash(point.text);
+    }
+  }
+
+  InstanceLink connectServer(Endpoint endpoint, MasterSettings master) {
+    InstanceLink link = new InstanceLink(++links, nowMs);
+    orders.add(
+        new RedisSentinelEffect.Connect(
+            link.id,
+            endpoint,
+            master.user,
+            master.password,
+            master.commandName("AUTH"),
+            master.commandName("SUBSCRIBE")));
+    return link;
+  }
+
+  InstanceLink connectSentinel(Endpoint endpoint) {
+    InstanceLink link = new InstanceLink(++links, nowMs);
+    orders.add(
+        new RedisSentinelEffect.Connect(
+            link.id, endpoint, settings.user(), settings.passwordOfSentinels(), "AUTH", null));
+    return link;
+  }
+
+  void disconnect(Instance instance) {
+    orders.add(new RedisSentinelEffect.Disconnect(instance.link.id));
+  }
+
+  /** Sends a command if the connection is open and not too much is without a reply. */
+  void send(InstanceLink link, Consumer<RedisReply> answer, String... words) {
+    if (link.isOpen() && link.awaited.size() < InstanceLink.MAX_AWAITED) {
+      link.awaited.add(answer);
+      orders.add(new RedisSentinelEffect.Send(link.id, link.openings(), List.of(words)));
+    }
+  }
+
+  /** Raises the epoch to one that was heard of, or that begins. */
+  void reach(long newEpoch, MonitoredMaster master) {
+    if (newEpoch > epoch) {
+      epoch = newEpoch;
+      save();
+      warn(master, "+new-epoch", Long.toString(newEpoch));
+    }
+  }
+
+  /** Tells of what operators may want to be woken for. */
+  void warn(MonitoredMaster master, String type, String message) {
+    news.add(new RedisSentinelEffect.Publish(type, message, true));
+    if (!master.settings.notificationScript.isEmpty()) {
+      run(master.settings.notificationScript, List.of(type, message));
+    }
+  }
+
+  void tell(String type, String message) {
+    news.add(new RedisSentinelEffect.Publish(type, message, false));
+  }
+
+  void run(String program, List<String> arguments) {
+    news.add(new RedisSentinelEffect.Run(program, arguments));
+  }
+}

@@ -1,0 +1,41 @@
+package io.vedette.sentinel.redis.core;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The times that SENTINEL DEBUG shows, in its order, and changes until the process ends. */
+public enum SentinelPeriod {
+  INFO_PERIOD(2_000),
+  PING_PERIOD(1_000),
+  ASK_PERIOD(1_000),
+  PUBLISH_PERIOD(2_000),
+  DEFAULT_DOWN_AFTER(30_000),
+  DEFAULT_FAILOVER_TIMEOUT(180_000),
+  TILT_TRIGGER(2_000),
+  TILT_PERIOD(5_000),
+
+  /** After so long a replica that was told to follow and does not is told anew. */
+  SLAVE_RECONF_TIMEOUT(10_000),
+
+  /** A connection that has gone silent is made anew, but no more often than so. */
+  MIN_LINK_RECONNECT_PERIOD(15_000),
+
+  /** The longest election, and how long a failover is left to another sentinel. */
+  ELECTION_TIMEOUT(10_000),
+  SCRIPT_MAX_RUNTIME(60_000),
+  SCRIPT_RETRY_DELAY(30_000);
+
+  final long standardMs;
+
+  SentinelPeriod(long standardMs) {
+    this.standardMs = standardMs;
+  }
+
+  String text() {
+    return name().replace('_', '-');
+  }
+
+  static Optional<SentinelPeriod> named(String text) {
+    return Arrays.stream(values()).filter(each -> each.text().equalsIgnoreCase(text)).findFirst();
+  }
+}

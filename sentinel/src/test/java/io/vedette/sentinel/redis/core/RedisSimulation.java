@@ -1,0 +1,438 @@
+package io.vedette.sentinel.redis.core;
+
+import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.logging.LogLevel;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** Model servers and real sentinels on one thread, with messages that take time, or never come. */
+final class RedisSimulation {
+  static final String MASTER = "mymaster";
+  private static final int SERVER_PORT = 6000;
+  private static final int SENTINEL_PORT = 26000;
+  private static final int TICK_MS = 40;
+
+  private record Event(long atMs, long order, Runnable task) implements Comparable<Event> {
+    @Override
+    public int compareTo(Event other) {
+      int byTime = Long.compare(atMs, other.atMs);
+      return byTime != 0 ? byTime : Long.compare(order, other.order);
+    }
+  }
+
+  /** A Redis server, as far as sentinels see it. */
+  final class Node {
+    final int port;
+    String runId;
+    boolean isAlive = true;
+    Endpoint leader;
+    long offset;
+    final List<Conversation> subscribers = new ArrayList<>();
+
+    Node(int port, Endpoint leader) {
+      this.port = port;
+      this.leader = leader;
+      this.runId = newId();
+    }
+
+    String answer(List<String> words) {
+      return switch (words.getFirst()) {
+        case "PING" -> "+PONG\r\n";
+        case "INFO" -> bulk(info());
+        case "PUBLISH" -> {
+          for (Conversation each : List.copyOf(subscribers)) {
+            each.deliver(() -> each.owner.watch.heard(words.get(2), nowMs));
+          }
+          yield ":1\r\n";
+        }
+        case "SLAVEOF" -> {
+          Endpoint next =
+              words.get(1).equals("NO")
+                  ? null
+                  : new Endpoint(words.get(1), Integer.parseInt(words.get(2)));
+          if (next == null && leader != null) {
+            promotions.add(port);
+          }
+          leader = next;
+          yield "+QUEUED\r\n";
+        }
+        case "MULTI" -> "+OK\r\n";
+        case "EXEC" -> "*0\r\n";
+        default -> "+QUEUED\r\n";
+      };
+    }
+
+    private String info() {
+      StringBuilder text = new StringBuilder("run_id:" + runId + "\r\n");
+      if (leader == null) {
+        text.append("role:master\r\n");
+        int i = 0;
+        for (Node node : nodes.values()) {
+          if (node.isAlive && node.leader != null && node.leader.port() == port) {
+            text.append(
+                "slave" + i++ + ":ip=" + replicasHost + ",port=" + node.port + ",state=online\r\n");
+          }
+        }
+      } else {
+        Node master = nodes.get(leader.port());
+        boolean isUp = master != null && master.isAlive && master.leader == null;
+        text.append("role:slave\r\nmaster_host:::1\r\nmaster_port:" + leader.port());
+        text.append("\r\nmaster_link_status:" + (isUp ? "up" : "down"));
+        text.append("\r\nslave_repl_offset:" + offset + "\r\nslave_priority:100\r\n");
+      }
+      return text.toString();
+    }
+  }
+
+  /** A sentinel process; its state outlasts it. */
+  final class Process {
+    final String id = newId();
+    final int port;
+    RedisSentinelCore watch;
+    List<StateLine> saved = new ArrayList<>();
+    final Map<Long, Conversation> links = new HashMap<>();
+    boolean isCutOff;
+    boolean isDiskFull;
+    final List<String> events = new ArrayList<>();
+
+    Process(int port) {
+      this.port = port;
+    }
+
+    void start(List<List<String>> lines) {
+      watch =
+          new RedisSentinelCore(
+              new LocalSentinel(id, port, "", LogLevel.NOTICE, _ -> true), random, nowMs);
+      watch.load(
+          lines,
+          (line, reason) -> {
+            throw new AssertionError(lines.get(line) + ": " + reason);
+          });
+      obey();
+    }
+
+    void restart() {
+      links.values().forEach(link -> link.isEnded = true);
+      links.clear();
+      start(saved.stream().map(StateLine::words).toList());
+    }
+
+    void obey() {
+      List<RedisSentinelEffect> orders = watch.takeOrders();
+      if (orders.stream().anyMatch(RedisSentinelEffect.Save.class::isInstance)) {
+        saved = watch.lines();
+      }
+      for (RedisSentinelEffect order : orders) {
+        switch (order) {
+          case RedisSentinelEffect.Connect connect -> {
+            Conversation link = new Conversation(this, connect);
+            links.put(connect.link(), link);
+            link.connect();
+          }
+          case RedisSentinelEffect.Disconnect(long link) -> links.remove(link).end();
+          case RedisSentinelEffect.Renew(long link) -> links.get(link).lose();
+          case RedisSentinelEffect.Send send -> {
+            Conversation link = links.get(send.link());
+            if (link != null) {
+              link.send(send);
+            }
+          }
+          case RedisSentinelEffect.Publish(String channel, String message, _) -> {
+            events.add(nowMs + " " + channel + " " + message);
+            if (channel.equals("+elected-leader")) {
+              elections.merge(watch.context.epoch, 1, Integer::sum);
+            }
+          }
+          case RedisSentinelEffect.LookUp(String host) ->
+              after(delay(), () -> watch.found(host, "::1", nowMs));
+          case RedisSentinelEffect.Crash _ -> isCutOff = true;
+          case RedisSentinelEffect.Save _ -> watch.saved(!isDiskFull);
+          case RedisSentinelEffect.Run _, RedisSentinelEffect.Log _ -> {}
+        }
+      }
+    }
+
+    String ask(String command) {
+      ReplyBuffer out = new ReplyBuffer();
+      watch.answer(List.of(("SENTINEL " + command).split(" ")), nowMs, out);
+      obey();
+      return new String(out.toByteArray(), StandardCharsets.ISO_8859_1);
+    }
+
+    String master() {
+      return watch.masterMonitors.get(MASTER).master.endpoint().toString();
+    }
+  }
+
+  /** One connection, made anew when it is lost. */
+  final class Conversation {
+    final Process owner;
+    final RedisSentinelEffect.Connect order;
+    boolean isOpen;
+    boolean isEnded;
+    int openings;
+    private long sentMs;
+    private long answeredMs;
+
+    Conversation(Process owner, RedisSentinelEffect.Connect order) {
+      this.owner = owner;
+      this.order = order;
+    }
+
+    private Node node() {
+      return nodes.get(order.endpoint().port());
+    }
+
+    private Process peer() {
+      return sentinels.get(order.endpoint().port());
+    }
+
+    private boolean isReachable() {
+      return !owner.isCutOff && (peer() == null || !peer().isCutOff);
+    }
+
+    void connect() {
+      after(
+          delay(),
+          () -> {
+            if (isEnded || isOpen) {
+              return;
+            }
+            boolean listens = node() != null ? node().isAlive : peer() != null;
+            if (!isReachable() || !listens) {
+              if (isReachable()) {
+                owner.watch.refused(order.link(), nowMs);
+                owner.obey();
+              }
+              after(100, this::connect);
+              return;
+            }
+            isOpen = true;
+            openings++;
+            if (node() != null) {
+              node().subscribers.add(this);
+            }
+            owner.watch.opened(order.link(), "::1", nowMs);
+            owner.obey();
+          });
+    }
+
+    void lose() {
+      if (isOpen) {
+        isOpen = false;
+        if (node() != null) {
+          node().subscribers.remove(this);
+        }
+        after(
+            delay(),
+            () -> {
+              if (!isEnded) {
+                owner.watch.closed(order.link(), nowMs);
+                owner.obey();
+                connect();
+              }
+            });
+      }
+    }
+
+    void end() {
+      isEnded = true;
+      isOpen = false;
+      if (node() != null) {
+        node().subscribers.remove(this);
+      }
+    }
+
+    void deliver(Runnable told) {
+      int opening = openings;
+      answeredMs = Math.max(answeredMs, nowMs + delay());
+      after(
+          answeredMs - nowMs,
+          () -> {
+            if (isOpen && openings == opening && isReachable()) {
+              told.run();
+              owner.obey();
+            }
+          });
+    }
+
+    void send(RedisSentinelEffect.Send command) {
+      if (!isOpen || command.opening() != openings) {
+        return;
+      }
+      if (random.nextDouble() < lossRate) {
+        // A connection loses nothing but itself.
+        lose();
+        return;
+      }
+      // What is sent on one connection arrives in order.
+      sentMs = Math.max(sentMs, nowMs + delay());
+      after(
+          sentMs - nowMs,
+          () -> {
+            if (!isOpen || command.opening() != openings || !isReachable()) {
+              return;
+            }
+            byte[] reply = reply(command.words());
+            deliver(() -> owner.watch.replied(order.link(), RedisReply.read(reply, 0), nowMs));
+          });
+    }
+
+    private byte[] reply(List<String> words) {
+      if (node() != null) {
+        return node().answer(words).getBytes(StandardCharsets.ISO_8859_1);
+      }
+      Process peer = peer();
+      ReplyBuffer out = new ReplyBuffer();
+      switch (words.getFirst()) {
+        case "PING" -> out.pong();
+        case "PUBLISH" -> {
+          peer.watch.heard(words.get(2), nowMs);
+          out.integer(1);
+        }
+        default -> peer.watch.answer(words, nowMs, out);
+      }
+      peer.obey();
+      return out.toByteArray();
+    }
+  }
+
+  final Random random;
+  final Map<Integer, Node> nodes = new TreeMap<>();
+  final Map<Integer, Process> sentinels = new TreeMap<>();
+
+  /** Ports of replicas that were made masters, in order. */
+  final List<Integer> promotions = new ArrayList<>();
+
+  /** How many sentinels won each epoch. */
+  final Map<Long, Integer> elections = new TreeMap<>();
+
+  /** What replicas announce. */
+  String replicasHost = "::1";
+
+  int maxDelayMs = 5;
+  double lossRate;
+  long nowMs = 1_000_000;
+  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private long order;
+
+  RedisSimulation(long seed, int servers, int watchers, int quorum) {
+    random = new Random(seed);
+    for (int i = 0; i < servers; i++) {
+      Endpoint leader = i == 0 ? null : new Endpoint("::1", SERVER_PORT);
+      nodes.put(SERVER_PORT + i, new Node(SERVER_PORT + i, leader));
+    }
+    for (int i = 0; i < watchers; i++) {
+      Process process = new Process(SENTINEL_PORT + i);
+      sentinels.put(process.port, process);
+      process.start(
+          List.of(
+              List.of("monitor", MASTER, "::1", "" + SERVER_PORT, "" + quorum),
+              List.of("down-after-milliseconds", MASTER, "1000"),
+              List.of("failover-timeout", MASTER, "10000")));
+    }
+    after(TICK_MS, this::tick);
+  }
+
+  private void tick() {
+    sentinels
+        .values()
+        .forEach(
+            each -> {
+              each.watch.tick(nowMs);
+              each.obey();
+            });
+    after(TICK_MS, this::tick);
+  }
+
+  private String newId() {
+    return String.format(Locale.ROOT, "%040x", new BigInteger(159, random));
+  }
+
+  private static String bulk(String text) {
+    return "$" + text.length() + "\r\n" + text + "\r\n";
+  }
+
+  private long delay() {
+    return 1 + random.nextInt(maxDelayMs);
+  }
+
+  void after(long ms, Runnable task) {
+    events.add(new Event(nowMs + ms, order++, task));
+  }
+
+  void runFor(long ms) {
+    long end = nowMs + ms;
+    while (events.peek().atMs <= end) {
+      Event next = events.poll();
+      nowMs = Math.max(nowMs, next.atMs);
+      next.task.run();
+    }
+    nowMs = end;
+  }
+
+  void tellAll(String command) {
+    sentinels.values().forEach(each -> each.ask(command));
+  }
+
+  /** Nothing gets to run for a while. */
+  void stall(long ms) {
+    nowMs += ms;
+  }
+
+  /** The process ends; the kernel closes its connections. */
+  void kill(int port) {
+    nodes.get(port).isAlive = false;
+    for (Process process : sentinels.values()) {
+      for (Conversation link : List.copyOf(process.links.values())) {
+        if (link.order.endpoint().port() == port) {
+          link.lose();
+        }
+      }
+    }
+  }
+
+  void revive(int port) {
+    Node node = nodes.get(port);
+    node.isAlive = true;
+    node.runId = newId();
+  }
+
+  /** The one server that is master and followed by all that live; 0 if there is none yet. */
+  int settledMaster() {
+    List<Node> alive = nodes.values().stream().filter(node -> node.isAlive).toList();
+    List<Node> masters = alive.stream().filter(node -> node.leader == null).toList();
+    if (masters.size() != 1) {
+      return 0;
+    }
+    int port = masters.getFirst().port;
+    boolean isFollowed =
+        alive.stream().allMatch(node -> node.leader == null || node.leader.port() == port);
+    boolean isKnown =
+        sentinels.values().stream()
+            .allMatch(
+                each -> each.watch.masterMonitors.get(MASTER).master.endpoint().port() == port);
+    return isFollowed && isKnown ? port : 0;
+  }
+
+  String history() {
+    StringBuilder text = new StringBuilder();
+    sentinels
+        .values()
+        .forEach(
+            each -> {
+              text.append("\n").append(each.port).append(" ").append(each.id).append("\n  ");
+              text.append(String.join("\n  ", each.events));
+            });
+    return text.toString();
+  }
+}
