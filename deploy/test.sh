@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Implements `deploy/vedette test [--full] [MAVEN_OPTION...]`. Sourced by deploy/vedette, whose functions it uses.
 
 # With CI=true, up to this many failed test classes run a second time.

@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
  */
 record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String DATABASE = "vedette";
-  private static final int FIRST_SENTINEL_PORT = 26379;
 
   /** Ports for as many shards as the database may get while it runs. */
   static final int COPIES_OF_A_NODE = 16;
@@ -33,7 +32,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
 
   /** Chooses ports: those of last time where they are free, else the usual ones, else others. */
   static ClusterLayout choose(
-      ClusterOptions options, FreePorts ports, Optional<PreviousCluster> former) {
+      ClusterOptions options, int firstSentinelPort, FreePorts ports, Optional<PreviousCluster> former) {
     if (options.portFixed() && !ports.takeFixed(options.port())) {
       throw new ClusterException(
           "port " + options.port() + " is in use; choose another with --port");
@@ -41,7 +40,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     int proxyPort = options.portFixed() ? options.port() : ports.near(options.port());
     Map<String, ClusterMember> last = former.map(PreviousCluster::members).orElse(Map.of());
     List<ClusterMember> members = new ArrayList<>();
-    int sentinelPort = FIRST_SENTINEL_PORT;
+    int sentinelPort = firstSentinelPort;
     for (int i = 1; i <= options.sentinels(); i++) {
       ClusterMember before = last.get("sentinel-" + i);
       sentinelPort = ports.near(before == null ? sentinelPort : before.port());

@@ -32,13 +32,20 @@ import java.util.stream.Stream;
  * failure is a {@link ClusterException} whose message is meant for the user.
  */
 public final class LocalCluster {
+  private static final int DEFAULT_SENTINEL_PORT = 26379;
   /** Also the mark of a folder that is ours. */
   private static final String LOCK_FILE = "cluster.lock";
 
   private final Path dir;
   private final Launcher launcher;
+  private final int firstSentinelPort;
 
   public LocalCluster(Path dir, Launcher launcher) {
+    this(dir, launcher, DEFAULT_SENTINEL_PORT);
+  }
+
+  LocalCluster(Path dir, Launcher launcher, int firstSentinelPort) {
+    this.firstSentinelPort = firstSentinelPort;
     this.dir = dir.toAbsolutePath().normalize();
     this.launcher = launcher;
   }
@@ -230,7 +237,7 @@ public final class LocalCluster {
       forget();
     }
     try (PortReservations claims = new PortReservations()) {
-      ClusterLayout layout = ClusterLayout.choose(options, FreePorts.search(claims), former);
+      ClusterLayout layout = ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former);
       layout.write(dir);
       return start(options, layout, timeout, progress);
     }

@@ -54,7 +54,8 @@ public final class StartupCacheTraining {
   }
 
   private void recordCluster(Path dir) throws IOException {
-    LocalCluster cluster = new LocalCluster(dir, launcher);
+    // Training runs in the background, so it must leave the default ports to the user.
+    LocalCluster cluster = new LocalCluster(dir, launcher, FreePorts.search().block(1));
     ClusterOptions small =
         new ClusterOptions(2, 2, 1, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
     ClusterStateFile state = cluster.up(small, Timeout.atMost(START), System.out::println);
