@@ -5,6 +5,7 @@ import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PortAccessIT {
   private static final String PASSWORD = "secret";
-  private static final Path MANUAL = Path.of("../docs/SECURITY.md");
+  private static final Path MANUAL = Launcher.checkout().resolve("docs/SECURITY.md");
   private static final String HEADING = "| command | at a copy | at a proxy | Sentinel API |";
   private static final String OTHERS = "all others";
 
