@@ -11,7 +11,10 @@ import io.vedette.transport.tls.TlsDirectives;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directives that every copy honours: those of its parts, and of any process. */
+/**
+ * Lists the directives that every shard copy accepts: those of its subsystems and those common to
+ * all processes.
+ */
 public final class CopyDirectives {
   private CopyDirectives() {}
 

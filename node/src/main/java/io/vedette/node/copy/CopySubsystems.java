@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the subsystems that have directives or metrics, which are needed before a shard copy
- * exists. {@link CopyAssembly} creates the subsystems themselves.
+ * Lists the descriptors of the subsystems that have directives or metrics, which are needed before
+ * a shard copy exists. {@link CopyAssembly} creates the subsystems themselves.
  */
 public final class CopySubsystems {
   private static final List<SubsystemDescriptor> DATA =

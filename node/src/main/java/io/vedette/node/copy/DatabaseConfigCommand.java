@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code VEDETTE CONFIG directive value ...}: as CONFIG SET, for settings of the whole database.
- * The answer has the directives' proper names: sentinels, who know none, ask for them before they
- * tell all others.
+ * Implements {@code VEDETTE CONFIG directive value ...}, the CONFIG SET for database-wide settings.
+ * The reply contains the canonical directive names. Sentinels do not know the directives, so they
+ * send this command before they distribute a setting.
  */
 public final class DatabaseConfigCommand implements Subsystem {
   private final ConfigSet config;

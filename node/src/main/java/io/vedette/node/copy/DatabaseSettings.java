@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Takes over the settings that hold for the whole database, whoever changed them. What CONFIG SET
- * changes at a copy of this node stays until the database has another word on the same directive,
- * or the node starts again. Safe for any thread.
+ * Applies database-wide settings to this node. A local CONFIG SET stays in effect until the
+ * database-wide value of the same directive changes or the node restarts. Thread-safe.
  */
 public final class DatabaseSettings {
   /** What every node has its own of, and what users are told by. */

@@ -4,7 +4,7 @@ import io.vedette.runtime.config.Directive;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Redis's directives that a copy obeys without doing anything, with Redis's defaults. */
+/** Redis directives that are accepted but need no effect in Vedette. They have Redis's defaults. */
 final class NoOpDirectives {
   private static final String COLLECTED = "the JVM frees and compacts memory in the background";
   private static final String STEADY =

@@ -20,8 +20,8 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 
 /**
- * What a copy may do at present: its place in replication, its disk, and the sentinels' word say
- * it. Whoever had to wait and need not any more goes on.
+ * Decides which commands a shard copy may currently serve, based on its replication role, its disk
+ * and the sentinels' decisions. Resumes waiting clients when a restriction ends.
  */
 public final class ServingState implements CopyState, Subsystem {
   /** Sentinels give a handover up sooner; where none is left, clients are to hear of it. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What Redis offers and a copy does not, so that it would hurt to pass over: refused where it would
- * have an effect, accepted where it asks for none. With Redis's defaults.
+ * Redis directives for unsupported features that would be unsafe to ignore. A value that enables
+ * the feature is rejected; Redis's default is accepted.
  */
 final class UnsupportedDirectives {
   private static final String CLUSTER =

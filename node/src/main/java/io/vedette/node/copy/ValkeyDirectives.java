@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What configuration files say though Redis 7.2 does not know it: those of Valkey 8, and of old
- * versions of Redis.
+ * Directives of Valkey 8 and of old Redis versions that Redis 7.2 lacks but that configuration
+ * files may contain.
  */
 final class ValkeyDirectives {
   private static final String VALKEY = "Valkey-specific, with no equivalent in Vedette";

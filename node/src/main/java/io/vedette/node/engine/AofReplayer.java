@@ -2,7 +2,7 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.resp.CommandBatch;
 
-/** Executes what an append-only file says against the key space that is being loaded. */
+/** Executes the commands of an append-only file against the keyspace that is being loaded. */
 public interface AofReplayer {
   /**
    * Executes a command that changes data.

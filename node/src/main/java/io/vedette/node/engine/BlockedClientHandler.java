@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Serves clients that wait for keys: executes their commands again when {@link BlockedClients} says
- * so, and answers them. What such a command changed stands in the replication log behind what woke
- * it. Confined to the shard's thread.
+ * Serves clients in blocking commands: executes a command again when {@link BlockedClients} reports
+ * a ready key, and sends the reply. Its changes follow the write that unblocked it in the
+ * replication log. Confined to the shard's thread.
  */
 public final class BlockedClientHandler {
   /** What a waiting client is told when the copy gets another master. */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Starts the actors that work for a copy, which are children of its own. A copy serves before it is
- * an actor: whoever it starts until then begins when it is one, and finds what it was told
- * meanwhile. Confined to the copy's thread.
+ * Spawns the child actors of a shard copy. A copy starts serving before it has an actor; children
+ * requested until then start when the actor does, and their messages are buffered. Confined to the
+ * shard's thread.
  */
 public final class ChildrenAdapter {
   /**

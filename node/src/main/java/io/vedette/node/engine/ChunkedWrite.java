@@ -3,7 +3,7 @@ package io.vedette.node.engine;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyVisitor;
 
-/** Appends one write to the stream that comes in pieces, with long values in it. */
+/** Appends a write that contains large values to the replication stream, chunk by chunk. */
 public final class ChunkedWrite implements ReplyVisitor {
   private final WriteStream stream;
   private final int database;

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * What a client sent and the shard has not executed yet: batches in order, and perhaps the protocol
- * violation that ended them. Confined to the shard's thread.
+ * Queues the command batches that a client has sent and the shard has not yet executed, followed by
+ * a protocol error if one occurred. Confined to the shard's thread.
  */
 public final class ClientInputQueue {
   private final Session session;

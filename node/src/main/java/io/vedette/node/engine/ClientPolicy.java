@@ -1,9 +1,6 @@
 package io.vedette.node.engine;
 
-/**
- * What an operator may set about clients, with Redis's defaults. Changed and read on the shard's
- * thread only.
- */
+/** The current client settings, with Redis's defaults. Confined to the shard's thread. */
 public final class ClientPolicy {
   /** {@code maxclients}. */
   public int maxClients = 10_000;

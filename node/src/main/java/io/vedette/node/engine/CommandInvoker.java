@@ -14,9 +14,10 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ReplicaExpiry;
 
 /**
- * The one way to execute a command, whoever asks for it: a client, a transaction, a client that
- * waited, a script. The handler runs, its failure becomes the reply, and what it changed goes into
- * the replication log. Whether it may run was asked before. Shard's thread only.
+ * Executes a command: runs its handler, turns a failure into an error reply, and appends its
+ * changes to the replication log. Commands of clients, transactions, unblocked clients and scripts
+ * all pass through here. The caller must have checked the preconditions. Confined to the shard's
+ * thread.
  */
 public final class CommandInvoker {
   /** Behind a command that is seen to take so long the clock is read again. */

@@ -5,7 +5,10 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 
-/** Watches what a copy executes. Asked at every command, so cheap. Shard's thread only. */
+/**
+ * Observes the commands that a shard copy executes. Called for every command, so it must be cheap.
+ * Confined to the shard's thread.
+ */
 public interface CommandObserver {
   /** Whether the command's time is to be taken. */
   boolean times(CommandSpec spec);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way of clients' commands: whether they may run, how, and who waits for keys. Stands in the
- * list behind the parts that have a say in it.
+ * Builds the command execution path: {@link CommandPreconditions}, {@link CommandInvoker} and
+ * {@link BlockedClientHandler}. It is listed after the subsystems that these consult.
  */
 public final class CommandPipeline implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =

@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * What must hold before a command is executed or queued, checked in Redis's order: it exists, its
- * arity fits, DEBUG is allowed, the client has authenticated, a transaction may hold it, the copy
- * accepts writes, its data may be served, it is loaded.
+ * Checks whether a command may be executed or queued, in Redis's order: the command exists, its
+ * arity is correct, DEBUG is enabled, the client is authenticated, the command is allowed in a
+ * transaction, the copy accepts writes, its data may be served, and loading has finished.
  */
 public final class CommandPreconditions {
   private static final int SHOWN_BYTES = 128;

@@ -3,7 +3,10 @@ package io.vedette.node.engine;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 
-/** Sees one command in so many, at hardly any cost for the others. Shard's thread only. */
+/**
+ * Receives a sample of the executed commands, at almost no cost to the others. Confined to the
+ * shard's thread.
+ */
 @FunctionalInterface
 public interface CommandSampler {
   /**

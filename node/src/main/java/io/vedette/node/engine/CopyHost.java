@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-/** The process that a copy lives in, as far as the copy may decide over it. Any thread. */
+/** Lets a shard copy report to its process that it is serving or has failed. Thread-safe. */
 public interface CopyHost {
   /** The copy has loaded what its files hold, and serves. */
   void serves();

@@ -7,9 +7,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The configuration as the parts of one copy take it over: into plain fields, which only the copy's
- * thread touches. CONFIG SET may come from any copy of the process; its new values reach each copy
- * as a task for its thread, or at once where that is the calling one.
+ * Delivers configuration values to the subsystems of a shard copy, which keep them in plain fields
+ * confined to the shard's thread. CONFIG SET can run on any copy of the process. Each copy receives
+ * the new values as a task on its own thread, or immediately if that is the calling thread.
  *
  * @param thread runs tasks on the copy's thread
  */

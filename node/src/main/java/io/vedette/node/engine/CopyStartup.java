@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-/** Has a copy load what its files hold, and then serve. */
+/** Starts a shard copy: loads its data files and then begins to serve. */
 @FunctionalInterface
 public interface CopyStartup {
   /** Called once, when all subsystems are connected. */

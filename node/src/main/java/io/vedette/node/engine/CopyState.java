@@ -3,8 +3,8 @@ package io.vedette.node.engine;
 import io.vedette.store.command.Session;
 
 /**
- * What a copy may do for its clients at present. Answered for every command, so cheap; shard's
- * thread.
+ * Reports which operations a shard copy may currently perform for clients. Called for every
+ * command, so it must be cheap. Confined to the shard's thread.
  */
 public interface CopyState {
   /** Whether a master is, or should be, followed. */

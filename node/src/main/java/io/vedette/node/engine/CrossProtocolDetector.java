@@ -4,8 +4,9 @@ import io.vedette.protocol.resp.CommandBatch;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Tells HTTP from commands: a web page may make its reader's browser post to a port that only the
- * reader can reach, with commands in the body. {@code POST} and {@code Host:} end the connection.
+ * Detects cross-protocol scripting attacks, in which a web page makes a browser send an HTTP
+ * request with commands in its body to an internal port. A {@code POST} or {@code Host:} command
+ * closes the connection.
  */
 final class CrossProtocolDetector {
   private static final byte[] POST = "post".getBytes(StandardCharsets.US_ASCII);

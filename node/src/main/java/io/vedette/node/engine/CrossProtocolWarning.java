@@ -4,7 +4,7 @@ import io.vedette.store.command.Session;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Logs that a browser seems to be abused against the port, at most once a minute. */
+/** Logs a suspected cross-protocol scripting attack, at most once a minute. */
 public final class CrossProtocolWarning {
   private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
 

@@ -5,8 +5,8 @@ import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.Session;
 
 /**
- * Who may do what most clients must not: use DEBUG ({@code enable-debug-command}) or set guarded
- * directives ({@code enable-protected-configs}).
+ * Controls which clients may use DEBUG ({@code enable-debug-command}) or set protected directives
+ * ({@code enable-protected-configs}).
  */
 public enum DebugAccess {
   NO,

@@ -3,8 +3,9 @@ package io.vedette.node.engine;
 import java.util.ArrayDeque;
 
 /**
- * What came while a script was paused and must not find the data half way. A master goes on writing
- * however long a replica's script runs: beyond a limit its stream is to be left to the sockets.
+ * Queues the messages that arrive while a script is paused and must not see its partial changes. A
+ * master keeps writing while a replica runs a script, so above a size limit the replica stops
+ * reading the replication stream (backpressure).
  */
 final class DeferredDuringScript {
   /** Bytes of the master's stream at which it is read no further. */

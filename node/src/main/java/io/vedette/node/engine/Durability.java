@@ -1,6 +1,9 @@
 package io.vedette.node.engine;
 
-/** What replication asks and tells the copy's own disk. Shard's thread. */
+/**
+ * The interface between replication and the shard copy's append-only file: the durable offset,
+ * fsync requests and disk errors. Confined to the shard's thread.
+ */
 public interface Durability {
   /** The durable offset while nothing is known to be durable. */
   long NOTHING = -1;

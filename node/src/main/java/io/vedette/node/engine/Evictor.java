@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-/** Makes room in memory for what commands are about to add. Shard's thread only. */
+/** Frees memory before a command adds data. Confined to the shard's thread. */
 public interface Evictor {
   /** Makes room before a command, as far as time allows. */
   void makeRoom();

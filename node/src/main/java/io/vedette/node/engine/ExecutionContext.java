@@ -7,7 +7,7 @@ import io.vedette.store.command.TransactionRunner;
 import io.vedette.store.event.KeyspaceEvents;
 import io.vedette.store.keyspace.Keyspace;
 
-/** What one client's commands use while they are executed. */
+/** The reply buffer and execution state used while one client's commands run. */
 record ExecutionContext(ReplyBuffer reply, Execution execution) {
   static ExecutionContext of(
       Keyspace keyspace,

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes a deletion of every key and field whose time has come at a master: replicas and the
- * append-only file keep it until they are told.
+ * Propagates expired keys and hash fields from a master as explicit deletions. Replicas and the
+ * append-only file keep them until they receive the deletion.
  */
 final class ExpiryPropagation implements ExpiryListener {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Replies that wait until what they tell of is safe: on this copy's disk with {@code appendfsync
- * always}, and wherever a {@link WriteConfirmation} wants it. However many wait for the same, one
- * fsync or one answer of a replica lets all go that it covers; none waits for what only others
- * need. Confined to the shard's thread.
+ * Holds replies until the writes they depend on are safe: fsynced locally under {@code appendfsync
+ * always}, and confirmed as {@link WriteConfirmation} requires. One fsync or replica acknowledgment
+ * releases all the replies that it covers. A reply never waits for another policy's requirements.
+ * Confined to the shard's thread.
  */
 public final class HeldReplies {
   private final HeldReplyQueue[] queues =

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Replies that wait for the same policy, in the order of the writes; for {@link ConfirmPolicy#NO},
- * only for this copy's disk. As long as what is held for their clients, see {@link
- * OrderedSocket#MAX_HELD_BYTES}.
+ * Queues the replies that wait for one confirmation policy, in write order. With {@link
+ * ConfirmPolicy#NO}, they wait only for the local disk. The size is bounded by {@link
+ * OrderedSocket#MAX_HELD_BYTES} for each client.
  */
 final class HeldReplyQueue {
   /** The offset of what is not in the log yet, though the command runs that will write it. */

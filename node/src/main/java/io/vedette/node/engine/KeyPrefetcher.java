@@ -5,8 +5,9 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.keyspace.Database;
 
 /**
- * Touches keys that follow each other before the first of them is used. In a database larger than
- * the processor's cache each lookup waits for memory several times; here the waits of many overlap.
+ * Prefetches the keys of pipelined and multi-key commands into the CPU cache. In a database larger
+ * than the cache, each lookup causes several cache misses; prefetching lets the misses of many
+ * lookups overlap.
  */
 final class KeyPrefetcher {
   /** So many keys at once, a power of two: all that is touched stays in the processor's cache. */

@@ -8,7 +8,10 @@ import io.vedette.store.type.Types;
 import io.vedette.store.type.dump.DumpCommands;
 import java.nio.charset.StandardCharsets;
 
-/** Says in the stream what a key holds, whatever it held before. */
+/**
+ * Appends a key's complete value and expiry to the replication stream as an idempotent {@code
+ * RESTORE ... REPLACE} command.
+ */
 public final class KeyRestoreEffect {
   private static final byte[] RESTORE = ascii("RESTORE");
   private static final byte[] REPLACE = ascii("REPLACE");

@@ -6,10 +6,11 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * What commands may ask of the copy that runs them. Confined to the shard's thread.
+ * The server operations that command handlers may call on their shard copy. Confined to the shard's
+ * thread.
  *
- * @param resume goes on with the commands of a client that waited
- * @param suspects hears of connections that a browser may have been made to open
+ * @param resume resumes the commands of a waiting client
+ * @param suspects is notified of suspected cross-protocol scripting attacks
  */
 public record LocalServer(
     Clients clients,

@@ -15,9 +15,9 @@ import io.vedette.store.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Makes the stream plain to another shard's master that copies some slots from here. Behind a write
- * that needs keys of other slots as well it says what the keys in these slots hold then. Replicas
- * execute that, too, and have the same data as before.
+ * Keeps the replication stream usable for the target of a slot migration, which has only the
+ * migrating slots. After a write that also depends on keys in other slots, it appends the resulting
+ * values of the migrating keys. Replicas apply these too, which does not change their data.
  */
 final class MigrationEffects {
   private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);

@@ -3,10 +3,7 @@ package io.vedette.node.engine;
 import io.vedette.node.log.ReaderLimit;
 import io.vedette.store.command.ClientKind;
 
-/**
- * How much of what it was sent a client may leave untaken, by its kind: {@code
- * client-output-buffer-limit}.
- */
+/** The output buffer limits for each client class, {@code client-output-buffer-limit}. */
 public record OutputLimits(ReaderLimit normal, ReaderLimit replica, ReaderLimit pubsub) {
   private static final ReaderLimit NONE = new ReaderLimit(0, 0, 0);
 

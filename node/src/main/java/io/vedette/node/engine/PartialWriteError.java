@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A command that changes data ended in its midst, by a fault of the program or for want of memory.
- * Neither the replicas nor the files know what it did by then: the copy must not go on.
+ * Signals that a write command failed midway because of a bug or lack of memory. Its partial
+ * changes are neither replicated nor persisted, so the shard copy must stop.
  */
 public final class PartialWriteError extends Error {
   private static final long serialVersionUID = 1L;

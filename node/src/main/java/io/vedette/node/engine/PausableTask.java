@@ -5,9 +5,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * A task that can stop in its midst and go on later, on the same thread, which does other things
- * meanwhile. By the virtual machine's continuations, which need {@code --add-exports
- * java.base/jdk.internal.vm=ALL-UNNAMED}: without that no task pauses.
+ * A coroutine: a task that can pause and later resume on the same thread. It uses the JVM's
+ * internal continuations, which require {@code --add-exports
+ * java.base/jdk.internal.vm=ALL-UNNAMED}. Without that option, tasks never pause.
  */
 public final class PausableTask {
   private static final String PACKAGE = "jdk.internal.vm.";

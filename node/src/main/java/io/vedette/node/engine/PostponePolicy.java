@@ -7,8 +7,8 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
 /**
- * Which commands must wait until the copy goes on: while it saves in the foreground, hands over, or
- * a script of another client is paused, during a CLIENT PAUSE, and while their keys are locked.
+ * Decides whether a command must wait: during a foreground save, a handover or CLIENT PAUSE, while
+ * another client's script is paused, or while its keys are locked.
  */
 record PostponePolicy(
     CopyState copy,

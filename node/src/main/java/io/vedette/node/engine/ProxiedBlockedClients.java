@@ -13,9 +13,9 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Clients of proxies that wait for keys: each a session of its own beside the connection that the
- * proxy shares among them. Their replies are push frames, see {@link ProxyCommands}. No limit but
- * that of the clients of the proxies. Confined to the shard's thread.
+ * Tracks the blocking commands of proxy clients. Each gets its own session, so the shared upstream
+ * connection is not blocked, and its reply is sent as a push frame (see {@link ProxyCommands}).
+ * Only the proxies' client limits bound their number. Confined to the shard's thread.
  */
 public final class ProxiedBlockedClients {
   private final BlockedClients blocked;

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The users for whom proxies have commands executed, see {@link
- * io.vedette.protocol.resp.ProxyCommands}. The proxy tells their rights with each command, so that
- * a change holds here as soon as there. Shard's thread only.
+ * Resolves the user on whose behalf a proxy sends a command (see {@link ProxyCommands}). The proxy
+ * includes the user's ACL rules with each command, so a change takes effect here as soon as it does
+ * on the proxy. Confined to the shard's thread.
  */
 public final class ProxiedUsers {
   /** Users whose rights need not be read again; the one unused for longest is forgotten. */

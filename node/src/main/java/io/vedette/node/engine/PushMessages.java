@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * What clients are sent without having asked at that moment: messages and events. They are written
- * at once, but leave together, behind whatever else the shard's thread has to do first: one flush
- * for a client however many messages there are. Confined to the shard's thread.
+ * Sends push messages, such as Pub/Sub messages and notifications, to clients. They are buffered
+ * immediately and flushed after the tasks already queued on the shard's thread, with one flush per
+ * client. Confined to the shard's thread.
  */
 public final class PushMessages {
   /** Bytes that a client has not taken from which on each further push looks at its limit. */

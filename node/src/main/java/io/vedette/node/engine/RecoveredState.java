@@ -5,14 +5,14 @@ import io.vedette.store.keyspace.Keyspace;
 import java.util.Optional;
 
 /**
- * What a copy got back from its files.
+ * The data and replication state that a shard copy loaded from its files.
  *
- * @param keyspace the data; the receiver's from now on
- * @param history which stream they come from and how far they are
- * @param epoch of the master that wrote the newest of the data; 0 if no file says
- * @param entries how many were loaded, and commands executed
+ * @param keyspace the data; ownership passes to the receiver
+ * @param history the replication history and offset of the data
+ * @param epoch the epoch of the master that wrote the newest data; 0 if unknown
+ * @param entries the number of entries loaded plus commands replayed
  * @param source names the files, for the log
- * @param aof the append-only file that they came from; empty if they came from a snapshot
+ * @param aof the append-only file that was loaded; empty for a snapshot
  */
 public record RecoveredState(
     Keyspace keyspace,

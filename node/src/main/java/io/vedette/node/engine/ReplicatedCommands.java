@@ -3,7 +3,7 @@ package io.vedette.node.engine;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Session;
 
-/** Executes what a master's stream says. */
+/** Executes the commands that a replica receives in its master's replication stream. */
 public interface ReplicatedCommands {
   /** Whether the command is known here. */
   boolean supports(CommandBatch batch, int command);

@@ -7,12 +7,12 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
 /**
- * Lets the shard go on while a client's script takes long: the client's commands pause in their
- * midst now and then, and others are served meanwhile, as far as they need no data. Before {@code
- * busy-reply-threshold} the others wait, after it they are refused. Shard's thread only.
+ * Keeps a shard copy responsive during a long script. It pauses the script periodically and serves
+ * other clients' commands that need no data. Other commands wait until {@code busy-reply-threshold}
+ * and are rejected after it. Confined to the shard's thread.
  *
- * <p>While a script is paused the data stand half way through a transaction. So time stands still
- * for keys, and nothing may be executed, expired, replicated or saved.
+ * <p>A paused script is an unfinished transaction. The clock for key expiry therefore stops, and no
+ * data may be accessed, expired, replicated or saved.
  */
 public final class ScriptScheduler {
   /** How long a script runs before others are looked after. */

@@ -6,7 +6,10 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 
-/** One shard copy. Its dispatcher is the event loop of its port, see {@link ShardRunner}. */
+/**
+ * The actor of one shard copy; it passes every message to {@link ShardMessageHandler}. Its
+ * dispatcher is the event loop of the copy's port; see {@link ShardRunner}.
+ */
 public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
   private final ShardMessageHandler duties;
 

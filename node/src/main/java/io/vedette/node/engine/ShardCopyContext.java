@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The state that all {@linkplain Subsystem subsystems} of one shard copy share: keyspace, commands,
- * clients, clock and configuration. It gives no access to a particular subsystem; a class receives
- * the subsystems that it needs as constructor arguments. Confined to the shard's thread.
+ * Holds the state that all {@linkplain Subsystem subsystems} of one shard copy share: keyspace,
+ * commands, clients, clock and configuration. It is not a service locator: a class receives the
+ * subsystems that it needs as constructor arguments. Confined to the shard's thread.
  */
 public final class ShardCopyContext {
   private final CopySettings settings;

@@ -21,12 +21,12 @@ import io.vedette.store.keyspace.ActiveExpiry;
 import io.vedette.store.keyspace.Keyspace;
 
 /**
- * Executes what clients sent: one client at a time, its commands in order, its replies in one
- * buffer that leaves in one flush. Pure apart from the {@link
- * io.vedette.store.command.ClientSocket}s that it answers to; confined to the shard's thread.
+ * The command loop of a shard copy. It executes one client's commands at a time, in order, and
+ * sends their replies in one flush. Its only I/O goes through {@link
+ * io.vedette.store.command.ClientSocket}. Confined to the shard's thread.
  *
- * <p>A client's commands pause when it is blocked or does not take its replies; {@link #run} goes
- * on where they stopped.
+ * <p>A client's commands pause while it is blocked or does not read its replies (backpressure);
+ * {@link #run} resumes them.
  */
 public final class ShardCore {
   /** Replies that are kept before the connection gets them, and an eighth with long values. */

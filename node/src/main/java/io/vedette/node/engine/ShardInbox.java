@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-/** The way to a shard copy, from any thread. */
+/** Sends messages to a shard copy from any thread. */
 @FunctionalInterface
 public interface ShardInbox {
   /** Has the copy handle a message, behind those that it was told before; does not wait. */

@@ -2,7 +2,7 @@ package io.vedette.node.engine;
 
 import java.util.function.Consumer;
 
-/** What a shard copy is told. */
+/** A message to a shard copy. */
 public sealed interface ShardMessage {
   /** A client has input to execute. */
   record Input(ClientInputQueue client) implements ShardMessage {}

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a shard copy does about each message. Routing only: decisions are the core's and the parts'.
- * Confined to the shard's thread.
+ * Dispatches each {@link ShardMessage} to {@link ShardCore} or a subsystem, which make the
+ * decisions. Confined to the shard's thread.
  */
 public final class ShardMessageHandler {
   private static final int TICKS_A_SECOND = 10;

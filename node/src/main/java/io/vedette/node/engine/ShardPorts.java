@@ -5,16 +5,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
- * What the parts of a copy need of whoever runs it.
+ * The runtime services that the subsystems of a shard copy need.
  *
- * @param children starts actors that work for the copy
- * @param loop the event loop of its port. What is due at once and must not keep the copy from its
- *     sockets goes through the loop's timers
- * @param inbox where the copy is told things; any thread
- * @param resume goes on with a client's commands
- * @param resumeAll goes on with the commands of all clients that had to wait
+ * @param children spawns the copy's child actors
+ * @param loop the event loop of its port; use its timers for immediate work that must not starve
+ *     socket I/O
+ * @param inbox sends messages to the copy from any thread
+ * @param resume resumes a client's commands
+ * @param resumeAll resumes the commands of all waiting clients
  * @param shard runs tasks on the shard's thread, each as a message of its own; any thread
- * @param timer the same after some time
+ * @param timer runs tasks on the shard's thread after a delay
  */
 public record ShardPorts(
     ChildrenAdapter children,

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs a shard copy on the event loop of its port, so that every message is handled on the thread
- * that reads and writes the sockets. The copy's {@link ShardActor} does that, as soon as there is
- * an actor system; until then tasks of the loop do, for a copy shall serve before.
+ * Runs a shard copy on the event loop of its port, so that messages and socket I/O share one
+ * thread. Messages run as event loop tasks until the actor system has started, and through {@link
+ * ShardActor} afterwards. This lets the copy serve earlier.
  */
 public final class ShardRunner implements ShardInbox {
   private static final long TICK_EVERY_NS = 100_000_000;

@@ -5,8 +5,8 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Session;
 
 /**
- * Refuses keys that are another shard's to clients that speak to a copy directly. Asked for each
- * command, so cheap; shard's thread.
+ * Rejects commands from directly connected clients for keys that another shard owns. Called for
+ * every command, so it must be cheap. Confined to the shard's thread.
  */
 public interface SlotGuard {
   /** Every key is this shard's, or nobody minds. */

@@ -9,12 +9,12 @@ import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
- * A master's stream of writes as somebody reads it who has only some of its slots. Both sides ask
- * this class: who reads skips what is {@link Share#MIXED}, and the master says behind such a
- * command what became of the keys. Pure.
+ * Filters a master's replication stream down to a set of slots, for slot migration. Both sides use
+ * it: the target skips {@link Share#MIXED} commands, and the source follows each of them with the
+ * resulting key values. Does no I/O.
  *
- * <p>SELECT, MULTI, EXEC, PING and REPLCONF are words of the stream itself, to be understood before
- * this is asked.
+ * <p>The caller must handle the stream's control commands (SELECT, MULTI, EXEC, PING and REPLCONF)
+ * first.
  */
 public final class SlotStreamFilter {
   /** How much of a command concerns the slots. */

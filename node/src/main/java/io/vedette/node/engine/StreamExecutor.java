@@ -21,8 +21,8 @@ import io.vedette.store.transaction.TransactionRecords;
 import java.util.function.Consumer;
 
 /**
- * Executes the commands of a master's stream: no gate, no reply, no effects of their own, since the
- * stream itself is the effect.
+ * Executes the commands of a master's replication stream without precondition checks, replies or
+ * propagation. The received stream is itself the record of their effects.
  */
 public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
   private final Commands commands;

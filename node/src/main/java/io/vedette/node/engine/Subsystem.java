@@ -6,11 +6,12 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 
 /**
- * A subsystem of one shard copy. Its constructor receives the shared {@link ShardCopyContext} and
- * the other subsystems that it needs, registers its commands and follows its directives. The
- * methods here are its lifecycle hooks. Confined to the shard's thread.
+ * The lifecycle hooks of one feature of a shard copy, such as replication or persistence. A
+ * subsystem's constructor receives the shared {@link ShardCopyContext} and the other subsystems
+ * that it needs, registers its commands and subscribes to its directives. Confined to the shard's
+ * thread.
  *
- * <p>To add a subsystem, create a package below {@code part} and construct it in {@code
+ * <p>To add a subsystem, create a package below {@code subsystem} and construct it in {@code
  * CopyAssembly}, which also sets the order of the hooks. If it has directives or metrics, list its
  * {@link SubsystemDescriptor} in {@code CopySubsystems}.
  */

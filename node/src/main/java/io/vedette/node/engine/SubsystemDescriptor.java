@@ -4,11 +4,12 @@ import io.vedette.runtime.config.Directive;
 import java.util.List;
 
 /**
- * What there is of a {@link Subsystem} before there is a copy.
+ * Declares the directives and metrics of a {@link Subsystem}, which are needed before a shard copy
+ * exists.
  *
- * @param directives that it honours
- * @param metrics what Prometheus gets of the numbers that it tells: lines of a number's name in
- *     INFO, its name there, a factor and an explanation
+ * @param directives the directives that it accepts
+ * @param metrics its Prometheus metrics, one per line: INFO field, metric name, scale factor and
+ *     help text
  */
 public record SubsystemDescriptor(List<Directive<?>> directives, String metrics) {
   /** Tells no numbers of its own. */

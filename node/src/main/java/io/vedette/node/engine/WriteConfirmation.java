@@ -6,8 +6,8 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Session;
 
 /**
- * Has replies wait until enough copies, or disks, have what they tell of. Asked for each command,
- * so cheap; shard's thread.
+ * Tells the engine how many shard copies or disks must have a write before a reply may reveal it.
+ * Called for every command, so it must be cheap. Confined to the shard's thread.
  */
 public interface WriteConfirmation {
   /** One process is enough. */

@@ -6,7 +6,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 
-/** Puts what an executed command changed into the replication log. */
+/** Appends the changes of an executed command to the replication log. */
 final class WritePropagation {
   private final WriteStream stream;
   private final Commands commands;

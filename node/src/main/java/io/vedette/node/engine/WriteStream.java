@@ -5,8 +5,9 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.store.snapshot.SnapshotIdentity;
 
 /**
- * The stream of a copy's writes, which replicas and files read. At a replica it is its master's:
- * what is appended here is ignored then. Confined to the shard's thread.
+ * The replication stream of a shard copy, which replicas and the append-only file read. On a
+ * replica the stream comes from the master, and local appends are ignored. Confined to the shard's
+ * thread.
  */
 public interface WriteStream {
   /** Whether the stream is this copy's own. */

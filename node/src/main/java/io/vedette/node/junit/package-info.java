@@ -1,2 +1,5 @@
-/** A server for the tests of applications, by JUnit 5. */
+/**
+ * JUnit 5 support: {@link io.vedette.node.junit.VedetteExtension} provides an embedded server to an
+ * application's tests.
+ */
 package io.vedette.node.junit;

@@ -1,6 +1,10 @@
 /**
- * The replication log: one byte offset, one order, many readers; and the identity of the history
- * that its bytes belong to. Backlog, replica links and, with persistence, the append-only file read
- * the same bytes, so that nothing can reach one and not another.
+ * The in-memory replication log: one ordered byte stream with one offset and many readers. The
+ * backlog, the replicas and the append-only file all read the same bytes, so they receive the same
+ * writes.
+ *
+ * <p>Start with {@link io.vedette.node.log.ReplicationLog}. {@link io.vedette.node.log.LogReader}
+ * is a cursor into it, and {@link io.vedette.node.log.ReplicationHistory} holds the replication
+ * IDs.
  */
 package io.vedette.node.log;

@@ -1,2 +1,6 @@
-/** A process among others on its machine: signals, managers of services, the kernel, its heap. */
+/**
+ * Integration with the JVM and the operating system. {@link io.vedette.node.machine.HeapSizer} and
+ * {@code IdleGcPolicy} keep the heap small, and {@link io.vedette.node.machine.OomScore} configures
+ * the Linux OOM killer.
+ */
 package io.vedette.node.machine;

@@ -19,13 +19,13 @@ import java.util.Queue;
 import java.util.TreeSet;
 
 /**
- * Who waits for which keys. Every write to an awaited key makes it ready; once the command or
- * transaction that wrote is done, {@link #serve} offers the ready keys, in the order in which they
- * became so, to those who wait for them, in the order in which they came. What a served client does
- * may make further keys ready: they are offered as well.
+ * Tracks which clients are blocked on which keys. A write marks an awaited key as ready. After the
+ * writing command or transaction ends, {@link #serve} processes the ready keys in the order in
+ * which they became ready, and each key's clients in arrival order. Keys that a served client makes
+ * ready are processed too.
  *
- * <p>Nobody is here without a client that waits, so there is no limit but that of clients. Pure;
- * confined to the shard's thread; times are monotonic milliseconds.
+ * <p>Every entry belongs to a blocked client, so the client limit bounds the size. Does no I/O;
+ * times are monotonic milliseconds. Confined to the shard's thread.
  */
 public final class BlockedClients {
   /** Executes the command of a client again. */

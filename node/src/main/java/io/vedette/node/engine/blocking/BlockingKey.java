@@ -2,7 +2,7 @@ package io.vedette.node.engine.blocking;
 
 import io.vedette.store.keyspace.HashedBytes;
 
-/** A key in its database, as a key of Java's maps. */
+/** A database number and a key, usable as a map key. */
 record BlockingKey(int database, HashedBytes key) implements Comparable<BlockingKey> {
   @Override
   public int compareTo(BlockingKey other) {

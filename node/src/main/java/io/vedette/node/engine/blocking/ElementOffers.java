@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Elements that were offered to clients who wait at several shards. Such a client does not get an
- * element: it is told of it, and its proxy comes and takes it, unless another shard was faster.
- * Until the proxy says that this is over, nobody who waits is told of, or given, the same element;
- * so a write wakes no more clients than it brought elements, however many wait. Who does not wait
- * may take it all the same.
+ * Tracks the elements offered to proxy clients that block on keys in several shards. Such a client
+ * is only notified; its proxy then pops the element unless another shard was faster. Until the
+ * proxy ends the offer, no other blocked client is offered or given that element, so a write wakes
+ * no more clients than it added elements. A non-blocking command can still take it.
  *
- * <p>A proxy that is silent for {@link #WAIT_TIMEOUT_MS} has its offers pass to others, and gets no
- * new ones before it is heard. Pure; confined to the shard's thread; times are monotonic
- * milliseconds.
+ * <p>If a proxy does not respond within {@link #WAIT_TIMEOUT_MS}, its offers pass to other clients,
+ * and it gets no new ones until it responds. Does no I/O; times are monotonic milliseconds.
+ * Confined to the shard's thread.
  */
 public final class ElementOffers {
   /** How long a proxy may take to use an offer. */

@@ -1,5 +1,6 @@
 /**
- * Clients that wait for keys: in which order they are served, when their time is up. Who executes
- * their commands, and answers, is the engine.
+ * Bookkeeping for clients in blocking commands such as BLPOP: the order in which they are served,
+ * and their timeouts. Start with {@link io.vedette.node.engine.blocking.BlockedClients}. {@link
+ * io.vedette.node.engine.BlockedClientHandler} in the engine executes their commands and replies.
  */
 package io.vedette.node.engine.blocking;

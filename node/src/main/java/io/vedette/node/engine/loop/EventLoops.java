@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The event loops of a process. They serve before there are actors; {@code LoopDispatchers} has
- * these run on them.
+ * The event loops of a process. They start before the actor system; {@code LoopDispatchers} later
+ * runs actors on them.
  */
 public final class EventLoops {
   private final Transport transport;

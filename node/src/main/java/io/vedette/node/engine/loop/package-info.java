@@ -1,2 +1,2 @@
-/** The event loops of a process. */
+/** The event loop threads of a process; see {@link io.vedette.node.engine.loop.EventLoops}. */
 package io.vedette.node.engine.loop;

@@ -4,8 +4,8 @@ import io.vedette.protocol.resp.CommandBatch;
 import java.util.ArrayDeque;
 
 /**
- * Batches that wait for their next use, so that an idle connection holds none and a busy one
- * allocates none, be its values short or long. Confined to one event loop.
+ * Pools command batches, so that an idle connection holds none and a busy one allocates none,
+ * whatever the size of its values. Confined to one event loop.
  */
 final class BatchPool {
   /** Batches kept; more are left to the garbage collector. */

@@ -32,15 +32,14 @@ import java.net.SocketAddress;
 import java.util.Optional;
 
 /**
- * One client socket: its bytes become batches, a batch becomes one message to the shard, and the
- * shard's replies leave in one flush. Lives on the shard's event loop.
+ * Handles one client socket: parses its input into command batches, sends each batch to the shard
+ * as one message, and writes the replies in one flush. Confined to the shard's event loop.
  *
- * <p>Memory is bounded by not reading: a client whose commands wait (because it is blocked, or does
- * not take its replies and there is no {@link OutputBackpressure room} for more) is read only up to
- * {@link #MAX_PENDING_BYTES}.
+ * <p>Backpressure bounds memory use. While a client is blocked or does not read its replies (see
+ * {@link OutputBackpressure}), reading stops at {@link #MAX_PENDING_BYTES}.
  *
- * <p>A client may leave at any time, or close only its half: what it sent before is executed in any
- * case, and replies leave as long as they are taken.
+ * <p>A client may close or half-close its connection at any time. Commands that it already sent are
+ * still executed, and replies are sent for as long as it accepts them.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientSocket {
   /** Unexecuted input at which reading from the client stops. */

@@ -3,7 +3,10 @@ package io.vedette.node.engine.socket;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.transport.mux.MuxPorts;
 
-/** What the connections of one port share. Confined to the thread of their event loop. */
+/**
+ * The parser, batch pool and settings shared by the connections of one port. Confined to their
+ * event loop.
+ */
 final class PortContext {
   private final RequestParser parser = new RequestParser();
   private final BatchPool batches = new BatchPool();

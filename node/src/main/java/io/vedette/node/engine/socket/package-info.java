@@ -1,2 +1,5 @@
-/** Sockets of a copy: its port, and what a client's connection reads and writes. */
+/**
+ * Client networking of a shard copy. {@link io.vedette.node.engine.socket.ShardPort} accepts
+ * connections, and {@code ClientConnection} parses requests and writes replies.
+ */
 package io.vedette.node.engine.socket;

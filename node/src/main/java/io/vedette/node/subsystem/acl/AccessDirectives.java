@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The directives about users and their rights. */
+/** Directives for ACL users and their permissions. */
 public final class AccessDirectives {
   /** What new users may do with channels. */
   public enum PubSubDefault {

@@ -19,7 +19,7 @@ import io.vedette.protocol.command.CommandCategory;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Who may log in, and what users may do. */
+/** Sets up authentication and ACL checks for a shard copy, and registers AUTH, HELLO and ACL. */
 public final class AccessSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(AccessDirectives.all());

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.acl;
 
 import java.io.IOException;
 
-/** Where users are kept from one run of the server to the next. */
+/** Persists ACL users across restarts. */
 public interface UserStore {
   /**
    * Takes the users that it has, all or none.

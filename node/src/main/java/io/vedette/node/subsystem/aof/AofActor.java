@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * The disk's end of an append-only file, on a thread of its own: does the tasks in their order and
- * answers each. Files that no manifest lists any more are left to {@link AofCleanupActor}.
+ * Performs the I/O of an append-only file on a dedicated disk thread. It executes {@link AofTask}s
+ * in order and returns a result for each. {@link AofCleanupActor} deletes obsolete files.
  */
 public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> {
   /** What the disk is told. */

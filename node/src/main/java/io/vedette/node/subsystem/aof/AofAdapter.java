@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The shard's way to the disk's thread and back. The actor there is started with the first task, so
- * that a copy without an append-only file has no thread for it.
+ * Sends tasks from the shard's thread to {@link AofActor} and delivers the results. The actor
+ * starts with the first task, so a copy without an append-only file has no disk thread.
  */
 public final class AofAdapter implements AofDisk {
   private final Path directory;

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of an append-only file: which manifest is in force, which one a rewrite prepares, and
- * how large all of it is. Sequence numbers only grow, so that no name ever means two files. Pure.
+ * Tracks the chain of files (a base and its incremental files) that make up an append-only file:
+ * the current manifest, the manifest that a rewrite prepares, and the total size. Sequence numbers
+ * only increase, so a file name is never reused. Does no I/O.
  */
 final class AofChain {
   private final String fileName;

@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Deletes the files that no manifest lists any more. Spawn it on a dispatcher for blocking work: a
- * large file takes the file system a second or more, while writes to others go on.
+ * Deletes files that are no longer listed in a manifest. Spawn it on a blocking dispatcher:
+ * deleting a large file can take a second or more, and must not delay writes to other files.
  *
- * <p>Only the name goes. Whoever has the file open, such as a replica that is fed from it, or has
- * linked it for a backup, keeps it as it was; so a file must never be shortened before.
+ * <p>Files are only unlinked and must never be truncated first. An open reader, such as one that
+ * feeds a replica, or a hard link made for a backup still needs the content.
  */
 final class AofCleanupActor {
   private AofCleanupActor() {}

@@ -2,7 +2,10 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.protocol.aof.AofAnnotation;
 
-/** What {@link AppendOnlyFile} asks of the copy that it belongs to. Shard's thread. */
+/**
+ * The services that {@link AppendOnlyFile} needs from its shard copy. Confined to the shard's
+ * thread.
+ */
 public interface AofContext {
   /** The replication history at the log's present end. */
   AofAnnotation.History history();

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far the append-only file is in the log: cuts the log into blocks that end between commands,
- * and keeps in memory what is on its way to the disk. Confined to the shard's thread.
+ * Tracks the position of the append-only file in the replication log. It splits the log into blocks
+ * that end on command boundaries, and keeps bytes in memory until they are written. Confined to the
+ * shard's thread.
  */
 final class AofCursor {
   /** Distance of the places that are remembered as lying between commands. */

@@ -1,6 +1,9 @@
 package io.vedette.node.subsystem.aof;
 
-/** The disk, as {@link AppendOnlyFile} uses it from the shard's thread; answers come back on it. */
+/**
+ * The asynchronous disk interface of {@link AppendOnlyFile}. Tasks are submitted, and results
+ * delivered, on the shard's thread.
+ */
 public interface AofDisk {
   /**
    * Has the disk do a task; {@link AppendOnlyFile#done} follows.

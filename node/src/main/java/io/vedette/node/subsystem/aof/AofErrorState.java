@@ -1,11 +1,12 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * What went wrong with the disk, and when to try again. Times are monotonic nanoseconds. Pure.
+ * Records the last disk error of the append-only file and when to retry. Does no I/O; times are
+ * monotonic nanoseconds.
  *
- * <p>A failed write is repeated with the same bytes until it succeeds. A failed fsync is never
- * repeated: the system may have dropped the pages that it could not write, and a second fsync would
- * report success; the file is given up for a fresh one.
+ * <p>A failed write is retried with the same bytes until it succeeds. A failed fsync is never
+ * retried, because the kernel may have dropped the dirty pages and a second fsync would report
+ * success. The file is replaced by a new one instead.
  */
 final class AofErrorState {
   /** Time between two tries of the same write. */

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The folder of an append-only file: does what an {@link AofTask} says, and blocks until it is
- * done. At every moment the manifest on disk names a complete chain. Confined to the disk's thread.
+ * Executes {@link AofTask}s with blocking I/O in the directory of an append-only file. The manifest
+ * on disk always lists a complete chain of files. Confined to the disk thread.
  */
 final class AofFiles {
   private static final String TEMPORARY = "temp-";

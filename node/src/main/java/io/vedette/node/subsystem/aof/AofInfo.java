@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.node.stats.StatsSink;
 
-/** What INFO says of the append-only file, in Redis's words and a few of our own. */
+/** Reports the append-only file's INFO fields: those of Redis and a few of Vedette's own. */
 public final class AofInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =

@@ -5,14 +5,14 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
 
 /**
- * Which chain of files there is, or should be, and how one follows the other; and what is durable
- * by it. Confined to the shard's thread; times are monotonic nanoseconds.
+ * State machine that creates, rewrites, replaces and closes the append-only file, and tracks its
+ * durable offset. Confined to the shard's thread; times are monotonic nanoseconds.
  *
  * <pre>
- * OFF --appendonly yes--> FRESH --base and increment durable--> ON
- * ON, FRESH --an fsync failed--> LOST --after a while--> FRESH
- * ON --the history was replaced--> REPLACED --at once--> FRESH
- * ON --appendonly no--> ENDING --all synced--> OFF         (others --appendonly no--> OFF)
+ * OFF --appendonly yes--> FRESH --base and incremental file durable--> ON
+ * ON, FRESH --fsync failed--> LOST --retry delay--> FRESH
+ * ON --replication history replaced--> REPLACED --immediately--> FRESH
+ * ON --appendonly no--> ENDING --all fsynced--> OFF        (others --appendonly no--> OFF)
  * </pre>
  */
 final class AofLifecycle {

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.aof;
 
-/** Who is told of what becomes of an {@link AppendOnlyFile}. Called on the shard's thread. */
+/** Receives the events of an {@link AppendOnlyFile}. Called on the shard's thread. */
 public interface AofListener {
   /** Everything up to the offset is durable: {@link AppendOnlyFile#durableOffset} has grown. */
   void durable(long offset);

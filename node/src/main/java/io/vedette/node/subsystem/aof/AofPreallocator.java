@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * The room behind an increment's end that was filled in advance, by the rules of {@link
- * AofPreallocation}. There is one while small blocks come, each with its fsync: then it saves most
- * of the fsync. Where the file grows by more than that, or fsyncs are seldom, it would only be
- * written twice. Confined to the disk's thread.
+ * Preallocates space at the end of an incremental AOF file, in the format of {@link
+ * AofPreallocation}. It does so only during a run of small blocks that are each fsynced, where
+ * preallocation saves most of the fsync time. With large blocks or rare fsyncs, it would only write
+ * the space twice. Confined to the disk thread.
  */
 final class AofPreallocator {
   /** Small synced blocks in a row after which a reserve is made. */

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * The rewrite that is under way, and what became of those before. A rewrite has two halves, in any
- * order: the base is written from a snapshot, and the stream goes on in a new increment. Times are
- * monotonic nanoseconds. Pure.
+ * Tracks the running AOF rewrite and the results of earlier ones. A rewrite has two steps, which
+ * complete in either order: writing the base from a snapshot, and switching to a new incremental
+ * file. Does no I/O; times are monotonic nanoseconds.
  */
 final class AofRewrite {
   private static final int FAILURES_BEFORE_LIMIT = 3;

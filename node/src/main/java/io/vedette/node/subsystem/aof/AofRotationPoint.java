@@ -2,7 +2,10 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.protocol.aof.AofAnnotation;
 
-/** A place in the stream where the file changes; no block goes across it. */
+/**
+ * A replication offset at which the append-only file switches to a new incremental file, records a
+ * new replication history, or ends. No block spans such an offset.
+ */
 sealed interface AofRotationPoint {
   /** Replication offset of the place. */
   long offset();

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The append-only file of a copy. The stream of writes falls from here to the disk's thread, and
- * what that has done comes back as a message: then replies leave that waited for it.
+ * Connects the {@link AppendOnlyFile} to a shard copy. The replication stream goes to the disk
+ * thread; results return as messages and release the replies that waited for an fsync.
  */
 public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   public static final SubsystemDescriptor DESCRIPTOR =

@@ -6,8 +6,9 @@ import io.vedette.protocol.aof.AofManifest;
 import java.util.List;
 
 /**
- * What the disk is told to do, one task at a time; each is answered by one {@link AofTaskResult}.
- * Immutable apart from the arrays, which nobody changes until the answer is there.
+ * An I/O operation for the disk thread. Tasks run one at a time, and each produces one {@link
+ * AofTaskResult}. Immutable except for the arrays, which must not be modified until the result
+ * arrives.
  */
 public sealed interface AofTask {
   /** Bytes of the stream, where they lie in the log: in a long value, or else in an array. */

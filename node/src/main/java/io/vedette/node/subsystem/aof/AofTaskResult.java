@@ -3,15 +3,15 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.protocol.aof.AofManifest;
 
 /**
- * How a task ended.
+ * The result of an {@link AofTask}.
  *
- * @param chain the chain that the task was for, as counted by {@link AppendOnlyFile}
- * @param failure the system's text, or null
- * @param syncFailed whether it was an fsync of the open increment that failed, so that nothing is
- *     known of its bytes any more
- * @param syncNs what its fsyncs of the open increment took; 0 without one
- * @param fileBytes size of the open increment
- * @param inForce the folder's manifest, after {@link AofTask.Prepare}; else null
+ * @param chain the number that {@link AppendOnlyFile} gave to the task's chain of files
+ * @param failure the operating system's error message, or null on success
+ * @param syncFailed whether an fsync of the open incremental file failed, which leaves its content
+ *     unknown
+ * @param syncNs the time spent in fsyncs of the open incremental file; 0 if there was none
+ * @param fileBytes the size of the open incremental file
+ * @param inForce the manifest on disk after {@link AofTask.Prepare}; otherwise null
  */
 public record AofTaskResult(
     long chain,

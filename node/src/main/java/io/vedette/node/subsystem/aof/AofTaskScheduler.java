@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * Finds the disk its next task and takes in how it ended. One task is on its way at a time.
- * Confined to the shard's thread.
+ * Chooses the next {@link AofTask} for the disk thread and processes its result. At most one task
+ * is in flight. Confined to the shard's thread.
  */
 final class AofTaskScheduler {
   private final AofLifecycle life;

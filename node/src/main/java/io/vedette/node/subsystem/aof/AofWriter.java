@@ -4,9 +4,9 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofAnnotation;
 
 /**
- * Turns the growing log into tasks for the open increment: blocks, fsyncs, and the places where the
- * file changes; repeats a write that failed. Pure; confined to the shard's thread. Times are
- * monotonic nanoseconds.
+ * Turns new bytes of the replication log into write, fsync and rotation tasks for the open
+ * incremental file, and retries failed writes. Does no I/O; times are monotonic nanoseconds.
+ * Confined to the shard's thread.
  */
 final class AofWriter {
   private static final long NO_TIMESTAMP = -1;

@@ -5,14 +5,13 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.aof.AofManifest;
 
 /**
- * The append-only file of a copy: writes the replication log to the disk, decides when to fsync,
- * and knows what is durable. Does no file operation itself: the disk works on another thread, on
- * one task at a time, so that a slow disk stops no client that only reads for longer than {@link
- * FsyncWaitPolicy#MAX_NS}.
+ * Writes a shard copy's replication log to disk, decides when to fsync, and tracks the durable
+ * offset. The I/O runs on another thread, one task at a time, so a slow disk delays a read-only
+ * client by at most {@link FsyncWaitPolicy#MAX_NS}.
  *
- * <p>Pure apart from its {@link AofDisk}, {@link AofListener} and {@link BaseSnapshots}; confined
- * to the shard's thread. {@link #afterBatch} is to be called when a message has been handled: never
- * within a command or a transaction, since blocks end there.
+ * <p>All side effects go through {@link AofDisk}, {@link AofListener} and {@link BaseSnapshots}.
+ * Confined to the shard's thread. Call {@link #afterBatch} after each message, but never inside a
+ * command or transaction, because a block may end at that point.
  */
 public final class AppendOnlyFile implements Durability {
   private static final long SOON = 0;

@@ -1,6 +1,9 @@
 package io.vedette.node.subsystem.aof;
 
-/** Writes the data as they are now into a file, as the base of a chain. Shard's thread. */
+/**
+ * Writes a snapshot of the current data as the base of an append-only file. Confined to the shard's
+ * thread.
+ */
 public interface BaseSnapshots {
   /** Told once how it ended, on the shard's thread. */
   interface Listener {

@@ -4,9 +4,8 @@ import io.vedette.transport.CpuAffinity;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Where the shard's thread waits for the disk's. Waiting, it leaves its processor to the disk's
- * thread, which is made to run there: on another, where a client runs or nobody does, it begins
- * later.
+ * Lets the shard's thread wait briefly for a task of the disk thread. The disk thread is pinned to
+ * the waiting thread's CPU, where it starts sooner than on a busy or idle one.
  */
 final class DiskWait {
   private volatile CpuAffinity disk;

@@ -5,7 +5,10 @@ import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.SnapshotTarget;
 import java.nio.file.Path;
 
-/** Bases as snapshots to files, of which one is taken at a time. Shard's thread only. */
+/**
+ * Writes AOF base files through {@link FileSnapshots}, which takes one snapshot at a time. Confined
+ * to the shard's thread.
+ */
 final class FileBaseSnapshots implements BaseSnapshots {
   private static final String SUPERSEDED = "superseded";
 

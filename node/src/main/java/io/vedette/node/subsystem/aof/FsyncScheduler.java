@@ -1,13 +1,14 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * When to write and when to fsync: counts what was appended to the log, what was handed to the
- * disk, what was written and what was synced, and since when the oldest of it waits.
+ * Decides when to write and when to fsync the append-only file. It tracks the appended, submitted,
+ * written and fsynced offsets, and the age of the oldest pending byte.
  *
- * <p>{@code always} writes and syncs as soon as the disk is free; all that gathered meanwhile
- * shares one fsync. {@code everysec} gathers for a millisecond or {@link #COALESCE_BYTES}, and
- * syncs early enough that a fast disk has everything within a second. Whoever waits for an offset
- * is served at once under every policy. Times are monotonic nanoseconds. Pure.
+ * <p>With {@code always}, it writes and fsyncs as soon as the disk is free, and all pending writes
+ * share one fsync (group commit). With {@code everysec}, it buffers for a millisecond or {@link
+ * #COALESCE_BYTES}, and fsyncs early enough that a fast disk has every write within a second. Under
+ * every policy, an explicit request for an offset triggers an immediate fsync. Does no I/O; times
+ * are monotonic nanoseconds.
  */
 final class FsyncScheduler {
   /** Unwritten bytes that are written without waiting for more. */

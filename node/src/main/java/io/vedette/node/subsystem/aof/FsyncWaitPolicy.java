@@ -1,14 +1,14 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * Decides for which fsyncs of {@code always} the shard's thread rests until they have returned, for
- * {@link #MAX_NS} at most.
+ * Decides whether the shard's thread blocks on an fsync under {@code appendfsync always}, for at
+ * most {@link #MAX_NS}.
  *
- * <p>While clients wait for an fsync there is little else to do, and doing that little at once
- * costs more than it brings: a thread that wakes for every single command keeps a processor from
- * the disk's thread and from the clients. So it rests where the disk is that quick, and where those
- * who wait for the disk are at least half of all who were served. An fsync of a slow disk is not
- * waited for, apart from one now and then that tells whether it has become quick. Pure.
+ * <p>While most clients wait for an fsync, waking up for each new command takes more CPU time from
+ * the disk thread and the clients than it gains. The thread therefore blocks if the disk is fast
+ * and the replies that wait for it number at least half of the messages handled since the last
+ * fsync. On a slow disk it blocks only occasionally, to detect that the disk has become fast. Does
+ * no I/O.
  */
 final class FsyncWaitPolicy {
   /** Longest time that a client who only reads may wait for the fsync of others. */

@@ -1,13 +1,14 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * Lets a block of {@code always} wait for the clients whose replies the fsync before it let go.
+ * Implements group commit for {@code appendfsync always}: briefly delays the next write for the
+ * clients that the previous fsync released.
  *
- * <p>Such clients send their next write at once, yet after the disk has become free. A block with
- * only the few writes that came during the fsync would go without them, and each would wait for two
- * fsyncs instead of one. So the block waits until as many replies are held as clients are known to
- * write, until nobody has come for {@link #GAP_NS}, or for {@link #MAX_NS} in all. Where waiting
- * brings few of them, most blocks go at once. Times are monotonic nanoseconds. Pure.
+ * <p>Those clients send their next command immediately, but it arrives after the disk has become
+ * free. Without the delay they would miss the next block and wait for two fsyncs instead of one.
+ * The window closes when all known writers are waiting, when no write has arrived for {@link
+ * #GAP_NS}, or after {@link #MAX_NS}. If waiting gathers few writers, most blocks skip it. Does no
+ * I/O; times are monotonic nanoseconds.
  */
 final class GroupCommitWindow {
   /** Time without a further write that ends the waiting. */

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The increment that is appended to: whole blocks, each ended by its checksum. After a failed write
- * the file is cut back to the last whole block. Confined to the disk's thread.
+ * Appends checksummed blocks to the open incremental AOF file. After a failed write, it truncates
+ * the file to the last complete block. Confined to the disk thread.
  */
 final class IncrAofFile {
   private static final int BUFFER_BYTES = 256 * 1024;

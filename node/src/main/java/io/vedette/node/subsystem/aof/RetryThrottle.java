@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.aof;
 
 /**
- * Whether to try something again that has been in vain: always while it was seldom so, and now and
- * then when it was so several times in a row. Pure.
+ * Throttles an optimization that keeps failing. Every attempt is allowed until several fail in a
+ * row; after that only an occasional one is, until one succeeds.
  */
 final class RetryThrottle {
   /** Attempts in vain, in a row, after which trying is the exception. */

@@ -2,7 +2,10 @@ package io.vedette.node.subsystem.aof;
 
 import java.io.IOException;
 
-/** An fsync of the open increment failed: what was written since the one before may be gone. */
+/**
+ * Signals a failed fsync of the open incremental file. Data written since the previous fsync may be
+ * lost.
+ */
 final class SyncFailedException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Connections of clients: how many, how long, and what each may take. */
+/**
+ * Applies client connection settings ({@code maxclients}, timeouts, buffer limits) and registers
+ * the connection commands, CLIENT and MULTI/EXEC.
+ */
 public final class ClientSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ClientDirectives.all(), ClientInfo.METRICS);

@@ -13,7 +13,10 @@ import io.vedette.transport.tls.TlsDirectives;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What this copy knows of the others, beside the topology. Shard's thread only. */
+/**
+ * Provides what a shard copy knows about the other copies beyond the topology: failure reports,
+ * replication offsets and links. Confined to the shard's thread.
+ */
 final class ClusterContext implements ClusterReplies.Knowledge {
   private final ShardCopyContext copy;
   private final CopyMembership membership;

@@ -6,7 +6,7 @@ import io.vedette.node.stats.InfoText;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.protocol.topology.SlotRange;
 
-/** CLUSTER INFO. */
+/** Builds the reply to CLUSTER INFO. */
 final class ClusterInfo {
   private ClusterInfo() {}
 

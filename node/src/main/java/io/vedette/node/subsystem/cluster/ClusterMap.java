@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A topology as Redis Cluster's clients ask for it. Immutable. */
+/** An immutable view of a topology in the form that Redis Cluster clients expect. */
 final class ClusterMap {
   /** Slots in a row of one shard. */
   record Range(SlotRange slots, Shard shard) {}

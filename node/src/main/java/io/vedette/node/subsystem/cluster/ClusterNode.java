@@ -7,11 +7,11 @@ import io.vedette.store.keyspace.Sha1;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A copy, which clients of Redis Cluster take for a node.
+ * A shard copy, presented to Redis Cluster clients as a cluster node.
  *
- * @param id 40 hex digits, the same as long as its node has a copy of this shard
- * @param shard what it is a copy of
- * @param busPort where the members of the cluster speak to each other
+ * @param id 40 hex digits; stable while the node hosts a copy of this shard
+ * @param shard the shard that the copy belongs to
+ * @param busPort the port for traffic between cluster members
  */
 record ClusterNode(
     String id, Shard shard, String name, Endpoint endpoint, int busPort, boolean isMaster) {

@@ -8,7 +8,9 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.store.command.CommandError;
 
-/** What clients publish at one node is heard at all, as in Redis Cluster. Shard's thread only. */
+/**
+ * Forwards published messages to all nodes, as Redis Cluster does. Confined to the shard's thread.
+ */
 final class ClusterPubSub {
   private final CopyMembership membership;
   private final Replication replication;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The shapes in which Redis 7.2 tells of a cluster. */
+/** Formats CLUSTER replies as Redis 7.2 does. */
 final class ClusterReplies {
   /** What a copy knows of itself and others beside the topology. */
   interface Knowledge {

@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * CLUSTERSCAN: one scan over all shards, a range of slots after the other. Clients route a cursor
- * {@code mark-{tag}-position} like a key, and its tag is of the slot where the range begins. The
- * mark names the table and range that the position belongs to; with another one the range begins
- * anew, so that failovers and moves of slots repeat keys but lose none.
+ * Implements CLUSTERSCAN, which scans all shards one slot range at a time. Clients route the cursor
+ * {@code mark-{tag}-position} like a key; the tag hashes to the first slot of the range. The mark
+ * identifies the hash table and range that the position refers to. If it no longer matches, the
+ * range restarts, so a failover or slot migration can repeat keys but never skips any.
  */
 final class ClusterScan {
   private static final int CURSOR = 1;

@@ -9,7 +9,10 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.node.subsystem.slots.SlotsSubsystem;
 
-/** The commands of Redis Cluster's clients, while {@code cluster-clients} has them served. */
+/**
+ * Enables the Redis Cluster commands and cluster-wide publishing while {@code cluster-clients} is
+ * on.
+ */
 public final class ClusterSubsystem implements Subsystem {
   public ClusterSubsystem(
       ShardCopyContext copy,

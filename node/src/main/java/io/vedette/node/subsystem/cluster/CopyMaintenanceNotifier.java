@@ -8,8 +8,8 @@ import io.vedette.store.command.Session;
 import java.util.function.Consumer;
 
 /**
- * When the clients of a copy get {@link MaintenanceNotices}: while their writes wait for the end of
- * a handover, as only those of Redis Cluster do. Shard's thread only.
+ * Sends {@link MaintenanceNotices} to a shard copy's clients while their writes wait for a handover
+ * to finish. Only Redis Cluster clients wait in this way. Confined to the shard's thread.
  */
 final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> {
   private final ShardCopyContext copy;

@@ -8,8 +8,8 @@ import io.vedette.store.keyspace.SlotKeys;
 import java.util.function.BiConsumer;
 
 /**
- * Answers what is asked about the keys of slots. All keys have to be looked at for that, so a
- * client waits while others are served in between. Shard's thread only.
+ * Answers queries about the keys in given slots. A query scans the whole keyspace, so it blocks its
+ * client and runs in time slices between other clients' commands. Confined to the shard's thread.
  */
 final class SlotKeyQueries {
   private static final long SLICE_NS = 500_000;

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.confirm;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
- * The policies in whose place a weaker one holds for now, because they cannot be had and the
- * operator prefers that to refused writes. Confined to the shard's thread.
+ * Tracks which confirmation policies cannot be met at present and are replaced by the weaker {@code
+ * confirm-fallback} policy, so that writes are not rejected. Confined to the shard's thread.
  */
 final class ActiveFallbacks {
   /** What holds, by the ordinals of what is wanted. */

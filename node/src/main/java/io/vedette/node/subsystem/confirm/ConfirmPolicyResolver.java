@@ -5,9 +5,9 @@ import io.vedette.store.command.Session;
 import java.util.Map;
 
 /**
- * Which policy holds for which client: its own if it chose one, else its user's, else the
- * database's. Clients are named by their sessions; null stands for any without a policy of its own.
- * Confined to the shard's thread.
+ * Resolves the write confirmation policy of a client: the connection's own if set, otherwise its
+ * user's, otherwise the database's. A null session stands for any client without a policy of its
+ * own. Confined to the shard's thread.
  */
 final class ConfirmPolicyResolver {
   private final ActiveFallbacks concessions;

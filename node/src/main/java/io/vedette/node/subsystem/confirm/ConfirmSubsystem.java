@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confirmed writes: a master's clients hear of a write when the copies, or disks, have it that
- * {@code confirm-writes} names, or that the client or its user asks for instead.
+ * Implements write confirmation: a master replies to a write only after the shard copies or disks
+ * required by {@code confirm-writes} have it. A connection or user can override the policy.
  */
 public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** Its numbers in Prometheus. */

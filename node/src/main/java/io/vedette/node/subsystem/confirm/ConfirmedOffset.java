@@ -7,9 +7,9 @@ import io.vedette.node.subsystem.replication.WaitRequest;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
- * How far the stream is confirmed as one policy asks. One question to the replicas covers all
- * replies that wait; who comes while it is under way is covered by the next. Confined to the
- * shard's thread.
+ * Tracks the replication offset up to which one confirmation policy is satisfied. One
+ * acknowledgment request to the replicas covers all waiting replies; writes that arrive while it is
+ * in flight are covered by the next. Confined to the shard's thread.
  */
 final class ConfirmedOffset {
   final ConfirmPolicy policy;

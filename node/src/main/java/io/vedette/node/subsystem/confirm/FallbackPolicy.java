@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.confirm;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
- * {@code confirm-fallback}: by what writes are confirmed where what was asked for cannot be had.
- * There is no word {@code no}, which might be taken for either of the first two.
+ * The values of {@code confirm-fallback}: the policy to use when the requested one cannot be met.
+ * There is no value {@code no}, because it could mean either {@code never} or {@code memory}.
  */
 enum FallbackPolicy {
   /** By nothing less: they are refused. */

@@ -11,8 +11,8 @@ import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Proxies know their users, and this copy what confirms the writes of each: it tells them, so that
- * users with policies get connections of their own. See {@link ProxyCommands}.
+ * Sends the per-user confirmation policies to proxies, which use separate upstream connections for
+ * users that have a policy. See {@link ProxyCommands}.
  */
 final class ProxyPolicyNotifier {
   private ProxyPolicyNotifier() {}

@@ -7,9 +7,9 @@ import io.vedette.store.keyspace.ChangeListener;
 import java.util.Arrays;
 
 /**
- * Where in the stream keys changed last, so that a reader waits for no confirmation but that of
- * what it read. Keys share places by their hash, and databases are not told apart: at worst a
- * reader waits for another key. Confined to the shard's thread.
+ * Records the replication offset of each key's last change, so that a read waits only for
+ * confirmation of the keys it read. Keys are hashed into a fixed table that ignores the database
+ * number; a collision only causes an unnecessary wait. Confined to the shard's thread.
  */
 final class RecentChanges implements ChangeListener {
   /**

@@ -8,7 +8,10 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
-/** {@link Replication} as the roles of a clustered copy drive it. */
+/**
+ * Adapts {@link Replication} to the {@link CopyReplication} interface that {@link
+ * CopyRoleController} uses.
+ */
 public final class ClusteredReplication implements CopyReplication {
   private final Replication replication;
   private final ShardClock clock;

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What sentinels want of the copy of a cluster, and what proxies do: its role, its lease, seals. A
- * topology that comes while there is nothing to serve yet waits until there is.
+ * Handles the sentinels' messages to a shard copy (topologies, heartbeats with leases, and fences)
+ * and registers the commands for proxies. A topology that arrives before the copy can serve is
+ * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
   /** Each sentinel hears of the copy's weight in one answer of so many: every ten seconds. */

@@ -7,12 +7,12 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.function.BiConsumer;
 
 /**
- * A copy's place in a cluster.
+ * Describes a shard copy's membership in a cluster.
  *
- * @param sentinels how many there are
- * @param peers hands a message to the node at a control address, if that takes it
- * @param users of the whole database
- * @param admission tells who else belongs to the cluster
+ * @param sentinels the number of sentinels
+ * @param peers sends a published message to the node at a control address, best effort
+ * @param users replicates the database-wide users
+ * @param admission authenticates other cluster members
  */
 public record CopyMembership(
     String shard,

@@ -5,8 +5,8 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
 /**
- * What a copy's role asks of its replication, and what it reports of it. The other end of {@link
- * CopyRoleController}; shard's thread only.
+ * The replication operations and state that {@link CopyRoleController} needs. Confined to the
+ * shard's thread.
  */
 public interface CopyReplication {
   /** Stops following whoever it was, keeps the data, and starts a new history in this epoch. */

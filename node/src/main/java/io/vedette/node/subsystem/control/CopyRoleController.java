@@ -19,22 +19,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a copy owes the sentinels: it takes the role that a topology gives it, obeys the highest
- * epoch it has heard of, acknowledges writes only under a lease, and reports truthfully how much it
- * holds.
+ * State machine for a shard copy's role in a cluster. The copy takes the role that the topology
+ * assigns, obeys the highest epoch it has seen, acknowledges writes only while it holds a lease,
+ * and reports to the sentinels how much data it has.
  *
  * <table>
- * <caption>Transitions</caption>
- * <tr><th>in</th><th>on</th><th>to</th></tr>
- * <tr><td>any</td><td>topology appoints this process</td><td>MASTER, leased as grants come</td></tr>
- * <tr><td>any</td><td>topology names another master</td><td>REPLICA of it</td></tr>
- * <tr><td>any</td><td>topology names this node, but an earlier process of it</td><td>NONE</td></tr>
- * <tr><td>MASTER</td><td>seal of a later epoch</td><td>MASTER that accepts no writes</td></tr>
- * <tr><td>REPLICA</td><td>seal of a later epoch</td><td>REPLICA without a link, unless it is a
- * handover</td></tr>
+ *   <caption>Transitions</caption>
+ *   <tr><th>State</th><th>Event</th><th>New state</th></tr>
+ *   <tr><td>any</td><td>topology appoints this process</td><td>MASTER, leased once granted</td></tr>
+ *   <tr><td>any</td><td>topology names another master</td><td>REPLICA of that master</td></tr>
+ *   <tr><td>any</td><td>topology names an earlier process of this node</td><td>NONE</td></tr>
+ *   <tr><td>MASTER</td><td>fence with a later epoch</td><td>MASTER that accepts no writes</td></tr>
+ *   <tr><td>REPLICA</td><td>fence with a later epoch</td><td>REPLICA, disconnected unless this
+ *       is a handover</td></tr>
  * </table>
  *
- * <p>Topologies and seals of an epoch below the promised one change nothing. Pure; shard's thread.
+ * <p>Topologies and fences with an epoch below the promised one are ignored. Does no I/O. Confined
+ * to the shard's thread.
  */
 public final class CopyRoleController {
   /** How long the writes of a new master wait for its first lease before they are refused. */

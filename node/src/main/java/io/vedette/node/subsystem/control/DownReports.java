@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which copies each sentinel finds down, as it says with its checks. Shard's thread only. */
+/**
+ * Records which shard copies each sentinel reports as down in its heartbeats. Confined to the
+ * shard's thread.
+ */
 public final class DownReports {
   /** What a sentinel said holds for so long: it may have gone. */
   static final long VALID_MS = 5_000;

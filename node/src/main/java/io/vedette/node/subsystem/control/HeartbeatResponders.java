@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The way of a node's copies to the sentinels, and a {@link HeartbeatResponder} for each of them.
+ * Holds a {@link HeartbeatResponder} for each shard copy of a node, which answers heartbeats while
+ * the copy is busy. Messages from the copies to the sentinels pass through this class, so each
+ * responder sees its copy's latest health report.
  */
 public final class HeartbeatResponders implements ControlOutbox {
   private final ControlOutbox outbox;

@@ -3,10 +3,10 @@ package io.vedette.node.subsystem.control;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * Who a node's process is.
+ * Identifies a node process.
  *
  * @param control its control address
- * @param host under which clients reach its copies
+ * @param host the host at which clients reach its shard copies
  * @param portBase the copy of the k-th shard listens on portBase + k
  */
 public record NodeIdentity(

@@ -12,8 +12,8 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ValueType;
 
 /**
- * {@code VEDETTE AWAIT}: tells a proxy's client that waits at several shards of one key that has
- * something for it, and takes nothing.
+ * Implements {@code VEDETTE AWAIT}, which a proxy sends for a client that blocks on keys in several
+ * shards. It reports a key that has an element, without removing the element.
  */
 final class OfferHandler {
   private static final int ID = 2;

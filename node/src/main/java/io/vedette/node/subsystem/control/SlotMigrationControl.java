@@ -6,7 +6,9 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Topology;
 import java.util.List;
 
-/** What sentinels want of a copy whose shard gives slots away, or gets some. */
+/**
+ * The slot migration operations that sentinels request from a copy of the source or target shard.
+ */
 public interface SlotMigrationControl {
   SlotMigrationControl NONE =
       new SlotMigrationControl() {

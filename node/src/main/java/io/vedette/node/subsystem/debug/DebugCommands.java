@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
-/** DEBUG: what tests need and users do not. Allowed by {@code enable-debug-command} only. */
+/** Implements DEBUG, which is meant for tests and requires {@code enable-debug-command}. */
 public final class DebugCommands {
 
   /** Stops the thread that calls it. */

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/** What DEBUG tells and does about keys. */
+/** The DEBUG subcommands that inspect or modify keys. */
 record DebugKeys(ValueViews views, ToLongFunction<Object> dumped) {
   static final int MAX_VALUE_BYTES = 512 * 1024 * 1024;
 

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DEBUG, and the reloads of the data that it asks for. */
+/** Registers DEBUG and drives the data reloads that it requests. */
 public final class DebugSubsystem implements Subsystem {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

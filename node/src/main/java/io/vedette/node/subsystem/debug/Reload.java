@@ -13,10 +13,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Replaces the data by what the copy's files say, for tests of these files; clients' commands wait
- * meanwhile. If the load fails the data stay as they are. Confined to the shard's thread.
+ * Replaces a shard copy's data with the content of its files, in order to test those files. Client
+ * commands wait during the reload, and a failed load leaves the data unchanged. Confined to the
+ * shard's thread.
  *
- * <p>Expired keys are loaded as well: only their later deletion is one that replicas hear of.
+ * <p>Expired keys are loaded too, so that their later deletion reaches the replicas.
  */
 public final class Reload implements LoadingState.Listener {
   /**

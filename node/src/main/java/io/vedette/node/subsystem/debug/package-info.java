@@ -1,2 +1,6 @@
-/** DEBUG, and the reloads that it asks for. */
+/**
+ * The DEBUG command, which exists for tests. Start with {@link
+ * io.vedette.node.subsystem.debug.DebugCommands}; {@link io.vedette.node.subsystem.debug.Reload}
+ * implements DEBUG RELOAD and DEBUG LOADAOF.
+ */
 package io.vedette.node.subsystem.debug;

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Watches the commands of a copy on behalf of SLOWLOG, MONITOR and LATENCY. Shard's thread only.
+ * Observes a shard copy's commands for SLOWLOG, MONITOR and LATENCY. Confined to the shard's
+ * thread.
  *
- * <p>To read the clock costs a fast command a noticeable part of its time. So only commands are
- * timed that may be slow by their nature, unless an operator asks for very short times, or for
- * latency to be monitored. A command that is fast by nature and was held up by the machine is
- * therefore not in the slow log.
+ * <p>Reading the clock is expensive compared with a fast command. Only potentially slow commands
+ * are therefore timed, unless the slow log threshold is very low or the latency monitor is on. As a
+ * result, a fast command that the machine delayed does not appear in the slow log.
  */
 public final class CommandRecorder implements CommandObserver {
   /** Below this threshold of the slow log every command is timed. */

@@ -7,7 +7,7 @@ import io.vedette.store.event.EventSelection;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directives of SLOWLOG, LATENCY and keyspace events, with Redis's names and defaults. */
+/** Directives for SLOWLOG, LATENCY and keyspace notifications, with Redis's names and defaults. */
 public final class DiagnosticsDirectives {
   public static final Directive<Long> SLOWLOG_LOG_SLOWER_THAN =
       Directive.of("slowlog-log-slower-than", new Micros(), 10_000L);

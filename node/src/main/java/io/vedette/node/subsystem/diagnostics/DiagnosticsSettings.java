@@ -2,7 +2,9 @@ package io.vedette.node.subsystem.diagnostics;
 
 import java.util.List;
 
-/** What an operator may set, with Redis's defaults. Shard's thread only. */
+/**
+ * The current SLOWLOG and LATENCY settings, with Redis's defaults. Confined to the shard's thread.
+ */
 public final class DiagnosticsSettings {
   /** {@code slowlog-log-slower-than}, microseconds; 0: everything, negative: nothing. */
   public long slowerThanMicros = 10_000;

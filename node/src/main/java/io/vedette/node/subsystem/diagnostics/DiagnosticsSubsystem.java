@@ -10,7 +10,10 @@ import io.vedette.protocol.command.CommandCategory;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What the copy does, for who watches: counts, SLOWLOG, LATENCY, MONITOR, events of keys. */
+/**
+ * Sets up SLOWLOG, LATENCY, MONITOR and keyspace notifications, and reports command statistics to
+ * INFO.
+ */
 public final class DiagnosticsSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(DiagnosticsDirectives.all(), StatsInfo.METRICS);

@@ -5,7 +5,7 @@ import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.store.event.EventSelection;
 import java.util.List;
 
-/** Letters, one for each class of events and each form of message. */
+/** Parses {@code notify-keyspace-events}: one letter for each event class and channel type. */
 public final class EventSelectionType implements DirectiveType<EventSelection> {
   @Override
   public EventSelection parse(List<String> arguments, EventSelection current)

@@ -7,7 +7,7 @@ import io.vedette.store.command.Session;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The clients that see every command, by MONITOR. Shard's thread only. */
+/** Sends executed commands to the clients in MONITOR mode. Confined to the shard's thread. */
 public final class MonitorClients {
   private final ServerContext server;
   private final Set<Session> watching = new LinkedHashSet<>();

@@ -1,6 +1,8 @@
 /**
- * What a copy does, for people who watch: SLOWLOG, LATENCY, MONITOR, counts, events of keys. To
- * read the clock costs a fast command a noticeable part of its time, so it is read where it
- * matters.
+ * Diagnostics for operators: SLOWLOG, LATENCY, MONITOR, command statistics and the keyspace
+ * notification setting. Start with {@link
+ * io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem}. {@link
+ * io.vedette.node.subsystem.diagnostics.CommandRecorder} observes commands and times only some of
+ * them, because reading the clock is expensive compared with a fast command.
  */
 package io.vedette.node.subsystem.diagnostics;

@@ -7,9 +7,9 @@ import io.vedette.store.command.Execution;
 import java.util.function.BooleanSupplier;
 
 /**
- * {@code VEDETTE DRILL END | PAUSE ms | SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}:
- * has the process meet a fault, for somebody who has proven to be the cluster's operator, where
- * {@code enable-drills} says so.
+ * Implements {@code VEDETTE DRILL}, which injects a fault into this process. It requires {@code
+ * enable-drills} and an authenticated cluster operator. The forms are {@code END | PAUSE ms |
+ * SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}.
  */
 public final class DrillCommand {
   private static final long MAX_MS = 600_000;

@@ -7,7 +7,7 @@ import io.vedette.node.subsystem.drill.socket.NetworkPartition;
 import io.vedette.runtime.config.Directive;
 import io.vedette.transport.FaultPoints;
 
-/** Drills: the process meets a fault because somebody wants to see what comes of it. */
+/** Registers {@link DrillCommand} and installs the fault injection hooks that drills use. */
 public final class DrillSubsystem implements Subsystem {
   /** Whether the cluster's operators may have this process meet faults. */
   public static final Directive<Boolean> ENABLE_DRILLS =

@@ -8,7 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a process does to itself when a drill asks for it. */
+/**
+ * Injects a drill's fault into this process: exit, pause, suspend, network partition or slow disk.
+ */
 final class ProcessFaults implements DrillCommand.Faults {
   private static final Logger LOG = LoggerFactory.getLogger("Drill");
 

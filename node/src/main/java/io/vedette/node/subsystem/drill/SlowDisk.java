@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.drill;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Has every task of the process's disk take longer for a while. */
+/** Adds latency to every disk task of this process for a limited time. */
 final class SlowDisk {
   private static volatile long untilNs = System.nanoTime();
   private static volatile long delayNs;

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The clocks of a machine that has slept: what passed while the process stood still, the monotonic
- * one has missed, and the wall clock too where nobody has set it since. Thread-safe.
+ * Simulates the clocks of a suspended machine. The monotonic clock, and optionally the wall clock,
+ * do not count the time during which the process was stopped. Thread-safe.
  */
 final class SuspendedClocks implements FaultPoints.Clocks {
   /** The process's. */

@@ -1,2 +1,5 @@
-/** Keys and values as a copy is told to keep them. */
+/**
+ * Creates and configures the keyspace of a shard copy and registers the commands of all data types.
+ * Start with {@link io.vedette.node.subsystem.keyspace.KeyspaceSubsystem}.
+ */
 package io.vedette.node.subsystem.keyspace;

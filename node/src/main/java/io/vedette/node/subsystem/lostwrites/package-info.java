@@ -1,5 +1,6 @@
 /**
- * Writes that a new master does not have: before its data replace the copy's, they go into a file,
- * for people to look at and to play back.
+ * Saves writes that are lost in a failover. Before a full resync replaces a shard copy's data, the
+ * writes that the new master lacks go into a file that an operator can inspect and replay. Start
+ * with {@link io.vedette.node.subsystem.lostwrites.LostWritesSubsystem}.
  */
 package io.vedette.node.subsystem.lostwrites;

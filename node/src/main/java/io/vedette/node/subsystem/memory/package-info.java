@@ -1,2 +1,6 @@
-/** {@code maxmemory}, what goes when it is reached, and what MEMORY and INFO say of memory. */
+/**
+ * The memory limit ({@code maxmemory}), eviction, the MEMORY command and the Memory section of
+ * INFO. Start with {@link io.vedette.node.subsystem.memory.MemorySubsystem}; {@link
+ * io.vedette.node.subsystem.memory.MemoryLimit} enforces the limit.
+ */
 package io.vedette.node.subsystem.memory;

@@ -1,11 +1,12 @@
 /**
- * What a copy does when it starts: reads back what its files hold, on a thread of its own, while
- * its port is open already and clients are told that it is loading.
+ * Loads a shard copy's RDB or append-only file at startup. Loading runs on a separate thread while
+ * the port is already open, and clients get a LOADING error. Corrupt data is never served: the load
+ * fails with the file name and position.
  *
- * <p>{@link io.vedette.node.subsystem.recovery.LoadRequest} says what to load, {@link
- * io.vedette.node.subsystem.recovery.LoaderActor} does it, {@link
- * io.vedette.node.subsystem.recovery.LoadingState} is the shard's view of it, and {@link
- * io.vedette.node.engine.RecoveredState} the result. Data that cannot be trusted are never served:
- * the reason names the file and the place in it.
+ * <p>Start with {@link io.vedette.node.subsystem.recovery.RecoverySubsystem}. {@link
+ * io.vedette.node.subsystem.recovery.LoadRequest} describes a load, {@link
+ * io.vedette.node.subsystem.recovery.LoaderActor} performs it, {@link
+ * io.vedette.node.subsystem.recovery.LoadingState} tracks it on the shard's thread, and {@link
+ * io.vedette.node.engine.RecoveredState} is the result.
  */
 package io.vedette.node.subsystem.recovery;

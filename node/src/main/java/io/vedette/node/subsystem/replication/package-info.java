@@ -1,16 +1,20 @@
 /**
- * Replication of one shard copy, its two ends named apart.
+ * Master-replica replication with Redis's PSYNC protocol. Start with {@link
+ * io.vedette.node.subsystem.replication.Replication}, which holds a shard copy's role and is the
+ * interface to the rest of the copy.
  *
- * <p>At the master's end: {@link io.vedette.node.subsystem.replication.PsyncDecision} (continue or
- * begin anew), {@link io.vedette.node.subsystem.replication.ReplicaProgress} (how far a replica
- * is), {@link io.vedette.node.subsystem.replication.SnapshotTransfer} (one snapshot for all that
- * wait for one), {@link io.vedette.node.subsystem.replication.AckWaiters} (WAIT), and the {@code
- * ReplicaLink} actor that feeds one replica. At the replica's end: {@link
- * io.vedette.node.subsystem.replication.MasterHandshake}, {@link
- * io.vedette.node.subsystem.replication.StreamApplier}, and the {@code MasterLink} actor that owns
- * the connection. {@link io.vedette.node.subsystem.replication.Replication} ties them to a copy's
- * role and is what the shard talks to.
+ * <p>On the master, {@link io.vedette.node.subsystem.replication.PsyncDecision} chooses between
+ * partial and full resync, {@link io.vedette.node.subsystem.replication.SnapshotTransfer} sends one
+ * snapshot to all waiting replicas, {@link io.vedette.node.subsystem.replication.ReplicaProgress}
+ * tracks each replica, and {@code AckWaiters} implements WAIT. The {@link
+ * io.vedette.node.subsystem.replication.ReplicaLink} actor streams the log to one replica.
  *
- * <p>Everything but the two links is pure: time and randomness come in as arguments.
+ * <p>On the replica, {@code ReplicaRole} is the state machine, {@link
+ * io.vedette.node.subsystem.replication.MasterHandshake} performs the handshake, and {@link
+ * io.vedette.node.subsystem.replication.StreamApplier} applies the stream. The {@link
+ * io.vedette.node.subsystem.replication.MasterLink} actor owns the connection.
+ *
+ * <p>Apart from the two link actors and their adapters, the classes do no I/O and receive time and
+ * randomness as arguments.
  */
 package io.vedette.node.subsystem.replication;

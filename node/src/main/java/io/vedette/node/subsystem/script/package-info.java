@@ -1,5 +1,7 @@
 /**
- * Scripts and functions: EVAL, SCRIPT, FCALL, FUNCTION. A script is a client of a kind: it reaches
- * data only by commands, through {@link io.vedette.node.subsystem.script.ScriptPort}.
+ * Lua scripts and functions: EVAL, SCRIPT, FCALL and FUNCTION. Start with {@link
+ * io.vedette.node.subsystem.script.ScriptEngine}; {@code ScriptRunner} executes one call. Like a
+ * client, a script accesses data only through commands, which it sends to a {@link
+ * io.vedette.node.subsystem.script.ScriptPort}.
  */
 package io.vedette.node.subsystem.script;

@@ -1,2 +1,6 @@
-/** How a copy makes ready for the end of its process. */
+/**
+ * Prepares a shard copy for process exit: waits for the replicas, fsyncs and saves. Start with the
+ * state machine {@link io.vedette.node.subsystem.shutdown.CopyShutdown}; {@link
+ * io.vedette.node.subsystem.shutdown.ProcessCommands} implements SHUTDOWN.
+ */
 package io.vedette.node.subsystem.shutdown;

@@ -1,5 +1,7 @@
 /**
- * Snapshots of the data in files: SAVE, BGSAVE and save points. {@link
- * io.vedette.node.subsystem.snapshot.FileSnapshots} walks the key space in slices, an actor writes.
+ * RDB persistence: SAVE, BGSAVE and save points. Start with {@link
+ * io.vedette.node.subsystem.snapshot.RdbSaver}, which starts the saves. {@link
+ * io.vedette.node.subsystem.snapshot.FileSnapshots} scans the keyspace in time slices, without a
+ * fork, and {@code SnapshotFileActor} writes the file.
  */
 package io.vedette.node.subsystem.snapshot;

@@ -1,5 +1,6 @@
 /**
- * Client-side caching: who has read which keys, and is told when they change. {@link
- * io.vedette.node.subsystem.tracking.CacheInvalidation} hears of reads and changes, and tells.
+ * Client-side caching (CLIENT TRACKING). Start with {@link
+ * io.vedette.node.subsystem.tracking.CacheInvalidation}, which records the keys that clients read
+ * and sends invalidation messages when those keys change.
  */
 package io.vedette.node.subsystem.tracking;

@@ -1,10 +1,9 @@
 /**
  * Cross-shard transactions: two-phase commit with presumed abort between shard masters.
  *
- * <p>A proxy hands the commands to one master, the {@link
- * io.vedette.node.subsystem.transaction.Coordinator}. Every other shard with keys of the
- * transaction is a {@link io.vedette.node.subsystem.transaction.Participant}. {@link
- * io.vedette.node.subsystem.transaction.PeerMessage} lists what they send each other.
+ * <p>A proxy sends the commands to one master, the {@code Coordinator}. Every other shard with keys
+ * of the transaction is a {@code Participant}. Start with {@code PeerMessage}, which describes the
+ * protocol, and the state machine {@code CoordinatedTransaction}.
  *
  * <p>{@link io.vedette.node.subsystem.transaction.KeyIsolation} keeps ordinary commands away from
  * locked keys. The engine calls it through {@link io.vedette.node.engine.TransactionHooks}.

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The stream as the increments hold it, without their annotations, and with their checksums
- * verified. Blocks; confined to one thread at a time.
+ * Reads a range of the replication stream from the incremental AOF files, verifying checksums and
+ * skipping annotations. Uses blocking I/O; confined to one thread at a time.
  */
 public final class AofBacklogReader implements AutoCloseable {
   private static final int BLOCK_BYTES = 256 * 1024;

@@ -4,11 +4,11 @@ import io.vedette.protocol.aof.AofManifest;
 import java.nio.file.Path;
 
 /**
- * Where a copy keeps its append-only file.
+ * The location of a shard copy's append-only file.
  *
  * @param directory {@code dir}/{@code appenddirname}
- * @param fileName what all its files' names begin with, {@code appendfilename}
- * @param loadTruncated whether a torn tail is cut off instead of refused, {@code
+ * @param fileName the prefix of all its file names, {@code appendfilename}
+ * @param loadTruncated whether to truncate an incomplete tail instead of failing, {@code
  *     aof-load-truncated}
  */
 public record AofLocation(Path directory, String fileName, boolean loadTruncated) {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * Reads one {@link BacklogRange}, piece by piece as the shard asks for them. Spawn it on a
- * dispatcher for blocking work. Holds its files open, so that a rewrite may delete them meanwhile.
+ * Reads one {@link BacklogRange} in chunks, on the shard's request. Spawn it on a blocking
+ * dispatcher. It keeps its files open, so a rewrite can safely delete them.
  */
 public final class BacklogActor {
   /** What the reader is told. */

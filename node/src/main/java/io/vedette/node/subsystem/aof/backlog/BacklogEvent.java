@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.aof.backlog;
 
-/** What a reader of the increments tells the shard. */
+/** An event that a {@link BacklogActor} sends to the shard. */
 public sealed interface BacklogEvent {
   /** As in the {@link BacklogRange}. */
   long reader();

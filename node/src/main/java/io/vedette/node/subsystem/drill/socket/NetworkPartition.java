@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Has this process hear nobody and say nothing for a while, as if its network was cut. Connections
- * that have missed something end with it.
+ * Simulates a network partition by dropping all traffic to and from this process for a limited
+ * time. Connections that lost data are closed when the partition ends.
  */
 public final class NetworkPartition implements FaultPoints.Network {
   /** How long a connection is tried for meanwhile. */

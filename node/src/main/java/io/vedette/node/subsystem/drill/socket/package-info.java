@@ -1,2 +1,5 @@
-/** Faults of the network that a process has itself meet. */
+/**
+ * Network fault injection for drills; see {@link
+ * io.vedette.node.subsystem.drill.socket.NetworkPartition}.
+ */
 package io.vedette.node.subsystem.drill.socket;
