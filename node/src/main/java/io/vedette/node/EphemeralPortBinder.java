@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/** Opens a server at a port that nobody uses, unless it was told which to take. */
+/** Binds a server to its configured port, or to a free port if none is configured. */
 final class EphemeralPortBinder {
   /** Somebody else may take a port between the question and its use. */
   private static final int ATTEMPTS = 20;

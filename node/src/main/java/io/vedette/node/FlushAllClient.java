@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Empties a server.
+ * Deletes all keys, functions and cached scripts of a server over a client connection.
  *
- * @param password that it asks for; empty if none
+ * @param password the server's password; empty if none
  */
 record FlushAllClient(String password) {
   private static final List<String> COMMANDS =

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server in this very process, for the tests of applications that use Redis:
+ * An embedded server for testing applications that use Redis:
  *
  * <pre>{@code
  * try (var redis = Vedette.start()) {
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>It is what {@code vedette server} is, on a free port of the loopback interface, and keeps
- * nothing on disk unless it is told to. Several may run side by side. Safe for all threads.
+ * <p>It behaves like {@code vedette server}. By default it listens on a free loopback port and
+ * persists nothing. Several instances can run in one process. Thread-safe.
  */
 public final class Vedette implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Vedette.class);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How a server in this process is to be, in the words of redis.conf. Never changes. */
+/** Immutable options for an embedded server, expressed as redis.conf directives. */
 public final class VedetteOptions {
   private static final String LOOPBACK = "127.0.0.1";
 

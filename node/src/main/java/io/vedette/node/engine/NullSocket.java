@@ -2,7 +2,9 @@ package io.vedette.node.engine;
 
 import io.vedette.store.command.ClientSocket;
 
-/** The socket of a session that has no connection, such as that of a script. It discards output. */
+/**
+ * A socket that discards all output, for a session without a connection, such as that of a script.
+ */
 public enum NullSocket implements ClientSocket {
   INSTANCE;
 

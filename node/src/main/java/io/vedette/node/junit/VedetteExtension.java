@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives tests a server, which is empty when each of them begins:
+ * JUnit 5 extension that provides an embedded server, which is empty at the start of each test:
  *
  * <pre>{@code
  * @ExtendWith(VedetteExtension.class)
@@ -22,17 +22,18 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * }
  * }</pre>
  *
- * <p>With options it is registered as a field, and whatever configures the application asks that:
+ * <p>To set options, register the extension as a field. Code that configures the application can
+ * read the address from that field:
  *
  * <pre>{@code
  * @RegisterExtension
  * static final VedetteExtension REDIS = VedetteExtension.with("maxmemory", "10mb");
  * }</pre>
  *
- * <p>Where there are several, tests ask the fields, since a parameter could mean any of them.
+ * <p>With several extensions, tests must use the fields, because a parameter would be ambiguous.
  *
- * <p>A server begins when it is first asked for and ends with the test run. Tests with the same
- * options share one, so that what frameworks keep from one test class to the next stays connected.
+ * <p>A server starts on first use and stops at the end of the test run. Tests with the same options
+ * share a server, so connections that a framework caches between test classes stay valid.
  */
 public final class VedetteExtension implements BeforeEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(VedetteExtension.class);

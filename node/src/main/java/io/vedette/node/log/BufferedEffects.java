@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a transaction writes until it ends, in pieces, since there is no limit to it. Confined to
- * the shard's thread.
+ * Buffers the writes of a transaction until it ends. The buffer is chunked because a transaction
+ * has no size limit. Confined to the shard's thread.
  */
 public final class BufferedEffects {
   private static final int PIECE_BYTES = 16 * 1024;

@@ -3,9 +3,9 @@ package io.vedette.node.log;
 import io.vedette.offheap.PagedBytes;
 
 /**
- * A place in a {@link ReplicationLog} from which bytes are read in order. The log keeps what its
- * readers have not passed, so a reader must be {@linkplain #close closed} when it is no longer
- * needed. Confined to the shard's thread.
+ * A cursor that reads a {@link ReplicationLog} sequentially. The log retains all bytes that a
+ * reader has not consumed, so a reader must be {@linkplain #close closed} after use. Confined to
+ * the shard's thread.
  */
 public final class LogReader implements AutoCloseable {
   private final ReplicationLog log;

@@ -7,11 +7,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Which history the bytes of a log belong to, by the rules of PSYNC2.
+ * Holds the replication IDs that identify a log's history, following the rules of PSYNC2.
  *
- * <p>A master names its history by a random id. A promoted replica begins a history of its own, but
- * remembers the one it comes from and the offset up to which both are the same, so that its former
- * siblings can continue from it.
+ * <p>A master identifies its history by a random ID. A promoted replica starts a new history but
+ * remembers the previous ID and the offset at which the two diverge. The other replicas can then
+ * continue with a partial resync.
  */
 public final class ReplicationHistory {
   /** Length of an id in hexadecimal digits. */

@@ -7,17 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that changed the data set, as the RESP bytes that replicas execute, at one offset.
+ * The in-memory log of all writes, stored as the RESP bytes that replicas execute.
  *
- * <p>Offset {@code n} means that {@code n} bytes were written since the history began. Bytes stay
- * in memory while they are among the last {@code backlogBytes} or while a {@link LogReader} has
- * still to read them; how far readers may fall behind is for {@link ReaderLimit} to say. Where
- * nobody reads and {@linkplain #keepsBacklog no backlog} is wanted, bytes are only counted. Memory
- * comes in chunks that are reused, so that appending copies bytes and does nothing else; long
- * values are not copied but shared.
+ * <p>An offset counts the bytes written since the history began. Bytes stay in memory while they
+ * are within the last {@code backlogBytes} or a {@link LogReader} still needs them; {@link
+ * ReaderLimit} bounds a reader's lag. With no readers and {@linkplain #keepsBacklog no backlog},
+ * bytes are only counted. Memory chunks are reused, so an append is only a copy. Large values are
+ * shared instead of copied.
  *
- * <p>The stream carries its own {@code SELECT} whenever the database changes, and {@code MULTI} and
- * {@code EXEC} around the writes of a transaction. Confined to the shard's thread.
+ * <p>The log inserts {@code SELECT} when the database changes, and {@code MULTI} and {@code EXEC}
+ * around the writes of a transaction. Confined to the shard's thread.
  */
 public final class ReplicationLog {
   /** {@code repl-backlog-size} when not configured. */

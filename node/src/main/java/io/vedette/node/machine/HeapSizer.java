@@ -16,13 +16,12 @@ import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Keeps the heap near what is alive in it. Left alone, ZGC lets garbage fill most of the heap
- * first: a server with little data then takes gigabytes, and each command that allocates pays for
- * memory that the process never touched before. And what a peak left is collected once it is over,
- * so that the system gets the memory back.
+ * Keeps the heap size close to the amount of live data. By default, ZGC lets garbage fill most of
+ * the heap, so a server with little data uses gigabytes and allocations touch new memory pages.
+ * This class also triggers a collection after a peak, to return memory to the operating system.
  *
- * <p>The goal is the JVM's {@code SoftMaxHeapSize}, which the heap may exceed where it must. Nobody
- * else sets it, and a process that only hosts a server for its own ends has no such goal.
+ * <p>It is the only class that sets the JVM's {@code SoftMaxHeapSize}, which the heap may exceed
+ * when necessary. It is not used for an embedded server.
  */
 public final class HeapSizer {
   /** Garbage that may gather however little is alive. With 32 MB ZGC never came to rest. */

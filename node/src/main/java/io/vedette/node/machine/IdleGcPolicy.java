@@ -1,9 +1,9 @@
 package io.vedette.node.machine;
 
 /**
- * Decides when a heap is worth a collection that nothing else will cause. The collector runs when
- * memory is asked for: what a start, a peak or a {@code FLUSHALL} left behind would stay with a
- * process that asks for little. Pure.
+ * Decides when to force a garbage collection in a mostly idle process. The collector runs only in
+ * response to allocation, so garbage from startup, a peak or {@code FLUSHALL} would otherwise stay.
+ * Has no side effects.
  */
 final class IdleGcPolicy {
   /** Less is not worth looking at everything that is alive. */

@@ -1,6 +1,6 @@
 package io.vedette.node.machine;
 
-/** The operating system as {@code uname} calls it. */
+/** Formats the operating system's name, release and architecture as {@code uname} does. */
 public final class OsName {
   private OsName() {}
 

@@ -5,7 +5,10 @@ import io.vedette.protocol.command.CommandSpec;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Commands that work on the same kind of thing; the first family that fits is theirs. */
+/**
+ * Groups commands for metrics by what they operate on. A command belongs to the first matching
+ * family.
+ */
 enum CommandFamily {
   TRANSACTION(CommandCategory.TRANSACTION),
   SCRIPTING(CommandCategory.SCRIPTING),

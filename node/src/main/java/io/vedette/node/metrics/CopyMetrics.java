@@ -10,8 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Copies' figures for Prometheus. Names that begin with {@code redis_} mean what they mean where
- * Redis is watched, so that dashboards and rules for it work; the others are Vedette's own.
+ * Exports the statistics of shard copies to Prometheus. Metrics that start with {@code redis_} have
+ * their usual meaning in Redis monitoring, so existing dashboards and alert rules work. The others
+ * are specific to Vedette.
  */
 public final class CopyMetrics {
   private static final double NANOS = 1e9;

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * All that a copy tells of itself at one moment. Gathered on the copy's thread; whoever gets it
- * then may read it on any.
+ * A snapshot of all statistics of a shard copy. It is filled on the shard's thread and can then be
+ * handed to any other thread.
  */
 public final class CopyStatsSnapshot implements StatsSink {
   /** More slow commands than that are no news. */

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** How long commands took, by what they work on. One thread's at a time. */
+/** Command latency histograms, one per {@link CommandFamily}. Confined to one thread at a time. */
 public final class FamilyLatencies {
   private static final double NANOS = 1e9;
 

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The facts of this very process, from the JVM and {@code /proc}. Safe for any thread. */
+/** Provides information about the current process from the JVM and {@code /proc}. Thread-safe. */
 public final class JvmProcessInfo implements ProcessInfo {
   private final Identity identity;
   private final AtomicBoolean collecting = new AtomicBoolean();

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How a node is used, as the page for people reads it: JSON that later releases may extend. */
+/**
+ * Formats a node's memory use, recent traffic and slow commands as JSON for the dashboard. Later
+ * releases may add fields.
+ */
 public final class NodeStatsJson {
   private NodeStatsJson() {}
 

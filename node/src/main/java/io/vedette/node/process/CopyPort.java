@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** The port of a cluster's copy, which is closed while there is no such shard. */
+/** The client port of a shard copy in a cluster. It is closed while the shard does not exist. */
 final class CopyPort implements HostedCopy.Port {
   private final ShardCopyLauncher.Host host;
   private final String shard;

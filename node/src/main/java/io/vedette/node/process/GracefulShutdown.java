@@ -19,10 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a process that hosts copies ends, be it by SHUTDOWN, SIGTERM or SIGINT. First its masters go
- * to others, where there are any. Then every copy makes ready, see {@link CopyShutdown}; if one
- * cannot, all stay. Then every copy gives up its lease and its port, the rest follows, and the
- * status is 0, where the JVM alone would end with 128 and the signal's number. Any thread.
+ * Shuts down a process that hosts shard copies, on SHUTDOWN, SIGTERM or SIGINT. Thread-safe.
+ *
+ * <p>First, its masters are handed over to other nodes where possible. Then each copy prepares to
+ * stop (see {@link CopyShutdown}); if one fails, all keep running. Finally, each copy gives up its
+ * lease and closes its port, and the process exits with status 0 instead of the JVM's 128 plus the
+ * signal number.
  */
 public final class GracefulShutdown {
   /** A copy that does not answer within this time is left behind: it was ready before. */

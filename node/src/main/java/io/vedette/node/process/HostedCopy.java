@@ -4,10 +4,10 @@ import io.vedette.node.engine.ShardInbox;
 import java.io.IOException;
 
 /**
- * A copy of this node. When its shard is gone from the topology it rests, without a port and
- * without data, until there is one of that name again.
+ * A shard copy hosted by this node. If its shard leaves the topology, the copy stays idle, without
+ * a port or data, until a shard of that name exists again.
  *
- * @param inbox where it is told things
+ * @param inbox sends messages to the copy
  */
 record HostedCopy(ShardInbox inbox, Port port) {
   /** Its port, and whatever else tells that it is there. */

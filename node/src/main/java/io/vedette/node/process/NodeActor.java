@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The node at the control plane's well-known address: announces itself, hosts the copies that the
- * topology gives it, and hands every copy the messages that concern it.
+ * The control plane actor of a node. It announces the node to the sentinels, starts the shard
+ * copies that the topology assigns to it, and routes control messages to them.
  */
 public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);

@@ -3,7 +3,10 @@ package io.vedette.node.process;
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.subsystem.memory.HeapCapacity;
 
-/** What a node's copies can hold together, whatever {@code maxmemory} says. */
+/**
+ * Computes how much data a node can hold, from its heap and the machine's available memory,
+ * regardless of {@code maxmemory}.
+ */
 final class NodeCapacity {
   private NodeCapacity() {}
 

@@ -11,7 +11,7 @@ import io.vedette.runtime.config.Directive;
 import io.vedette.transport.mux.MuxPorts;
 import java.util.List;
 
-/** What only a node's configuration file says: who it is and where the sentinels are. */
+/** Directives specific to a cluster node, such as its identity and the sentinels' addresses. */
 public final class NodeDirectives {
   static final Directive<String> NAME = Directive.text("name", "").immutable();
   static final Directive<String> DATABASE = Directive.text("database", "vedette").immutable();

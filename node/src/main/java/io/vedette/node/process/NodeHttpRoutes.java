@@ -31,7 +31,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** What a process that hosts copies tells of them over HTTP. Any thread. */
+/**
+ * Serves the HTTP endpoints of a process that hosts shard copies, such as metrics and the
+ * dashboard's data. Thread-safe.
+ */
 public final class NodeHttpRoutes {
   /**
    * A copy.

@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The proxy inside a node process, which {@code proxy-port} asks for. It bears the node's name and
- * takes from the node's configuration, as of the start, what a proxy of its own would be told.
+ * The proxy embedded in a node process, enabled by {@code proxy-port}. It uses the node's name and
+ * derives its settings from the node's configuration at startup.
  *
- * @param port open already
+ * @param port the proxy's port, already open
  */
 record NodeProxy(ProxyConfig config, ProxyPort port) {
   private static final int EVENT_LOOPS = 1;

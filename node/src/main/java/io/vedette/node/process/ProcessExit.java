@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The end of a process that is there for its copies only: it goes with them. */
+/**
+ * Exits the JVM when its shard copies have stopped (status 0) or failed (status 1). Not used for an
+ * embedded server.
+ */
 final class ProcessExit implements GracefulShutdown.Exit {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

@@ -13,7 +13,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A server's {@link Service}, and what its role means to the log and to the kernel. */
+/**
+ * Integrates a standalone server with the operating system. It sets up its {@link Service}, and
+ * updates the role shown in the log and the OOM score when the replication role changes.
+ */
 final class ServerEnvironment {
   final Service service;
   private final ConfigSet config;

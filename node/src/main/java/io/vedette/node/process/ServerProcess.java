@@ -23,7 +23,10 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One shard copy alone: what {@code redis-server} is, without cluster or sentinels. */
+/**
+ * Runs a standalone server: one shard copy without a cluster or sentinels, equivalent to {@code
+ * redis-server}.
+ */
 public final class ServerProcess {
   private static final String LOGGING =
       """

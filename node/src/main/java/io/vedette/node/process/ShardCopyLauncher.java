@@ -41,7 +41,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 
-/** Starts one shard copy: its parts, its actor and its port, all on one event loop. */
+/** Starts one shard copy, with its subsystems and its port on one event loop. */
 public final class ShardCopyLauncher {
   /**
    * The process that copies live in.

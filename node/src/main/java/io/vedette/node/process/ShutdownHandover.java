@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whom a node that is about to end asks to have its masters handed over, and when it need not wait
- * for that any longer. One sentinel is asked at a time: two would stand for election against each
- * other. Pure.
+ * Decides which sentinel a stopping node asks to hand over its masters, and when to stop waiting.
+ * It asks one sentinel at a time, because two would compete in the leader election. Does no I/O.
  */
 final class ShutdownHandover {
   /** How long a sentinel has for it before the next one is asked. */

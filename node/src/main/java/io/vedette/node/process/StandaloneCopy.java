@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shard copy without a cluster. It serves before there is an actor system, whose start takes
- * longer than all the rest. Any thread.
+ * Runs a shard copy outside a cluster. The copy serves before the actor system is up, because that
+ * takes longer than the rest of startup. Thread-safe.
  */
 public final class StandaloneCopy {
   /** What every such copy wants of Akka. */

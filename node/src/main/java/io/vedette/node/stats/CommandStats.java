@@ -4,11 +4,11 @@ import io.vedette.protocol.command.CommandSpec;
 import java.util.Locale;
 
 /**
- * How a command was used.
+ * The call statistics of one command, as in INFO commandstats.
  *
- * @param nanos spent in it
- * @param rejected calls that were refused before they began
- * @param failed calls that answered an error
+ * @param nanos total execution time
+ * @param rejected calls rejected before execution
+ * @param failed calls that returned an error
  */
 public record CommandStats(CommandSpec spec, long calls, long nanos, long rejected, long failed) {
   /** In INFO's form. */

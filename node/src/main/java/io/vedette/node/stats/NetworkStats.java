@@ -3,8 +3,8 @@ package io.vedette.node.stats;
 import io.vedette.store.command.ClientKind;
 
 /**
- * Bytes that came and went over the connections of a copy's port. What replicas get is counted
- * apart. Confined to the copy's event loop.
+ * Counts the bytes that a shard copy receives and sends, with replication traffic counted
+ * separately. Confined to the copy's event loop.
  */
 public final class NetworkStats {
   private static final double KIB = 1024;

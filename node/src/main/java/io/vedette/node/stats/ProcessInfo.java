@@ -1,6 +1,6 @@
 package io.vedette.node.stats;
 
-/** What INFO says about the process that a copy lives in. */
+/** Provides the identity, memory use and CPU time of the hosting process for INFO. */
 public interface ProcessInfo {
   /** What does not change while the process runs. */
   Identity identity();

@@ -2,7 +2,7 @@ package io.vedette.node.stats;
 
 import java.util.Arrays;
 
-/** How fast a count grows: the mean of its latest samples. */
+/** Computes the per-second rate of a counter as a moving average of its latest samples. */
 public final class RateMeter {
   private static final int SAMPLES = 16;
 

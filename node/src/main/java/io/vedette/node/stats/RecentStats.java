@@ -5,8 +5,8 @@ import io.vedette.protocol.command.CommandTable;
 import java.util.Arrays;
 
 /**
- * What a copy's clients have done in the last minutes, for people who begin to look when something
- * has happened already. Belongs to the shard's thread.
+ * Keeps a time series of command and traffic rates for the last three minutes, so that the
+ * dashboard can show what happened before it was opened. Confined to the shard's thread.
  */
 public final class RecentStats {
   /** Time that a point stands for. */

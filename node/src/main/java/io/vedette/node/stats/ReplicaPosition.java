@@ -1,11 +1,11 @@
 package io.vedette.node.stats;
 
 /**
- * How far a replica is.
+ * The address and replication progress of a replica, as INFO reports them.
  *
- * @param state as INFO calls it
- * @param offset up to which it has the stream
- * @param lagMs since it was heard of; 0 while it gets a snapshot
+ * @param state the state name in INFO
+ * @param offset the replica's replication offset
+ * @param lagMs the time since its last message; 0 during a snapshot transfer
  */
 public record ReplicaPosition(String host, int port, String state, long offset, long lagMs) {
   /** In INFO's form. */

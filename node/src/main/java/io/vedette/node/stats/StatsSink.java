@@ -4,8 +4,8 @@ import io.vedette.protocol.command.CommandSpec;
 import java.util.function.Supplier;
 
 /**
- * Takes what a subsystem tells of itself, by the names that INFO has for it. Who wants the figures
- * in another form than INFO's text gives a receiver of their own.
+ * Receives the statistics of subsystems under their INFO field names. Each output format has its
+ * own implementation.
  */
 public interface StatsSink {
   /** A whole number: a count, a size in bytes, or 1 for yes and 0 for no. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** In a database so large that keys are touched before they are used, nobody notices. */
+/** Checks that prefetching, which starts in large databases, does not change command results. */
 class KeyPrefetcherTest {
   private static final int SIZE = 10_000;
 

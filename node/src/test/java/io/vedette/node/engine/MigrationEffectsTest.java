@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Who reads the stream with some slots alone ends with the source's keys of these slots, and a
- * replica with all keys.
+ * Checks that a slot migration target that reads the filtered stream ends with the source's keys of
+ * those slots, and a replica with all keys.
  */
 class MigrationEffectsTest {
   private static final SlotSet LEAVING = SlotSet.even(1, 2);

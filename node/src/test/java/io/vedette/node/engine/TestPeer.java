@@ -4,7 +4,7 @@ import io.vedette.store.command.ClientSocket;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
-/** A client's end of a connection: what it was sent, and whether it was closed. */
+/** A fake client connection that records its output and whether it was closed. */
 final class TestPeer implements ClientSocket {
   final ClientInputQueue client;
   String sent = "";

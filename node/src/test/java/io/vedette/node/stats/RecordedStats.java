@@ -3,7 +3,7 @@ package io.vedette.node.stats;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Figures by their names. */
+/** Records reported statistics by name for assertions. */
 public final class RecordedStats implements StatsSink {
   public final Map<String, Object> stats = new LinkedHashMap<>();
 

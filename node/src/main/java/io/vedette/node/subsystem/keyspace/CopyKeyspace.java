@@ -6,7 +6,10 @@ import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** Makes the key spaces of a copy: the one it serves, and those that snapshots are read into. */
+/**
+ * Creates the keyspaces of a shard copy: the one that it serves and those that snapshots are loaded
+ * into.
+ */
 public final class CopyKeyspace {
   private static final int RANDOM_SEED_BYTES = 48;
 

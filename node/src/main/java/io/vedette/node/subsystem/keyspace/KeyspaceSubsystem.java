@@ -14,7 +14,10 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.type.Types;
 import java.util.stream.Stream;
 
-/** Keys and values: the commands of all types, and how values are kept. */
+/**
+ * Registers the commands of all data types, applies the encoding limits, and reports the Keyspace
+ * section of INFO.
+ */
 public final class KeyspaceSubsystem implements Subsystem {
   private static final Directive<Long> KEEP_EXPIRED_UNTIL =
       Directive.number("keep-expired-until", 0, 0, Long.MAX_VALUE / 1000);

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The end of a log that is about to be forgotten, for another thread to read: its memory as it is,
- * since to copy it would hold up the copy when it has no master yet.
+ * The tail of a replication log that a full resync is about to discard, for another thread to read.
+ * It references the log's memory, because copying would stall the shard copy during a failover.
  *
- * @param moments the first is where the pieces begin; empty if there are none
+ * @param moments the timeline of the tail, starting at the first piece; empty if there are no
+ *     pieces
  */
 record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
   /** A part of an array, or of a long value. */

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Puts the writes of one loss into a file, and ends. Start it before the append-only file is given
- * up, which deletes its files once there is a fresh one.
+ * Saves one set of lost writes to a file and then stops. Start it before the append-only file is
+ * replaced, because the old files are deleted once the new ones exist.
  */
 final class LostWritesActor {
   /** Parts in which long values are read. */

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The files with lost writes of one copy, a file for each time that it lost some. They are called
- * by that time, so the order of their names is theirs. Blocks.
+ * Manages the lost-writes files of a shard copy, one file per incident. Files are named by time, so
+ * they sort chronologically. Uses blocking I/O.
  */
 final class LostWritesDirectory {
   private static final int MAX_FILES = 100;

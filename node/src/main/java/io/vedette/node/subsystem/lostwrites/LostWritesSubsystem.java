@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps writes that are about to be lost: a copy that had more than its new master puts it into a
- * file, before that one's data take its place.
+ * Saves writes that are about to be lost. If a shard copy has writes that its new master lacks,
+ * they go into a file before a full resync replaces the data.
  */
 public final class LostWritesSubsystem implements Subsystem {
   private static final long DEFAULT_BYTES = 64L * 1024 * 1024;

@@ -13,9 +13,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Writes down, of a stream that is shown to it, the writes from an offset on: without what only
- * orders the stream or asks replicas, and without messages. It may be shown parts twice, as a file
- * and memory have them, and does not take them twice.
+ * Writes the commands of a replication stream from a given offset to a lost-writes file, omitting
+ * control commands and Pub/Sub messages. The input from disk and from memory may overlap; each
+ * command is written once.
  */
 final class LostWritesWriter implements AofCommandSplitter.Listener {
   private static final int NONE = -1;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the stream was at some moments: each lies between two commands, and says when what follows
- * was written, and to which database. The older they are the fewer are kept. Shard's thread only.
+ * Maps replication offsets to the wall-clock time and selected database at that offset. Each entry
+ * lies on a command boundary. Older entries are thinned out. Confined to the shard's thread.
  */
 final class OffsetTimeline {
   /** At ten a second, those of the last half minute and some of before. */

@@ -6,7 +6,8 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 
 /**
- * How much memory clients may take together: bytes, or a part of {@code maxmemory}.
+ * The value of {@code maxmemory-clients}: the memory that all clients together may use, in bytes or
+ * as a percentage of {@code maxmemory}.
  *
  * @param amount bytes, or percent
  */

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.memory;
 
 /**
- * How much data a heap can hold. What is left beside them is for the program itself and for what
- * the collector has not freed yet. {@code deploy/vedette} sizes the heap by the same rule.
+ * Computes how much data a heap can hold, leaving headroom for the program and for uncollected
+ * garbage. {@code deploy/vedette} sizes the heap by the same rule.
  *
- * @param heapBytes that the heap may grow to
+ * @param heapBytes the maximum heap size
  */
 public record HeapCapacity(long heapBytes) {
   static final HeapCapacity OF_THIS_PROCESS = new HeapCapacity(Runtime.getRuntime().maxMemory());

@@ -6,9 +6,10 @@ import io.vedette.runtime.config.InvalidValueException;
 import java.util.List;
 
 /**
- * A size in bytes. The heap was sized for the one at the start; CONFIG SET cannot go beyond it.
+ * Parses {@code maxmemory}. The heap is sized at startup, so CONFIG SET cannot raise the limit
+ * beyond its capacity.
  *
- * @param room of the heap
+ * @param room the capacity of the heap
  */
 record MaxMemoryType(HeapCapacity room) implements DirectiveType<Long> {
   private static final Directive<Long> BYTES = Directive.memory("maxmemory", 0, 0, Long.MAX_VALUE);

@@ -11,7 +11,7 @@ import io.vedette.store.keyspace.Entry;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** MEMORY: what keys, copy and process need, under Redis's names as far as they mean something. */
+/** Implements MEMORY, with Redis's field names where they apply. */
 public final class MemoryCommands {
   /** What MEMORY HELP answers. */
   public static final List<String> HELP =

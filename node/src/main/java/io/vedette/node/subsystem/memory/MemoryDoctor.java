@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds what is unusual in figures of memory, and says what it means and what to do. */
+/** Implements MEMORY DOCTOR: finds anomalies in the memory statistics and suggests remedies. */
 final class MemoryDoctor {
   private static final long MIB = 1024 * 1024;
 

@@ -19,9 +19,9 @@ import java.util.Locale;
 import java.util.concurrent.Executor;
 
 /**
- * Keeps a copy within its part of {@code maxmemory}: keys go before a command that needs room, as
- * many as fit in the time that the tenacity gives, and the rest between the commands that follow.
- * Shard's thread only.
+ * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before a command that
+ * needs memory, for as long as the eviction tenacity allows, and continues between later commands.
+ * Confined to the shard's thread.
  */
 public final class MemoryLimit implements Evictor {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);

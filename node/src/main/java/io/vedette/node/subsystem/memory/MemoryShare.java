@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
 /**
- * Divides a process's memory among its copies, in equal parts. A master must not borrow what other
- * copies leave: its replicas are on nodes where that may not be free.
+ * Divides a process's memory equally among its shard copies. A master must not use memory that
+ * other copies leave free, because its replicas run on nodes where that memory may be taken.
  */
 public final class MemoryShare {
   private final long roomBytes;

@@ -10,24 +10,23 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 
 /**
- * What a copy knows about memory at one moment, in bytes.
+ * A snapshot of a shard copy's memory statistics, in bytes.
  *
- * <p>The heap is the Java machine's: what it has <em>in use</em> includes what no one refers to any
- * more and no collection has freed yet. It is the whole process's, which may house other copies.
- * What data, log and clients need is counted as they change, and the copy's own.
+ * <p>Heap values cover the whole JVM, which may host other copies, and include uncollected garbage.
+ * The values for data, log and clients are counted incrementally and cover only this copy.
  *
- * @param used of the heap
- * @param peak most of the heap seen in use
- * @param startup in use when the process had started
- * @param committed of the heap, taken from the system
- * @param limit that the heap may grow to
- * @param resident memory of the process, that outside of the heap included
- * @param backlog what the replication log keeps
- * @param aofBuffer what is still to be written to the append-only file
+ * @param used heap in use
+ * @param peak the highest observed heap use
+ * @param startup heap in use after startup
+ * @param committed heap obtained from the operating system
+ * @param limit the maximum heap size
+ * @param resident resident memory of the process, including off-heap memory
+ * @param backlog bytes retained by the replication log
+ * @param aofBuffer bytes not yet written to the append-only file
  * @param replicas buffers of replicas' connections
  * @param clients buffers of all other connections
- * @param clientCount how many these are
- * @param tables what finds the entries of keys
+ * @param clientCount the number of those other connections
+ * @param tables the hash tables of the keyspace
  * @param keys number of keys
  * @param dataset keys with their values, and the tables
  */

@@ -18,7 +18,10 @@ import io.vedette.store.keyspace.LazyFree;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** The limit of a copy's memory, and what goes when it is reached. */
+/**
+ * Applies the {@code maxmemory} and eviction settings to a shard copy and reports its memory
+ * statistics.
+ */
 public final class MemorySubsystem implements Subsystem {
   private static final Directive<Long> MAXMEMORY =
       Directive.of("maxmemory", new MaxMemoryType(HeapCapacity.OF_THIS_PROCESS), 0L);

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.pubsub;
 
-/** Has messages to subscribers wait until it is certain that they are to be sent. */
+/** Holds back Pub/Sub messages until the caller releases or discards them. */
 public interface HeldMessages {
   /** What is published from now on waits; who publishes hears how many will get it. */
   void hold();

@@ -8,7 +8,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import java.util.List;
 
-/** Publish and subscribe; events of keys are messages as well. */
+/** Sets up publish/subscribe for a shard copy, including the delivery of keyspace notifications. */
 public final class PubSubSubsystem implements Subsystem {
   /** Its numbers in Prometheus. */
   static final String METRICS =

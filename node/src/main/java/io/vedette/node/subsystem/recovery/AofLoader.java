@@ -26,10 +26,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Loads an append-only file: the base, then the increments in their order. Blocks.
+ * Loads an append-only file: the base, then the incremental files in order. Uses blocking I/O.
  *
- * <p>A tail that a crash tore is cut off the last increment; damage, and a tail torn anywhere else,
- * is refused, since what follows it would be executed on data that it was not written for.
+ * <p>An incomplete tail that a crash left in the last file is truncated. Corruption, or an
+ * incomplete tail in any other file, fails the load, because later commands would be applied to the
+ * wrong data.
  */
 final class AofLoader {
   private final AofLocation place;

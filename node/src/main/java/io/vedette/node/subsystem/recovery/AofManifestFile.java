@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds and reads the manifest at start; takes over the single file of before Redis 7. Blocks. */
+/**
+ * Reads the AOF manifest at startup and adopts a single-file AOF from before Redis 7. Uses blocking
+ * I/O.
+ */
 final class AofManifestFile {
   private static final String TEMPORARY = "temp-";
 

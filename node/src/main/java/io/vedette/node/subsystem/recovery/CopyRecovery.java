@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a copy loads before it serves, and with what. */
+/** Builds the {@link LoadRequest} for a shard copy's data files from its configuration. */
 public final class CopyRecovery {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a copy keeps its data, and what of it counts at start.
+ * The data files of a shard copy and the rules for which of them to load at startup.
  *
  * @param rdb the snapshot, {@code dir}/{@code dbfilename}
- * @param aof the append-only file; empty with {@code appendonly no}, unless it is a member's and
- *     newer than the snapshot
- * @param snapshotWithoutAof whether the snapshot is loaded where there should be an append-only
- *     file but is none, or is an older one. Redis does not look at it then
- * @param continuesAof whether the append-only file is written on
+ * @param aof the append-only file; empty with {@code appendonly no}, unless the copy is in a
+ *     cluster and the file is newer than the snapshot
+ * @param snapshotWithoutAof whether to load the snapshot if the append-only file is missing or
+ *     older, which Redis does not do
+ * @param continuesAof whether to keep appending to the append-only file
  */
 public record DataFiles(
     Path rdb, Optional<AofLocation> aof, boolean snapshotWithoutAof, boolean continuesAof) {

@@ -11,8 +11,7 @@ import io.vedette.protocol.resp.RespLimits;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Executes the commands of an append-only file's increments, one increment after the other, and
- * knows which history they belong to.
+ * Replays the commands of the incremental AOF files in order and tracks their replication history.
  */
 final class IncrAofVisitor implements AofVisitor {
   /** Bytes parsed at a time: they stay in the processor's cache until they are executed. */

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
 
-/** What a load tells the shard; nothing follows {@link Done} or {@link Failed}. */
+/** An event that the loader sends to the shard. {@link Done} and {@link Failed} are final. */
 public sealed interface LoadEvent {
   /** The load begins to read files of this size. */
   record Begun(long totalBytes) implements LoadEvent {}

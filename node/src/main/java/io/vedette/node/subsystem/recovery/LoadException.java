@@ -2,7 +2,10 @@ package io.vedette.node.subsystem.recovery;
 
 import java.nio.file.Path;
 
-/** A file whose data must not be served; the message names it, the place in it, and the reason. */
+/**
+ * Signals a data file that cannot be loaded safely. The message gives the file, the position and
+ * the reason.
+ */
 public final class LoadException extends Exception {
   private static final long serialVersionUID = 1L;
 

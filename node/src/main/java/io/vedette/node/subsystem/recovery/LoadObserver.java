@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.recovery;
 
-/** Hears how a load gets on; called on the thread that loads, many times a second. */
+/** Receives the progress of a load. Called many times per second on the loading thread. */
 public interface LoadObserver {
   /** A load that nobody watches. */
   LoadObserver NOBODY =

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Does one load and ends. Spawn it on a dispatcher for blocking work: the shard's thread answers
- * clients meanwhile, if only that it is loading.
+ * Performs one load and then stops. Spawn it on a blocking dispatcher, so that the shard's thread
+ * can keep answering clients, if only with LOADING errors.
  */
 public final class LoaderActor {
   /** How often the shard hears of progress. */

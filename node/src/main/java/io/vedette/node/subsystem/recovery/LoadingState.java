@@ -4,8 +4,8 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.stats.StatsSink;
 
 /**
- * The load that a copy is doing, as its clients see it; does nothing itself. Confined to the
- * shard's thread; times are Unix milliseconds.
+ * Tracks the state and progress of a load on the shard's thread; {@link LoaderActor} does the work.
+ * Times are Unix milliseconds.
  *
  * <pre>
  * idle --begin--> loading --Done--> idle (the listener has the data)

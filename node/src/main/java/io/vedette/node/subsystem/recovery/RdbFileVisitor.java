@@ -7,9 +7,7 @@ import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.store.snapshot.SnapshotLoader;
 
-/**
- * Takes in an RDB file: what it says of itself here, its entries through a {@link SnapshotLoader}.
- */
+/** Reads the metadata of an RDB file and passes its entries to a {@link SnapshotLoader}. */
 final class RdbFileVisitor implements RdbVisitor {
   private static final String NUMBER = "\\d{1,18}";
 

@@ -16,7 +16,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a copy loads before it serves: what its files hold, if there are any. */
+/**
+ * Loads a shard copy's data files at startup, if there are any, and then starts the other
+ * subsystems.
+ */
 public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingState.Listener {
   /** Microseconds; for trying how clients and sentinels bear a long load. */
   static final Directive<Integer> KEY_LOAD_DELAY =

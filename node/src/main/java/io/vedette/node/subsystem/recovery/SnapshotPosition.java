@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where in the stream a snapshot was taken, as the fields at its head tell: of two files of a copy
- * the one with the higher epoch, then the higher offset, holds everything that the other has.
+ * The epoch and replication offset in a snapshot's header. Of two files of the same shard copy, the
+ * one with the higher epoch, or the same epoch and the higher offset, supersedes the other.
  */
 record SnapshotPosition(long epoch, long offsetBytes) {
   /** All fields of ours are among the first bytes. */

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.protocol.resp.CommandBatch;
 
-/** The commands that order the stream and change no data. */
+/** The control commands of the replication stream, which change no data. */
 enum StreamControlCommand {
   SELECT,
   MULTI,

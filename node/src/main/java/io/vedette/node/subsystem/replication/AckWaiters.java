@@ -6,13 +6,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Who waits until enough copies hold a write: clients in WAIT or in WAITAOF. They share the
- * questions to the replicas, so that any number of waiting clients costs one question for each
- * batch, or, where each answer is costly, for each round trip. Pure; times are monotonic
- * milliseconds.
+ * Tracks the clients in WAIT or WAITAOF until enough shard copies have their writes. The clients
+ * share acknowledgment requests: one per batch or, where an acknowledgment is expensive, one per
+ * round trip. Does no I/O; times are monotonic milliseconds.
  *
- * <p>Entries stand in order of arrival; each check looks at all, since they differ in offset,
- * number and deadline, and only blocked clients are here.
+ * <p>Entries are kept in arrival order. Each check scans all of them, because they differ in
+ * offset, replica count and deadline, and only blocked clients have one.
  */
 final class AckWaiters {
   /** Without a deadline. */

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.log.LogReader;
 
 /**
- * A replica that is fed from the append-only file up to where memory begins, at the pace at which
- * its connection takes it. The log is kept from there on. Confined to the shard's thread.
+ * Streams the append-only file to one replica, as fast as its connection allows, until it reaches
+ * the in-memory log. The log is retained from that offset on. Confined to the shard's thread.
  */
 final class AofCatchUp {
   private final long from;

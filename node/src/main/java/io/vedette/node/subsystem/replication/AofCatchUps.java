@@ -7,7 +7,10 @@ import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Begins to feed replicas from the append-only file, where that is possible. Shard's thread. */
+/**
+ * Starts an {@link AofCatchUp} for a replica if the append-only file is usable for a partial
+ * resync. Confined to the shard's thread.
+ */
 final class AofCatchUps {
   private static final long REST_MS = 60_000;
 

@@ -2,7 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import java.nio.charset.StandardCharsets;
 
-/** One replica of a {@link ReplicaSet}: what is known of it, its connection, and what feeds it. */
+/**
+ * One replica in a {@link ReplicaSet}: its progress, its connection and its current data source.
+ */
 final class ConnectedReplica {
   private static final byte[] NOTHING = {};
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The replicas that need a snapshot: those that ask within a short while share one, those that come
- * later share the next. Confined to the shard's thread.
+ * Schedules full resyncs on a master. Replicas that request one within a short time share a
+ * snapshot; later ones share the next. Confined to the shard's thread.
  */
 final class FullResyncs {
   private static final byte[] NOTHING = {};

@@ -5,9 +5,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Which reasons for the loss of a link are worth a line in the log, while one try follows the
- * other: each once, and again after {@link #AGAIN_MS}. Reasons that differ in numbers only are one.
- * Pure.
+ * Suppresses repeated log messages while a replica tries to reconnect. Each error is logged at most
+ * once per {@link #AGAIN_MS}. Errors that differ only in numbers count as the same.
  */
 final class LinkErrorLogFilter {
   static final long AGAIN_MS = 60_000;

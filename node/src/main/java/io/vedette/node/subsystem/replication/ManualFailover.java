@@ -4,12 +4,12 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 
 /**
- * FAILOVER: a master hands its role to a replica without losing a write.
+ * Implements FAILOVER, in which a master hands its role to a replica without losing writes.
  *
  * <pre>
- * NONE --start--> WAITING (writes pause until the replica has everything)
- * WAITING --the replica is there, or time is up and FORCE--> TAKING_OVER (we follow it)
- * WAITING --ABORT, or time is up--> NONE (writes go on)
+ * NONE --start--> WAITING (writes pause until the replica is in sync)
+ * WAITING --replica in sync, or timeout with FORCE--> TAKING_OVER (this copy follows it)
+ * WAITING --ABORT, or timeout--> NONE (writes resume)
  * TAKING_OVER --link up--> NONE (as a replica)
  * TAKING_OVER --link lost, or ABORT--> NONE (as the master again)
  * </pre>

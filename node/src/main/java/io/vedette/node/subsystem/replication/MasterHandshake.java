@@ -11,20 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The replica's view of becoming one: from a fresh connection to the stream or the snapshot.
+ * State machine for the replica's side of the replication handshake, from a new connection to the
+ * start of the stream or snapshot.
  *
  * <pre>
- * PONG --answered--> AUTH --accepted--> PORT -> HOST -> CAPABILITIES -> VERSION -> HISTORY
- *                                                              -> UPSTREAM -> EPOCH -> PSYNC
- *                (AUTH, HOST, VERSION, HISTORY and EPOCH only where there is something to say)
+ * PONG --reply--> AUTH --accepted--> PORT -> HOST -> CAPABILITIES -> VERSION -> HISTORY
+ *                                                            -> UPSTREAM -> EPOCH -> PSYNC
+ *                (AUTH, HOST, VERSION, HISTORY and EPOCH only if there is a value to send)
  * PSYNC --CONTINUE--> DONE            PSYNC --FULLRESYNC--> PAYLOAD --length or mark--> DONE
- * any --refusal--> DONE with {@link Effect.Failed}
+ * any --error--> DONE with {@link Effect.Failed}
  * </pre>
  *
- * <p>Everything before PSYNC is sent at once after the first answer, so the handshake takes three
- * round trips whatever it has to say. A master that knows an older epoch than we do is refused
- * before it can send anything; one that knows no epochs at all is refused by a replica that does.
- * Pure: lines in, effects out.
+ * <p>All commands before PSYNC are pipelined after the first reply, so the handshake always takes
+ * three round trips. A master with an older epoch is rejected before it can send data, and a
+ * replica that has an epoch rejects a master that has none. Does no I/O: it consumes lines and
+ * returns effects.
  */
 public final class MasterHandshake {
   /** What is to be done after a line. */

@@ -11,12 +11,11 @@ import io.vedette.store.snapshot.SnapshotLoader;
 import java.util.function.Supplier;
 
 /**
- * Everything that comes over one connection to a master, in its three parts: lines of the
- * handshake, perhaps a snapshot, then the stream. Pure: bytes in, calls on the {@link Listener}
- * out.
+ * Parses the input of a connection to a master: the handshake replies, an optional snapshot, and
+ * then the replication stream. Does no I/O: it consumes bytes and calls the {@link Listener}.
  *
- * <p>A snapshot is loaded beside the present data, so a master that dies in the middle does not
- * leave an empty replica behind.
+ * <p>A snapshot is loaded next to the current data, so a master that fails during the transfer does
+ * not leave the replica empty.
  */
 public final class MasterInput {
   /** Where the parts go. */

@@ -22,12 +22,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The replica's end of a replication connection, for as long as that connection lives: connects,
- * has {@link MasterInput} make sense of what comes, hands the stream to the shard batch by batch,
- * and acknowledges. Its last word is {@link LinkEvent.Lost}, whatever happens; whether there is
- * another link is for the shard to say.
+ * The actor for a replica's connection to its master. It connects, parses the input with {@link
+ * MasterInput}, passes the stream to the shard in batches, and sends acknowledgments. Its last
+ * event is always {@link LinkEvent.Lost}; the shard decides whether to reconnect.
  *
- * <p>Runs on the shard's event loop, so events and the acknowledged offsets keep their order.
+ * <p>It runs on the shard's event loop, so events and acknowledged offsets stay in order.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
   /** What the link is told. */

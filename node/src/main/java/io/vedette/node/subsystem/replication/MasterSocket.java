@@ -4,11 +4,11 @@ import io.vedette.store.command.ClientSocket;
 import java.util.function.Consumer;
 
 /**
- * The connection to a master as CLIENT knows it. The link writes to it; commands of the stream are
- * answered to nobody.
+ * Represents the connection to a master for the CLIENT command. Only the link writes to the
+ * connection; replies to replicated commands are discarded.
  *
  * @param fileDescriptor -1 if it has none
- * @param end ends the link, and tells why
+ * @param end closes the link with a reason
  */
 record MasterSocket(int fileDescriptor, Consumer<String> end) implements ClientSocket {
   private static final String KILLED = "closed by a client";

@@ -4,9 +4,9 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
 
 /**
- * Whether a replica that asks with {@code PSYNC id offset} continues from the log or needs a
- * snapshot. The rules are Redis's: same history up to the asked byte, and that byte and all after
- * it still in the backlog.
+ * Decides whether {@code PSYNC id offset} gets a partial or a full resync. As in Redis, a partial
+ * resync requires the same history up to the requested offset, and a backlog that still contains
+ * everything from that offset on.
  */
 public sealed interface PsyncDecision {
   /** The id with which a replica asks that has nothing to continue. */

@@ -7,13 +7,11 @@ import io.vedette.node.engine.ChildrenAdapter;
 import io.vedette.node.log.LogReader;
 
 /**
- * The master's end of a replication connection: sends one replica the log as it grows, at the pace
- * at which the connection takes it. What the replica says comes in as commands and does not pass
- * here.
+ * The actor that streams a master's replication log to one replica, as fast as the connection
+ * allows. Input from the replica arrives as ordinary commands and does not pass through it.
  *
- * <p>Runs on the shard's event loop, whose log and connection it uses without copies between
- * threads. However many batches grew the log, the link is woken once: all that is there leaves in
- * one go.
+ * <p>It runs on the shard's event loop, so it uses the log and the connection without copying
+ * between threads. It is woken once for any number of batches and sends all new bytes together.
  */
 public final class ReplicaLink {
   private enum Message {

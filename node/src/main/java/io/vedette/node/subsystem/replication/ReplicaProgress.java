@@ -8,7 +8,8 @@ import io.vedette.protocol.topology.SlotSet;
 import java.util.Optional;
 
 /**
- * The master's view of one replica: what it announced, what it is sent, how far it has got.
+ * Tracks one replica on its master: the details that it announced, its synchronization state and
+ * its offsets.
  *
  * <pre>
  * ANNOUNCED --PSYNC, full--> WAITING --snapshot begins--> RECEIVING --all sent--> ONLINE

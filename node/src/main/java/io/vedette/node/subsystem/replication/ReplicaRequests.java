@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Answers what peers say that are, or become, replicas: REPLCONF and PSYNC. Shard's thread only.
- */
+/** Handles REPLCONF and PSYNC from replicas. Confined to the shard's thread. */
 public final class ReplicaRequests {
   private final Replication replication;
 

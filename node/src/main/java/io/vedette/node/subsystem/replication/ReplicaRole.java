@@ -12,17 +12,17 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotIdentity;
 
 /**
- * The replica's end of a copy: which master it follows, the link to it, and what comes over the
- * link.
+ * State machine for a shard copy that is a replica: manages the link to the master, reconnects, and
+ * applies the received data.
  *
  * <pre>
- * (master)  --begin--> link asked for --Continued or Loaded--> streaming --Lost--> waiting to retry
- * waiting to retry --time--> link asked for         any --cut--> no link until begin
- * any       --end--> (master)
+ * (master) --begin--> connecting --Continued or Loaded--> streaming --Lost--> waiting to retry
+ * waiting to retry --delay--> connecting            any --cut--> no link until begin
+ * any --end--> (master)
  * </pre>
  *
- * <p>Every link has a number, and only events of the newest count: what an old link read is asked
- * for again by the next, from the offset that was reached. Confined to the shard's thread.
+ * <p>Links are numbered, and events from all but the newest are ignored. The next link requests the
+ * ignored data again, from the offset reached. Confined to the shard's thread.
  */
 final class ReplicaRole {
   private static final long NEVER = Long.MAX_VALUE;

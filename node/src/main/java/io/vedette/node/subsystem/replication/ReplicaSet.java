@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The master's end: the replicas of this copy, from the first REPLCONF to the live stream. A
- * replica may itself have replicas. Confined to the shard's thread.
+ * Manages the replicas of a shard copy, from the first REPLCONF to the live stream. A replica can
+ * have replicas of its own. Confined to the shard's thread.
  */
 public final class ReplicaSet {
   private static final byte[] KEEP_ALIVE = {'\n'};

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Replication of one copy: its role, its log, its master, its replicas. This is what the shard's
- * actor and commands talk to.
+ * Manages the replication of one shard copy: its role, its log, its master and its replicas. It is
+ * the entry point for the shard's actor and for commands.
  *
  * <pre>
  * MASTER  --follow(endpoint)-->   REPLICA   (waiting clients get -UNBLOCKED)
@@ -34,9 +34,9 @@ import java.util.random.RandomGenerator;
  * REPLICA --cutLink-->            REPLICA   (without a link until told to follow)
  * </pre>
  *
- * <p>How the shard's actor uses it: {@link #append} for every effect, {@link #afterBatch} when a
- * message has been handled, {@link #tick} at least every 100 ms and when asked through the port.
- * Time is monotonic milliseconds. Confined to the shard's thread.
+ * <p>Call {@link #append} for every write, {@link #afterBatch} after each message, and {@link
+ * #tick} at least every 100 ms and whenever it is requested through the {@link ReplicationPort}.
+ * Times are monotonic milliseconds. Confined to the shard's thread.
  */
 public final class Replication implements WriteStream {
   private static final byte[] PING = CommandText.of("PING");

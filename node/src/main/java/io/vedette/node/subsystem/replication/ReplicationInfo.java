@@ -6,7 +6,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Optional;
 
-/** What INFO and ROLE say about replication, in Redis's words. */
+/** Reports the replication state for INFO and ROLE, in Redis's format. */
 public final class ReplicationInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 
 /**
- * What {@link Replication} needs done outside of itself; the shard's actor does it. Called on the
- * shard's thread.
+ * The side effects that {@link Replication} delegates to its environment. Called on the shard's
+ * thread.
  */
 public interface ReplicationPort {
   /** Feeds one replica from the log. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does for replication what takes an actor; on the shard's thread. */
+/** Implements {@link ReplicationPort} with actors. Confined to the shard's thread. */
 public final class ReplicationPortAdapter implements ReplicationPort {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 

@@ -21,7 +21,10 @@ import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
 import java.util.Optional;
 
-/** The stream of writes: from a master, to replicas, and the snapshots that it follows on. */
+/**
+ * Connects {@link Replication} to a shard copy: applies its directives, registers its commands and
+ * delivers the events of its links.
+ */
 public final class ReplicationSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ReplicationDirectives.all(), ReplicationInfo.METRICS);

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One snapshot on its way to every replica that was waiting when it began.
+ * Sends one snapshot to all replicas that were waiting when it began. Later replicas wait for the
+ * next transfer.
  *
- * <p>Replicas that understand an end mark get each piece as it is made; for others the length must
- * be known first, so their pieces are collected, up to {@link #MAX_COLLECTED_BYTES}. The walk goes
- * on only while every replica takes what it gets: memory stays bounded, at the speed of the
- * slowest. Whoever asks after the beginning waits for the next transfer. Confined to the shard's
- * thread.
+ * <p>Replicas that support an end mark receive each chunk as it is produced. The others need the
+ * length first, so their chunks are buffered, up to {@link #MAX_COLLECTED_BYTES}. The keyspace scan
+ * advances at the speed of the slowest replica, and this backpressure bounds memory use. Confined
+ * to the shard's thread.
  */
 public final class SnapshotTransfer {
   /** Most bytes of a snapshot kept for replicas that need its length in advance. */

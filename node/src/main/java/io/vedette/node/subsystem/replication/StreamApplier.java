@@ -12,12 +12,13 @@ import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Applies a master's stream: executes its commands and appends the very same bytes to the copy's
- * own log, so that both count the same offset and replicas of the replica read what it read.
+ * Applies a master's replication stream on a replica. It executes the commands and appends the same
+ * bytes to the local log, so offsets match the master's and chained replicas receive an identical
+ * stream.
  *
- * <p>A transaction counts only when its EXEC is there: its bytes are held back until then, so that
- * neither the data nor the offset ever stands in the middle of one. Bytes held back are not part of
- * the offset, and a link that breaks is continued before them.
+ * <p>A transaction is buffered until its EXEC arrives, so neither the data nor the offset ever
+ * reflects a partial transaction. After a broken link, replication resumes before the buffered
+ * bytes.
  */
 public final class StreamApplier {
   private static final int KEEP_HELD_BYTES = 64 * 1024;

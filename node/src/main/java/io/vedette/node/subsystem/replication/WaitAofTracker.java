@@ -3,8 +3,9 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.node.engine.Durability;
 
 /**
- * WAITAOF at a master: knows what is fsynced here and on the replicas, and has it fsynced at once
- * where somebody waits. Confined to the shard's thread; times are monotonic milliseconds.
+ * Implements WAITAOF on a master: checks the fsynced offsets of this copy and its replicas, and
+ * requests an immediate fsync when a client waits. Times are monotonic milliseconds. Confined to
+ * the shard's thread.
  */
 public final class WaitAofTracker implements AckWaiters.Holders {
   /** Without an append-only file there is nothing local to wait for. */

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-/** A client in WAIT or WAITAOF. */
+/** Receives the result for a client that is blocked in WAIT or WAITAOF. */
 public interface WaitRequest {
   /**
    * Enough hold its writes, or its time is up.

@@ -4,8 +4,8 @@ import io.vedette.protocol.resp.CommandText;
 import java.util.function.Predicate;
 
 /**
- * Clients of a master that wait for its replicas, and the question that is put to these. Confined
- * to the shard's thread; times are monotonic milliseconds.
+ * Manages a master's clients in WAIT or WAITAOF: requests acknowledgments from the replicas and
+ * schedules the timeouts. Times are monotonic milliseconds. Confined to the shard's thread.
  */
 final class WaitTracker {
   /** What a waiting client of a master is told that is none any more. */

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where functions live. While a library is loaded it sees of all globals only {@code redis}, and
- * there only what it needs to register its functions.
+ * The Lua environment in which functions are loaded and run. While a library loads, its only global
+ * is {@code redis}, reduced to what is needed to register functions.
  */
 final class FunctionEnvironment {
   private static final String CHUNK = "@user_function";

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A library that has been loaded.
+ * A loaded function library.
  *
- * @param functions by their names, in the order in which they were registered
+ * @param functions its functions by name, in registration order
  */
 record FunctionLibrary(String name, byte[] source, Map<String, Function> functions) {
   /**

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The functions of a copy, made from the libraries' sources, which are its data. When these came by
- * another way than through here, from a file or a master, they are loaded as soon as somebody asks.
+ * Holds the compiled function libraries of a shard copy. Their source code is stored in the
+ * keyspace. Libraries that arrive from a file or a master are compiled on first use.
  */
 final class FunctionRegistry {
   private static final Logger LOG = LoggerFactory.getLogger("Server");

@@ -10,8 +10,8 @@ import io.vedette.store.script.LibraryHeader;
 import java.util.List;
 
 /**
- * What FUNCTION does to the data alone, for a file that is read in: its libraries were loaded once
- * before, and are loaded again when somebody asks for them.
+ * Replays FUNCTION commands from a data file. It stores only the source code, which was validated
+ * when first loaded and is compiled again on first use.
  */
 public final class LibraryCommands {
   private LibraryCommands() {}

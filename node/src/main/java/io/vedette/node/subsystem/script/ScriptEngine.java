@@ -18,7 +18,10 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The scripts and functions of a copy. Confined to the shard's thread. */
+/**
+ * Creates the scripting components of a shard copy, registers their commands, and reports the state
+ * of the running script. Confined to the shard's thread.
+ */
 public final class ScriptEngine implements RunningScripts {
   private static final String SHUTDOWN = "shutdown";
 

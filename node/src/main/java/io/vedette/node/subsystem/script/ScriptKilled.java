@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaError;
 
-/** Somebody had the running script end. No script can catch it. */
+/** Aborts the running script. Lua code cannot catch it. */
 final class ScriptKilled extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

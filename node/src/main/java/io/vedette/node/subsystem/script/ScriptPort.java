@@ -7,7 +7,10 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.CachedScript;
 
-/** The copy, as scripts see it: a way to execute commands. Shard's thread only. */
+/**
+ * The interface through which scripts execute commands on their shard copy. Confined to the shard's
+ * thread.
+ */
 public interface ScriptPort {
   /** Shows a call of a script to who watches, whether it succeeds or not. */
   void show(Execution caller);

@@ -4,7 +4,10 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.script.ScriptFlag;
 import java.util.Set;
 
-/** The script that runs, or the last one: who called it, and what it may do. One serves a copy. */
+/**
+ * The state of the current or last script call: its caller and its restrictions. Each shard copy
+ * reuses one instance.
+ */
 final class ScriptRun {
   /** The replication flags of {@code redis.set_repl}. */
   static final int REPL_AOF = 1;

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Calls a script or function for a client, and answers what comes out. Shard's thread only. */
+/** Runs a script or function for a client and writes the reply. Confined to the shard's thread. */
 final class ScriptRunner {
   private static final int FIRST_KEY = 3;
 

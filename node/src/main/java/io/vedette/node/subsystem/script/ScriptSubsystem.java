@@ -14,7 +14,7 @@ import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.Execution;
 import java.util.List;
 
-/** Scripts and functions, and their way to the commands of the copy. */
+/** Connects the {@link ScriptEngine} to a shard copy and applies {@code busy-reply-threshold}. */
 public final class ScriptSubsystem implements Subsystem {
   private static final Directive<Long> BUSY_REPLY_THRESHOLD =
       Directive.number("busy-reply-threshold", 5000, 0, Long.MAX_VALUE).alias("lua-time-limit");

@@ -16,7 +16,9 @@ import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.script.ScriptReplication;
 
-/** The commands of scripts: executed as a client's, their effects as one transaction. */
+/**
+ * Executes a script's commands like a client's, and replicates their effects as one transaction.
+ */
 public final class ScriptTransaction implements ScriptPort {
   private final CommandInvoker calls;
   private final WriteStream stream;

@@ -7,7 +7,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks after a script that runs long: ends it if somebody wants that, and lets others in. */
+/**
+ * Runs periodically during a long script. It lets the shard serve other clients, detects when
+ * {@code busy-reply-threshold} is exceeded, and aborts a killed script or a library load that times
+ * out.
+ */
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long LOADING_MS = 500;

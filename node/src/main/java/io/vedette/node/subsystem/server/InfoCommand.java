@@ -10,7 +10,10 @@ import io.vedette.store.command.Execution;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** INFO: sections in Redis's order, in each of which every part of the copy tells of itself. */
+/**
+ * Implements INFO. It writes the sections in Redis's order, and every subsystem can add fields to
+ * each.
+ */
 public final class InfoCommand {
   private final ShardCopyContext copy;
 

@@ -9,7 +9,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.runtime.RedisVersion;
 import java.util.List;
 
-/** What INFO says of the process, and of what exists in Redis only. */
+/** Reports the INFO fields about the process, and those that exist only for Redis compatibility. */
 final class ServerInfo {
   /** Its numbers in Prometheus. */
   static final String METRICS =

@@ -21,7 +21,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is asked and told about the process: INFO, CONFIG, SHUTDOWN and their like. */
+/**
+ * Registers the server-wide commands, such as INFO, CONFIG, COMMAND and SHUTDOWN, and reports
+ * process information.
+ */
 public final class ServerSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(List.of(DebugAccess.ENABLE_PROTECTED_CONFIGS), ServerInfo.METRICS);

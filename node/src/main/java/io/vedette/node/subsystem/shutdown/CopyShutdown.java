@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * How a copy makes ready for the end of its process: what it has acknowledged shall be at its
- * replicas and on its disk. Does nothing by itself; confined to the shard's thread.
+ * State machine that prepares a shard copy for process exit, so that acknowledged writes reach its
+ * replicas and its disk. It advances only when called. Confined to the shard's thread.
  *
  * <pre>
- * SERVING --begin--> REPLICAS   writes wait; until the replicas have all, or the time is up
- *                --> SYNCING    all commands wait; until the append-only file is durable
- *                --> SAVING     until the snapshot is, where one is wanted
- *                --> READY      for the end
+ * SERVING --begin--> REPLICAS   writes wait until the replicas are in sync, or a timeout
+ *                --> SYNCING    all commands wait until the append-only file is durable
+ *                --> SAVING     until the snapshot is durable, if one is required
+ *                --> READY      the process may exit
  * any     --cancel, or a failure--> SERVING
  * </pre>
  */

@@ -4,7 +4,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 
-/** The directives about the end of a process, with Redis's names and defaults. */
+/** Directives for shutdown, with Redis's names and defaults. */
 public final class ShutdownDirectives {
   public static final Directive<Integer> SHUTDOWN_TIMEOUT =
       Directive.integer("shutdown-timeout", 10, 0, Integer.MAX_VALUE / 1000);

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How the copy makes ready for the end of its process. */
+/**
+ * Connects {@link CopyShutdown} to a shard copy. A shutdown that may save waits until a paused
+ * script has finished.
+ */
 public final class ShutdownSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ShutdownDirectives.all());

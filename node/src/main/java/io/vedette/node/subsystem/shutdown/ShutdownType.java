@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a signal asks for: {@code default}, or words as SHUTDOWN takes them. */
+/** Parses the shutdown options for a signal: {@code default}, or arguments of SHUTDOWN. */
 public final class ShutdownType implements DirectiveType<ShutdownRequest> {
   private static final String DEFAULT = "default";
   private static final List<String> WORDS = List.of(DEFAULT, "save", "nosave", "now", "force");

@@ -15,8 +15,9 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
 /**
- * What clients of Redis Cluster are told who ask the wrong copy, in Redis's words: all keys of a
- * command are of one slot, and that slot's master is the one to ask. Shard's thread only.
+ * Produces Redis Cluster's errors, such as MOVED and CROSSSLOT, for cluster clients. All keys of a
+ * command must be in one slot, and a client that asks the wrong shard copy is redirected to that
+ * slot's master. Confined to the shard's thread.
  */
 final class ClusterRedirection {
   private static final int NO_KEY = -1;

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Deletes the keys of slots that are another shard's, at a master, so that its replicas and files
- * follow. It goes on by itself in slices between the clients' batches. Shard's thread only.
+ * Deletes the keys of slots that belong to another shard. It runs on the master, in time slices
+ * between client batches, and the deletions reach the replicas and the append-only file. Confined
+ * to the shard's thread.
  */
 public final class ForeignKeyCleaner {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);

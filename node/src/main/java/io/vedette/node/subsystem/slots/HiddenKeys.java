@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keys here of slots that move: they are counted, hidden from clients while they are another
- * shard's, and deleted by the master once they are of no use. Shard's thread only.
+ * Manages the local keys of migrating slots: counts them, hides them from clients while another
+ * shard owns them, and has the master delete them when they are no longer needed. Confined to the
+ * shard's thread.
  */
 final class HiddenKeys {
   private static final long SLICE_NS = 500_000;

@@ -20,9 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes what another shard's master has into this one's data and stream, so that replicas and
- * files have it as well. No client asked for it, so none hears of it, and no key ends by this
- * copy's own clock meanwhile. Shard's thread only.
+ * Applies keys and writes from the source of a slot migration to this shard's keyspace and
+ * replication stream, so that they are replicated and persisted. Clients are not notified, and keys
+ * do not expire by the local clock during these writes. Confined to the shard's thread.
  */
 final class ImportedKeys {
   private static final byte[] SET = ascii("SET");

@@ -25,18 +25,18 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Copies the keys of some slots from the master that has them, and follows what it writes, until
- * the slots change hands. A link that breaks goes on where it was if the other side, whoever it is
- * by then, still knows; else all begins anew.
+ * State machine for the target of a slot migration. It copies the slots' keys from the source
+ * master and applies that master's writes until ownership changes. After a broken link it resumes
+ * with a partial resync if the current source master allows one, and otherwise restarts.
  *
  * <pre>
- * CLEANING --no key of an earlier try is left--> LOADING --snapshot--> TAKING --taken--> FOLLOWING
- * any --link lost--> the same, and another link         any --the other side begins anew--> CLEANING
+ * CLEANING --old keys deleted--> LOADING --snapshot--> TAKING --keys copied--> FOLLOWING
+ * any --link lost--> same state, new link         any --full resync needed--> CLEANING
  * </pre>
  *
- * <p>Once the leader of an epoch has heard that everything is here, the slots may become this
- * shard's at any moment: until a topology says what became of it, nothing begins anew. Pure but for
- * what it is given; shard's thread only.
+ * <p>Once the leader of an epoch has been told that the import is complete, the slots can become
+ * this shard's at any moment. The import therefore does not restart until a topology reports the
+ * outcome. All side effects go through its constructor arguments. Confined to the shard's thread.
  */
 final class SlotImport {
   private enum Stage {

@@ -6,7 +6,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
 
-/** How many commands each slot gets, from a sample of them. What is older than a minute fades. */
+/** Estimates the command rate of each slot by sampling. Samples older than a minute decay. */
 final class SlotLoad implements CommandSampler {
   /** Enough to tell busy slots from others, few enough to cost nothing. */
   private static final int SAMPLES_PER_SECOND = 100;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a copy knows of slots that move: which keys it has that are not its shard's, and which will
- * not be for long. Pure; shard's thread.
+ * Derives a shard copy's view of slot migrations from the topology: which slots are arriving,
+ * leaving, or hidden because another shard owns them. Does no I/O. Confined to the shard's thread.
  */
 public final class SlotMigrationState {
   private final String shard;

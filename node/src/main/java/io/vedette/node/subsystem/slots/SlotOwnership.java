@@ -14,8 +14,8 @@ import io.vedette.store.command.Transaction;
 import java.util.function.Consumer;
 
 /**
- * Whose keys are whose: clients that speak to this copy directly are told where to ask for another
- * shard's, and those who wait for a key, watch it or keep a copy of it hear that it has left.
+ * Tracks which slots this shard owns and redirects directly connected clients for other slots. When
+ * a slot moves away, it notifies the clients that block on, watch or cache its keys.
  */
 final class SlotOwnership implements SlotGuard {
   private final ShardCopyContext copy;

@@ -9,7 +9,10 @@ import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.SlotBytes;
 
-/** Finds out what the slots of this copy weigh, a little at each tick. Shard's thread only. */
+/**
+ * Estimates the memory use and command rate of each slot for rebalancing, with a small amount of
+ * work per tick. Confined to the shard's thread.
+ */
 final class SlotWeightSampler {
   /** Of each tick's 100 ms. */
   private static final long SLICE_NS = 100_000;

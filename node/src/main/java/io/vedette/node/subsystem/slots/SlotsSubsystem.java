@@ -34,7 +34,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Slots that move between shards, as far as they concern this copy. */
+/**
+ * Runs a shard copy's side of slot migrations, as source or target, and reports progress and slot
+ * weights to the sentinels.
+ */
 public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   /** Its numbers in Prometheus. */
   private static final String METRICS =

@@ -9,14 +9,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Snapshots of a key space to files, for saving and for the base of an append-only file: no fork,
- * no copy of the data, nothing that waits for the disk.
+ * Writes snapshots of a keyspace to files, for RDB saves and AOF bases. It does not fork, duplicate
+ * the dataset or block on the disk.
  *
- * <p>The walk goes on in {@linkplain #slice slices} between the clients' batches. Its entries fill
- * drafts, which another thread compresses, sums up and writes. When the disk does not keep up, the
- * walk pauses; since writes preserve what they are about to change, they are {@linkplain
- * #holdsWrites held} when even that has filled {@link #MAX_UNWRITTEN_SNAPSHOT_BYTES}. Confined to
- * the shard's thread.
+ * <p>The keyspace is scanned in {@linkplain #slice time slices} between client batches. Entries go
+ * into buffers that another thread compresses, checksums and writes. If the disk falls behind, the
+ * scan pauses. Writes still add the old values of the entries they change (copy-on-write), so they
+ * are {@linkplain #holdsWrites held} once the buffers reach {@link #MAX_UNWRITTEN_SNAPSHOT_BYTES}.
+ * Confined to the shard's thread.
  */
 public final class FileSnapshots {
   /** Most bytes of a snapshot in memory before writes are held. */

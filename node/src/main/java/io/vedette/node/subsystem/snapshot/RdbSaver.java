@@ -10,9 +10,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Saves the data set: by itself at its save points, when asked in the background, and when asked in
- * the foreground, which here means that the clients' commands wait and not that the thread does.
- * Confined to the shard's thread.
+ * Saves RDB snapshots at save points and for BGSAVE and SAVE. A foreground save makes client
+ * commands wait but does not block the thread. Confined to the shard's thread.
  */
 public final class RdbSaver implements SnapshotSaver {
   private static final String ANOTHER_CHILD =

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code save <seconds> <changes> ...}: pairs of one line and of several lines add to each other,
- * and an empty text takes back all that came before. A bare {@code save} takes back the default
- * alone.
+ * Parses {@code save <seconds> <changes> ...}. Pairs accumulate within and across lines, and an
+ * empty string clears all earlier ones. A bare {@code save} clears only the default.
  */
 final class SavePointsType implements DirectiveType<SavePoints> {
   private final SavePoints byDefault;

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.snapshot;
 import io.vedette.protocol.rdb.RdbDraft;
 
 /**
- * A snapshot's file as its maker sees it: never blocks, what happened comes as a {@link
- * SnapshotFileEvent}.
+ * The non-blocking interface for writing a snapshot file. Results arrive as {@link
+ * SnapshotFileEvent}s.
  */
 public interface SnapshotFile {
   /** The next piece; it comes back in {@link SnapshotFileEvent.Written}. */

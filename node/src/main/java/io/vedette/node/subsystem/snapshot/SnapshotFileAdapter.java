@@ -7,7 +7,10 @@ import io.vedette.protocol.rdb.RdbDraft;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The shard's way to its snapshot files: an actor for each. Shard's thread only. */
+/**
+ * Starts a {@link SnapshotFileActor} for each snapshot file and connects it to the shard. Confined
+ * to the shard's thread.
+ */
 final class SnapshotFileAdapter implements SnapshotPorts {
   private final ChildrenAdapter children;
   private final Consumer<SnapshotFileEvent> events;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.snapshot;
 
 import io.vedette.protocol.rdb.RdbDraft;
 
-/** What became of what was asked of a {@link SnapshotFile}. */
+/** The result of an operation on a {@link SnapshotFile}. */
 public sealed interface SnapshotFileEvent {
   /** Which snapshot of {@link FileSnapshots} it concerns. */
   long number();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Snapshots of the data in files: SAVE, BGSAVE, and by itself at save points. */
+/** Sets up RDB persistence for a shard copy: SAVE, BGSAVE and save points. */
 public final class SnapshotSubsystem implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(SnapshotDirectives.all(), SnapshotInfo.METRICS);

@@ -8,7 +8,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A folder that exists; shown as an absolute path, as redis-server shows its {@code dir}. */
+/**
+ * Parses the path of an existing directory and shows it as an absolute path, as Redis does for
+ * {@code dir}.
+ */
 final class DirectoryType implements DirectiveType<Path> {
   /** Where the process was started. */
   static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What only {@code server} honours, since in a cluster others decide it. */
+/**
+ * Directives that apply only to a standalone {@code server}. In a cluster, the node and the
+ * sentinels determine these settings.
+ */
 public final class ServerDirectives {
   public static final Directive<Optional<Endpoint>> REPLICAOF =
       Directive.of("replicaof", new MasterType(), Optional.<Endpoint>empty())

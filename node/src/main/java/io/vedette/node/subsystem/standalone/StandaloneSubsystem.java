@@ -12,7 +12,10 @@ import io.vedette.transport.tls.TlsDirectives;
 import java.util.List;
 import java.util.Optional;
 
-/** What a server decides by its own configuration, and a cluster's sentinels for its copies. */
+/**
+ * Applies the settings of a standalone server: {@code replicaof}, {@code dir}, {@code
+ * rename-command} and the announced port. In a cluster, the sentinels assign the role instead.
+ */
 public final class StandaloneSubsystem implements Subsystem {
   private final ShardCopyContext copy;
   private final ConfigSet config;

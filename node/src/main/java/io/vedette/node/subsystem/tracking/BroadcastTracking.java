@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Clients that hear of all keys with a prefix, and what changed since they were told last. */
+/**
+ * Implements the BCAST mode of CLIENT TRACKING: tracks the clients subscribed to each key prefix
+ * and the keys changed since the last invalidation message.
+ */
 final class BroadcastTracking {
   private static final class Group {
     final Set<Tracker> hearers = new LinkedHashSet<>();

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Remembers what clients have read, and tells them when it changes. Databases are not told apart,
- * as in Redis. While nobody tracks, the key space does not even call. Confined to the shard's
- * thread.
+ * Implements client-side cache invalidation: records the keys that clients read and notifies them
+ * when those keys change. As in Redis, the database number is ignored. The keyspace does not call
+ * it while no client uses tracking. Confined to the shard's thread.
  */
 public final class CacheInvalidation implements ChangeListener {
   /** Where clients hear of changes that have them told to a subscriber of RESP2. */

@@ -10,8 +10,8 @@ import io.vedette.store.command.TrackingMode.Mode;
 import io.vedette.store.keyspace.HashedBytes;
 
 /**
- * What proxies say of their clients that track: whose the next command is, and who wants to hear of
- * prefixes. See {@link ProxyCommands}.
+ * Implements the commands with which a proxy enables tracking for its clients: they name the client
+ * of the next command or subscribe a client to prefixes. See {@link ProxyCommands}.
  */
 public final class ProxiedTracking {
   private final CacheInvalidation tracking;

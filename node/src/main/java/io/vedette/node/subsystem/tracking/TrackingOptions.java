@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.LongPredicate;
 
-/** What stands behind CLIENT TRACKING ON, with Redis's rules about what goes together. */
+/** Parses and validates the options of CLIENT TRACKING ON by Redis's rules. */
 public final class TrackingOptions {
   private long redirect;
   private boolean broadcast;

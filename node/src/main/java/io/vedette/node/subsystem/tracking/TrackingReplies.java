@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The commands about what a client chose, for copies and proxies alike; null stands for nothing.
+ * Builds the replies that describe a client's tracking settings, for both shard copies and proxies.
+ * Null stands for a client without tracking.
  */
 public final class TrackingReplies {
   private TrackingReplies() {}

@@ -10,7 +10,7 @@ import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 
-/** CLIENT TRACKING: clients that keep what they read are told when it changes. */
+/** Sets up client-side caching (CLIENT TRACKING) for a shard copy. */
 public final class TrackingSubsystem implements Subsystem {
   private static final Directive<Long> TRACKING_TABLE_MAX_KEYS =
       Directive.number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.transaction;
 
 import io.vedette.protocol.resp.ProxyCommands;
 
-/** The errors with which a transaction ends, code word first. */
+/** Builds the errors that end a cross-shard transaction. Each starts with its error prefix. */
 final class TransactionErrors {
   /** A watched key has changed. The client gets a null reply. */
   static final String WATCH_BROKEN = "WATCHBROKEN";

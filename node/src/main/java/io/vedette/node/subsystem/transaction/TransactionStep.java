@@ -6,10 +6,11 @@ import io.vedette.protocol.resp.RespArrayBuilder;
 import java.util.List;
 
 /**
- * A client's command, or the piece of it for one key or one shard.
+ * One unit of work in a cross-shard transaction: a client's command, or the portion of it for one
+ * key or shard.
  *
  * @param command the position of the client's command in the transaction
- * @param index the position of this step's words in {@code batch}
+ * @param index the position of this step's command in {@code batch}
  * @param keys the keys that it names
  * @param shard the shard that can execute it alone; null if the coordinator must
  */

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Connects cross-shard transactions to a shard copy. Commands, messages and timers only queue work;
- * one task then does all of it, so that many transactions share one write to each peer, one
- * acknowledgement of the replicas and one fsync.
+ * Connects cross-shard transactions (two-phase commit) to a shard copy. Commands, messages and
+ * timers only queue work. One task then processes the queue, so many transactions share one write
+ * to each peer, one replica acknowledgment and one fsync (group commit).
  */
 public final class TransactionSubsystem implements Subsystem {
   /** Its numbers in Prometheus. The last two keep the names of earlier releases. */

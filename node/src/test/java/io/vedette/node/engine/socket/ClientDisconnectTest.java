@@ -16,7 +16,10 @@ import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that leaves, or sends nothing more, before the shard has come to what it sent. */
+/**
+ * Tests clients that close or half-close their connection before the shard has executed their
+ * commands.
+ */
 class ClientDisconnectTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final TestInbox<ShardMessage> shard = TestInbox.create();

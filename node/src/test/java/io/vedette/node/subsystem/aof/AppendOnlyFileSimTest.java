@@ -12,10 +12,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random schedules of writes, disk answers, failures and settings. What must hold: nothing is
- * called durable that a power cut at that moment would take; what a power cut leaves is a prefix of
- * the stream; replies go in order, and never after the file that they relied on was lost; when the
- * disk works again, everything becomes durable.
+ * Simulates random sequences of writes, disk results, failures and setting changes. It checks four
+ * invariants: data reported as durable survives a power loss; a power loss leaves a prefix of the
+ * stream; replies are sent in order, and never after the file that they depend on was lost; and
+ * everything becomes durable once the disk recovers.
  */
 class AppendOnlyFileSimTest {
   private static final int SEEDS = 250;

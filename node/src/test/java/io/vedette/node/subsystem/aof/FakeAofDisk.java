@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A disk that remembers what was written and what was synced, and fails when it is told to. */
+/** A fake disk that records what was written and fsynced, and fails on request. */
 final class FakeAofDisk {
   /** How the next task ends. */
   enum Fate {

@@ -19,7 +19,9 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A replica whose missing bytes are only in the append-only file any more. */
+/**
+ * Tests the partial resync of a replica whose missing bytes remain only in the append-only file.
+ */
 class AofCatchUpTest {
   private static final long SESSION = 7;
   private static final String HOST = "127.0.0.1";

@@ -12,7 +12,10 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Time and sockets of a simulation: one thread, one seed, every run the same. */
+/**
+ * Provides simulated time and sockets for replication tests. Runs are single-threaded and
+ * deterministic for a given seed.
+ */
 final class ReplicationSimulation {
   private record Event(long atMs, long sequence, Runnable action) {}
 

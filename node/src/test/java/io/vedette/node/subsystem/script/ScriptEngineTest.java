@@ -9,7 +9,7 @@ import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Scripts against a copy: what they do to data, what replicas hear, what clients get. */
+/** Tests scripts on a shard copy: their effect on data, what is replicated, and their replies. */
 class ScriptEngineTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final ShardRig.Connection client = rig.connect();

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The master of {@code shard-0}, which gives half of its slots to {@code shard-1}, or gets them.
+ * Test fixture: the master of {@code shard-0}, which migrates half of its slots to or from {@code
+ * shard-1}.
  */
 final class MigratingKeysRig {
   static final SlotSet MOVING = SlotSet.even(1, 4);

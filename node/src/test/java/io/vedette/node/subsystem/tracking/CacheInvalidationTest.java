@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What clients hear that keep what they read. */
+/** Tests the invalidation messages that tracking clients receive. */
 class CacheInvalidationTest {
   private static final String OF_K = ">2 $10 invalidate *1 $1 k";
 
