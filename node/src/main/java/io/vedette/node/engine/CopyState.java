@@ -69,7 +69,7 @@ public interface CopyState {
 
   /**
    * Whether nothing may go into the replication log at present: not even keys are deleted then
-   * whose time has come. A master that was sealed, or has no lease, leaves that to the next one.
+   * whose time has come. A master that was fenced, or has no lease, leaves that to the next one.
    */
   default boolean keepsExpired() {
     return holdsCommands() || holdsWrites() || publishRefusal() != null;

@@ -3,13 +3,13 @@ package io.vedette.node.engine;
 import io.vedette.protocol.aof.AofManifest;
 
 /**
- * The append-only file that data were read from, as it is to be continued.
+ * Describes the append-only file that was loaded, so that appending can continue.
  *
  * @param manifest names the files
- * @param validBytes where the last increment ends now; 0 if there is none
+ * @param validBytes the valid length of the last incremental file; 0 if there is none
  * @param baseBytes size of the base; 0 if there is none
- * @param incrementBytes size of all increments
- * @param checksummed whether the last increment carries our checksums, so that it can be appended
+ * @param incrementBytes the total size of the incremental files
+ * @param checksummed whether the last incremental file has Vedette's checksums and can be appended
  *     to
  */
 public record RecoveredAof(

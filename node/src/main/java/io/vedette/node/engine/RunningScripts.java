@@ -4,7 +4,8 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 
 /**
- * What {@link ScriptScheduler} must know of scripts, and can do about them. Shard's thread only.
+ * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
+ * thread.
  */
 public interface RunningScripts {
   /** Has something done now and then while a script runs long: it may pause the script. */

@@ -34,7 +34,7 @@ public final class ShardCopyContext {
   private CopyState state;
 
   /**
-   * A copy without parts.
+   * Creates a context without subsystems.
    *
    * @param random for what others must not foresee
    * @param ports to whoever runs the copy
@@ -63,7 +63,7 @@ public final class ShardCopyContext {
             clients, ports.resume(), pushes, session -> alarm.raise(session, System.nanoTime()));
   }
 
-  // ---- parts
+  // ---- subsystems
 
   /** Sets the subsystems, in the order in which their hooks run. Called once. */
   public void install(List<Subsystem> all) {
@@ -108,7 +108,7 @@ public final class ShardCopyContext {
     return keyspace;
   }
 
-  /** Where each part adds its own. */
+  /** The commands; each subsystem registers its own. */
   public Commands commands() {
     return commands;
   }

@@ -107,7 +107,7 @@ public final class ShardCore {
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
   }
 
-  /** Has the commands that follow use another lane; the answer is the one before. */
+  /** Switches the execution context for later commands and returns the previous one. */
   ExecutionContext exchange(ExecutionContext other) {
     ExecutionContext before = execContext;
     execContext = other;

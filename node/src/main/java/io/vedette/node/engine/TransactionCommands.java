@@ -9,7 +9,10 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 import java.util.Set;
 
-/** Begins, executes and drops transactions, and says what a refused command does to one. */
+/**
+ * Implements MULTI, EXEC, DISCARD, WATCH and UNWATCH, and the effect of a rejected command on an
+ * open transaction.
+ */
 public final class TransactionCommands {
   private static final String EXEC = Transaction.EXEC;
   private static final String GENERAL_CODE = "ERR ";

@@ -1,8 +1,8 @@
 package io.vedette.node.log;
 
 /**
- * How far a reader may fall behind: never more than {@code hardBytes}, and more than {@code
- * softBytes} only for {@code softMs}. A limit of 0 is none. Redis: {@code
+ * Limits the lag of a log reader: never more than {@code hardBytes}, and more than {@code
+ * softBytes} for at most {@code softMs}. 0 means no limit. Corresponds to Redis's {@code
  * client-output-buffer-limit replica 256mb 64mb 60}.
  */
 public record ReaderLimit(long hardBytes, long softBytes, long softMs) {

@@ -29,7 +29,7 @@ public final class CopyMetrics {
   /**
    * Those of a process with these copies.
    *
-   * @param ofParts what the copies' parts want to be told of their numbers
+   * @param ofParts the metric definitions of the subsystems
    */
   public static MetricSet of(List<CopyStatsSnapshot> copies, String ofParts) {
     CopyMetrics metrics = new CopyMetrics(new MetricSet(), MetricNames.entries(ofParts));
@@ -56,7 +56,7 @@ public final class CopyMetrics {
     }
   }
 
-  /** Labels of a copy's figures. */
+  /** Labels of a copy's metrics. */
   private static String[] labels(CopyStatsSnapshot copy, String... more) {
     if (copy.shard().isEmpty()) {
       return more;

@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 
-/** The Java machine's memory as a text for people. */
+/** Formats the JVM's memory use as human-readable text. */
 final class HeapReport {
   private HeapReport() {}
 

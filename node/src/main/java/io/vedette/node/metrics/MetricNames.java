@@ -2,7 +2,7 @@ package io.vedette.node.metrics;
 
 import java.util.List;
 
-/** What INFO's numbers are called in Prometheus. */
+/** Maps INFO fields to Prometheus metric names. */
 final class MetricNames {
   private static final String COUNTER = "_total";
 

@@ -40,7 +40,7 @@ public final class NodeHttpRoutes {
    * A copy.
    *
    * @param thread its own
-   * @param teller tells its figures there
+   * @param teller reports its statistics on that thread
    */
   private record Source(Executor thread, Consumer<StatsSink> teller) {}
 

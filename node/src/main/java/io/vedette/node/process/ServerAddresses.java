@@ -14,7 +14,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a server listens: at its start, and after each CONFIG SET of {@code bind} or {@code port}.
+ * Binds a server's listening addresses at startup and after each CONFIG SET of {@code bind} or
+ * {@code port}.
  */
 public final class ServerAddresses {
   private ServerAddresses() {}

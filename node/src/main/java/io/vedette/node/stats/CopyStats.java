@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a copy has done since its start or the last CONFIG RESETSTAT, as INFO reports it. Confined
- * to the shard's thread.
+ * The counters that INFO reports for a shard copy, since startup or the last CONFIG RESETSTAT.
+ * Confined to the shard's thread.
  *
- * <p>Time is taken once a batch, not once a command, since reading the clock would cost a fast
- * command a noticeable part of its time; the commands of a batch share its time equally.
+ * <p>Time is measured per batch, because reading the clock is expensive compared with a fast
+ * command. The commands of a batch share its time equally.
  */
 public final class CopyStats {
   /** Distinct error codes that are counted; further ones are not told apart. */

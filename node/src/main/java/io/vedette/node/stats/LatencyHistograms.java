@@ -5,8 +5,8 @@ import io.vedette.protocol.command.CommandTable;
 import java.util.Arrays;
 
 /**
- * How long commands took, counted in buckets of about a sixteenth of their value: one addition to
- * an array for a command. The commands of a batch share its time equally.
+ * Command latency histograms with a resolution of about one sixteenth of the value. Recording a
+ * command costs one array increment. The commands of a batch share its time equally.
  */
 public final class LatencyHistograms {
   private static final int SUB_BITS = 4;

@@ -31,7 +31,7 @@ public interface StatsSink {
     return count(name, bytes);
   }
 
-  /** The figures that follow belong together. */
+  /** The statistics that follow belong together. */
   default void section(String title) {}
 
   default void command(CommandStats use) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A key that clients wait for, in order of their arrival. */
+/** A key and the clients blocked on it, in arrival order. */
 final class AwaitedKey implements Watcher {
   final Database database;
   final byte[] key;

@@ -7,7 +7,7 @@ import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Entry;
 import java.util.List;
 
-/** A client that waits for keys, and the command to execute when it need not wait any more. */
+/** A client that is blocked on keys, and the command to execute when one becomes ready. */
 public final class BlockedClient {
   /** Deadline of who waits for ever. */
   static final long NEVER = Long.MAX_VALUE;

@@ -46,7 +46,7 @@ public final class EventLoops {
     return loops.get(index);
   }
 
-  /** Where trunks lead that end at loop {@code index}. */
+  /** The ports reachable by multiplexed connections on loop {@code index}. */
   public MuxPorts muxPorts(int index) {
     return muxPorts.get(index);
   }

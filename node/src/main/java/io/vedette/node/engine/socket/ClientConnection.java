@@ -69,7 +69,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** Whether the client has left, so that its replies go nowhere. */
   private boolean takesNothing;
 
-  /** Whether the socket has become a trunk, which is not this client's to close. */
+  /** Whether the socket is now a multiplexed connection, which this client must not close. */
   private boolean isMux;
 
   ClientConnection(PortContext port, ShardInbox shard) {

@@ -5,8 +5,8 @@ import io.vedette.protocol.resp.RespLimits;
 import java.util.function.BooleanSupplier;
 
 /**
- * What an operator may set about a copy's connections, with Redis's defaults. Changed and read on
- * the shard's thread only.
+ * The current settings for a shard copy's connections, with Redis's defaults. Confined to the
+ * shard's thread.
  */
 public final class PortSettings {
   /** Limits of clients that may run commands: {@code proto-max-bulk-len}. */

@@ -33,7 +33,7 @@ public final class ShardPort {
   private final ListeningSockets sockets;
   private final ListeningSockets tlsSockets;
 
-  /** The number by which branches of trunks lead here. */
+  /** The number by which streams of multiplexed connections address this port. */
   private int muxPort;
 
   /** Null unless there is one. */

@@ -9,10 +9,10 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A socket of the file system to listen on.
+ * The settings of a Unix domain socket to listen on.
  *
  * @param path {@code unixsocket}
- * @param permissions {@code unixsocketperm}, as chmod takes them; 0: as the process makes files
+ * @param permissions {@code unixsocketperm}, as for chmod; 0 for the process's default
  * @param group {@code unixsocketgroup}; empty: the process's
  */
 public record UnixSocket(Path path, int permissions, String group) {

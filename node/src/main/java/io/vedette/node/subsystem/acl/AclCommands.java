@@ -7,7 +7,7 @@ import io.vedette.store.command.Session;
 import java.util.List;
 import java.util.Optional;
 
-/** ACL at a copy. */
+/** Implements the ACL command on a shard copy. */
 public final class AclCommands {
   private AclCommands() {}
 

@@ -4,7 +4,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.io.IOException;
 
-/** ACL LOAD and SAVE where there is a file. */
+/** Implements ACL LOAD and ACL SAVE when an ACL file is configured. */
 final class AclStoreCommands {
   private final UserStore store;
 

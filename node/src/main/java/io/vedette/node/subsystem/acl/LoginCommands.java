@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.acl;
 import io.vedette.auth.login.Login;
 import io.vedette.store.command.Commands;
 
-/** AUTH and HELLO at a copy. */
+/** Implements AUTH and HELLO on a shard copy. */
 public final class LoginCommands {
   private LoginCommands() {}
 

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.aof;
 import java.nio.file.Path;
 
 /**
- * What an operator may set about the append-only file, with Redis's directive names and defaults.
- * Changed and read on the shard's thread only; every value takes effect at its next use.
+ * The current append-only file settings, with Redis's defaults. A changed value takes effect at its
+ * next use. Confined to the shard's thread.
  */
 public final class AofSettings {
   /** {@code dir}/{@code appenddirname}; never changes. */

@@ -127,7 +127,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
         : Optional.empty();
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /** What was read is appended to from here on; what cannot be is replaced by a fresh file. */
   @Override

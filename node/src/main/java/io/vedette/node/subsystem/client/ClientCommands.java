@@ -13,7 +13,7 @@ import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import java.util.Collection;
 
-/** CLIENT at a copy. */
+/** Implements the CLIENT command on a shard copy. */
 public final class ClientCommands {
   private ClientCommands() {}
 

@@ -89,7 +89,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     copy.clients().onLeave(session -> choose(session, null));
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Connects the subsystems that are created after this one. Called once, before the copy starts.

@@ -127,7 +127,7 @@ public final class ControlSubsystem implements Subsystem {
             });
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Connects the command path, which depends on this subsystem through the copy's state. Called
@@ -177,7 +177,7 @@ public final class ControlSubsystem implements Subsystem {
     topologyListener = listener;
   }
 
-  /** Says what to do after each seal. */
+  /** Sets the action to run after each fence. */
   public void onFenceAck(Runnable action) {
     sealed = action;
   }
@@ -190,7 +190,7 @@ public final class ControlSubsystem implements Subsystem {
   /** A sentinel's word. */
   public void on(ToMember message) {
     if (isHalfWay() && !(message instanceof HealthCheck)) {
-      // Sentinels repeat a seal, and what it would answer now is not what the copy holds.
+      // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
       if (message instanceof TopologyUpdate update) {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());

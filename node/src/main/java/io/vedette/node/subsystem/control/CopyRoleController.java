@@ -272,7 +272,7 @@ public final class CopyRoleController {
         new HealthReport.More(announced, List.of(), Optional.empty()));
   }
 
-  /** Fences everything below the seal's epoch and answers. */
+  /** Fences everything below the fence's epoch and answers. */
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
@@ -324,7 +324,7 @@ public final class CopyRoleController {
     return lease.isHeld(nowMs);
   }
 
-  /** Whether this is a master that a seal made stop: another one will be appointed, or it again. */
+  /** Whether this is a master that a fence stopped: another one will be appointed, or it again. */
   public boolean isHandingOver() {
     return role == CopyRole.MASTER && promisedEpoch > roleEpoch;
   }

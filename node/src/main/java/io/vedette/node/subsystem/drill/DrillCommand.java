@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Implements {@code VEDETTE DRILL}, which injects a fault into this process. It requires {@code
- * enable-drills} and an authenticated cluster operator. The forms are {@code END | PAUSE ms |
- * SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}.
+ * enable-drills} and either a cluster member or a user with a password and all permissions. The
+ * forms are {@code END | PAUSE ms | SUSPEND ms | FREEZE ms | CUT ms | SLOW-DISK ms delay-ms}.
  */
 public final class DrillCommand {
   private static final long MAX_MS = 600_000;

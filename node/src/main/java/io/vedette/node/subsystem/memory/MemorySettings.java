@@ -1,9 +1,6 @@
 package io.vedette.node.subsystem.memory;
 
-/**
- * What an operator may set about memory, with Redis's defaults. Changed and read on the shard's
- * thread only.
- */
+/** The current memory settings, with Redis's defaults. Confined to the shard's thread. */
 public final class MemorySettings {
   /** {@code maxmemory}; 0: none. */
   public long maxBytes;

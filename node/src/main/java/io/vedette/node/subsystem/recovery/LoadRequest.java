@@ -7,10 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * One load, with all that it needs on the thread that does it.
+ * Describes one load, with everything that the loading thread needs.
  *
  * @param keyspaces gives an empty key space
- * @param executors gives what executes commands against such a key space
+ * @param executors creates the command executor for such a key space
  * @param wallMs Unix time in milliseconds
  * @param keyDelayMicros the pause after each key of a snapshot, which may change meanwhile
  */

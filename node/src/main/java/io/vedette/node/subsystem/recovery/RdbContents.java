@@ -4,16 +4,16 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.log.ReplicationHistory;
 
 /**
- * What an RDB file held, beside its entries.
+ * The metadata of a loaded RDB file.
  *
  * @param bytes length of the RDB
- * @param entries that are now in the key space
+ * @param entries the number of entries loaded
  * @param replicationId the history that the data belong to; {@link ReplicationHistory#NO_ID} if the
  *     file does not say
- * @param offsetBytes where in it they were taken; 0 if the file does not say
+ * @param offsetBytes the replication offset of the snapshot; 0 if the file does not say
  * @param streamDatabase the database that the stream after this offset has selected
  * @param epoch of the master that wrote the newest of the data; 0 if the file does not say
- * @param isAofBase whether an append-only file goes on from here
+ * @param isAofBase whether the file is the base of an append-only file
  */
 public record RdbContents(
     long bytes,

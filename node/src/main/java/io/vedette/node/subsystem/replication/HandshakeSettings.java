@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
- * What a replica says to its master.
+ * The values that a replica sends to its master in the handshake.
  *
  * @param user for AUTH, {@code masteruser}; empty for the default user
  * @param password for AUTH, {@code masterauth}; empty for none
@@ -12,7 +12,7 @@ import io.vedette.protocol.topology.SlotSet;
  * @param announcedHost the address it wants to be known by; empty for the connection's
  * @param runId the replica's own run id
  * @param knownEpoch the newest epoch that the replica knows; 0 when it runs without sentinels
- * @param slots whose keys are wanted; empty: all keys are
+ * @param slots the slots to replicate; empty for all keys
  * @param historyPath the histories that the replica's data come from; empty if it has none
  */
 public record HandshakeSettings(

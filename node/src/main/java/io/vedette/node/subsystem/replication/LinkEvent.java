@@ -8,7 +8,7 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What the link to the master tells the shard. Events of a link that was replaced are ignored. */
+/** An event that {@link MasterLink} sends to the shard. Events of a replaced link are ignored. */
 public sealed interface LinkEvent {
   /** The number that the link was started with. */
   int linkNumber();

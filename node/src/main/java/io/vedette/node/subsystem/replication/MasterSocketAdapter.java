@@ -9,8 +9,8 @@ import io.vedette.transport.mux.OutboundHandler;
 import java.util.ArrayDeque;
 
 /**
- * Turns what happens at the socket of a {@link MasterLink} into messages to it. Lives on the same
- * event loop.
+ * Converts the socket events of a {@link MasterLink} into messages to it. Runs on the same event
+ * loop.
  */
 final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements OutboundHandler {
   private static final int ARRAY_BYTES = 16 * 1024;

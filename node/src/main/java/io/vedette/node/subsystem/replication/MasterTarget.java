@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.replication;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * What one link to a master is to do.
+ * The parameters of one link to a master.
  *
  * @param number marks the events of the link
  * @param askId history to continue, or {@link PsyncDecision#NO_HISTORY}

@@ -5,8 +5,8 @@ import io.vedette.node.log.ReplicationLog;
 import java.util.function.UnaryOperator;
 
 /**
- * What an operator may set about replication, with Redis's directive names and defaults. Changed on
- * the shard's thread only; every value takes effect at its next use.
+ * The current replication settings, with Redis's defaults. A changed value takes effect at its next
+ * use. Confined to the shard's thread.
  */
 public final class ReplicationSettings {
   /** {@code masteruser}; empty for none. */

@@ -139,7 +139,7 @@ public final class ReplicationSubsystem implements Subsystem {
     synced = listener;
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Connects the components that themselves depend on the replication stream. Called once, before

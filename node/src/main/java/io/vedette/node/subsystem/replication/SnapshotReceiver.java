@@ -7,9 +7,8 @@ import io.vedette.protocol.rdb.RdbVisitor;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Takes a snapshot out of the bytes that a master sends, and notices where it ends: after as many
- * bytes as were announced, or at the announced mark. The RDB knows its own end, so the mark need
- * not be searched for. Pure.
+ * Extracts a snapshot from a master's output and detects its end, by the announced length or end
+ * mark. The RDB format is self-delimiting, so there is no need to search for the mark. Does no I/O.
  */
 public final class SnapshotReceiver {
   private final RdbReader reader;

@@ -5,8 +5,8 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 
 /**
- * Redis's {@code pcall}: an error that is a table with a text comes out of it as the text. It calls
- * Lua's own directly, so that both are one level of the stack, which {@code error} counts.
+ * Redis's variant of {@code pcall}, which converts an error table to its message. It calls Lua's
+ * {@code pcall} directly, so that both occupy one stack level for {@code error}.
  */
 final class ProtectedCall extends LuaFunction {
   private final LuaFunction pcall;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.script;
 
-/** Numbers between Lua and commands. */
+/** Converts numbers between Lua and commands. */
 final class ReplyNumbers {
   private ReplyNumbers() {}
 

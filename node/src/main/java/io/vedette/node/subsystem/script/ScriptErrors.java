@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.LuaType;
 
-/** Errors that no script caught, as Redis words them. One char is one byte. */
+/** Formats uncaught script errors as Redis does. Each char stands for one byte. */
 final class ScriptErrors {
   private ScriptErrors() {}
 

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 
 /**
- * Turns what a script returns into the reply to its client. Tables may lie in each other as deep as
- * Redis allows, so that this keeps its own stack.
+ * Converts a script's return value into the client's reply. It uses an explicit stack, so tables
+ * can be nested as deeply as in Redis.
  */
 final class ScriptReply {
   /** Redis's limit of Lua's stack, by which it bounds the depth. */

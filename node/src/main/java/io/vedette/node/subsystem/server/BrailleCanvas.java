@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.server;
 
-/** Dots on text: a character of Unicode's Braille block shows two columns of four. */
+/** A text canvas that draws 2 by 4 pixels per Unicode Braille character. */
 final class BrailleCanvas {
   private static final int DOT_COLUMNS = 2;
   private static final int DOT_ROWS = 4;

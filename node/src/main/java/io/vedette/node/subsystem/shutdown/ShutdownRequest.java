@@ -1,12 +1,12 @@
 package io.vedette.node.subsystem.shutdown;
 
 /**
- * What SHUTDOWN, or a signal, asks for.
+ * The options of a shutdown requested by SHUTDOWN or a signal.
  *
  * @param save to save even without save points
  * @param noSave not to save even with save points
  * @param now not to wait for replicas
- * @param force to leave though saving fails
+ * @param force to exit even if saving fails
  */
 public record ShutdownRequest(boolean save, boolean noSave, boolean now, boolean force) {
   /** As the save points say. */

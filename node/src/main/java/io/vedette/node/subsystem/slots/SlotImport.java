@@ -118,7 +118,7 @@ final class SlotImport {
   /** No more keys are taken until replicas have more of those before. */
   private boolean waits;
 
-  /** The former owner was sealed in this epoch, and its leader told that all is here; 0: none. */
+  /** The former owner was fenced in this epoch, and its leader told that all is here; 0: none. */
   private long promisedEpoch;
 
   /** Somebody flushed databases here, and with them what was copied. */

@@ -121,7 +121,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     return own;
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Starts to follow {@code cluster-clients}. Called once, after the copy's state is bound: the

@@ -3,11 +3,11 @@ package io.vedette.node.subsystem.snapshot;
 import java.util.Optional;
 
 /**
- * When to save, and what became of the saves so far; does nothing itself. Times are monotonic
- * milliseconds unless they are called wall. Confined to the shard's thread.
+ * Decides when a save point is due and records the results of earlier saves. Times are monotonic
+ * milliseconds unless named as wall-clock times. Confined to the shard's thread.
  *
- * <p>A save covers the changes up to its beginning; the seconds of a save point count from the end
- * of the last successful one. After a failure the next try waits for {@link #RETRY_MS}.
+ * <p>A save covers the changes made before it began. The seconds of a save point count from the end
+ * of the last successful save. After a failure, the next attempt waits for {@link #RETRY_MS}.
  */
 public final class SaveSchedule {
   static final long RETRY_MS = 5000;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.snapshot;
 
 import java.nio.file.Path;
 
-/** What an operator may set about saving. Changed and read on the shard's thread only. */
+/** The current settings for RDB saves. Confined to the shard's thread. */
 public final class SaveSettings {
   /** The copy's own folder. */
   public Path directory = Path.of("");

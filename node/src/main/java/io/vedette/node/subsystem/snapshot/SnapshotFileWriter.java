@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a snapshot beside its target and puts it there when it is durable, so that a crash at any
- * moment leaves the previous file as it was. Blocks; confined to one thread at a time.
+ * Writes a snapshot to a temporary file and renames it once it is durable, so a crash leaves the
+ * previous file intact. Uses blocking I/O; confined to one thread at a time.
  */
 final class SnapshotFileWriter {
   private static final int BUFFER_BYTES = 256 * 1024;

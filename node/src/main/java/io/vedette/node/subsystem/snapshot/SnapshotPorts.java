@@ -1,6 +1,9 @@
 package io.vedette.node.subsystem.snapshot;
 
-/** What {@link FileSnapshots} needs done outside of itself. Called on the shard's thread. */
+/**
+ * The side effects that {@link FileSnapshots} delegates to its environment. Called on the shard's
+ * thread.
+ */
 public interface SnapshotPorts {
   /**
    * Begins a file.

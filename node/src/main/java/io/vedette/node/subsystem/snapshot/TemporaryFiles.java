@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names of files that are being written, {@code temp-<pid>-<n>.rdb}, and what crashes left. */
+/**
+ * Names temporary snapshot files ({@code temp-<pid>-<n>.rdb}) and removes those left by a crash.
+ */
 public final class TemporaryFiles {
   private static final Pattern NAME = Pattern.compile("temp-(\\d{1,10})-\\d+\\.rdb");
   private static final AtomicLong NEXT = new AtomicLong();

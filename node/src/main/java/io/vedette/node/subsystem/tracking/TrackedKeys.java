@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Which clients have read which keys since these changed last. Most keys have one reader, which
- * then needs no set of its own.
+ * Maps each key to the clients that have read it since its last change. Most keys have a single
+ * reader, which is stored without a set.
  */
 final class TrackedKeys {
   private static final class Row {

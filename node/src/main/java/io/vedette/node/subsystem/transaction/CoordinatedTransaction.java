@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One transaction on its coordinator.
+ * State machine for one two-phase commit on its coordinator.
  *
  * <pre>
  * NEW --Start--> LOCKING --all locks held--> EXECUTING --complete--> COMMITTING
@@ -36,9 +36,9 @@ import java.util.Set;
  * COMMITTING, COLLECTING --timeout, demotion--> DONE             the client gets UNKNOWN
  * </pre>
  *
- * <p>From COMMITTING on, a transaction that writes is decided by its commit record, which {@link
- * CommitDelivery} delivers whatever becomes of this object. One that only reads has no record and
- * can still be retried. Confined to the shard's thread.
+ * <p>From COMMITTING on, the outcome of a writing transaction is fixed by its commit record, which
+ * {@link CommitDelivery} delivers independently of this object. A read-only transaction has no
+ * record and can still be retried. Confined to the shard's thread.
  */
 final class CoordinatedTransaction {
   /** How often scripts may turn out to need more keys. */

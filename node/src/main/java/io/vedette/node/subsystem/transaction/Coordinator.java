@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Accepts transactions from proxies and passes events to those that are running. Confined to the
- * shard's thread.
+ * The coordinator in two-phase commit: accepts cross-shard transactions from proxies and routes
+ * events to each running {@link CoordinatedTransaction}. Confined to the shard's thread.
  */
 final class Coordinator {
   private static final int WAIT_ID = 2;

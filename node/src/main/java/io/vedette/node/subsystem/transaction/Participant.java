@@ -24,7 +24,8 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * Takes part in transactions that other shards coordinate.
+ * The participant in two-phase commit: locks this shard's keys and applies the writes of
+ * transactions that other shards coordinate.
  *
  * <pre>
  * UNKNOWN --Prepare--> QUEUED --its turn--> LOCKED --Commit, Abort--> DECIDED --applied--> UNKNOWN
@@ -32,9 +33,9 @@ import java.util.function.Predicate;
  * LOCKED --no decision for a while: Inquire--> LOCKED
  * </pre>
  *
- * <p>The lock of a transaction that writes is in the replication stream, so the next master finds
- * it LOCKED too. Only the coordinator ends it. A read lock is in memory only, and losing it makes
- * the transaction retry. Confined to the shard's thread.
+ * <p>A writing transaction's lock is recorded in the replication stream, so the next master also
+ * finds it LOCKED. Only the coordinator can release it. A read lock exists only in memory; if it is
+ * lost, the transaction retries. Confined to the shard's thread.
  */
 final class Participant {
   /** A lock of this age is in doubt, and the coordinator is asked at this interval. */

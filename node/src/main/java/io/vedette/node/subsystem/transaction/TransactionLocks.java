@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Acquires the locks and values for one attempt of a transaction, one shard after another.
+ * Acquires the locks and values for one attempt of a transaction, one shard at a time.
  *
- * <p>The first round waits for its locks, in shard order. Later rounds add the keys that a script
- * turned out to need. They keep the locks already held, so that the script sees the same data
- * again, and therefore must not wait. The coordinator's own lock is in memory only: its writes and
- * the commit record are one entry of its stream.
+ * <p>The first round waits for its locks in shard order, which prevents deadlock. Later rounds add
+ * keys that a script turned out to need. They keep the locks already held, so that the script sees
+ * the same data again, and therefore must not wait. The coordinator's own lock exists only in
+ * memory, because its writes and the commit record form one entry of its stream.
  */
 final class TransactionLocks {
   /** Smaller values travel rather than cost another attempt on another coordinator. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folder on a real file system: whatever step a crash follows, what is left can be loaded. */
+/** Checks on a real file system that the AOF directory can be loaded after a crash at any step. */
 class AofFilesTest {
   private static final String NAME = "appendonly.aof";
   private static final String ID = "a".repeat(40);

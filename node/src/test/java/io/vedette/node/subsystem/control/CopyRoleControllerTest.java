@@ -165,7 +165,7 @@ class CopyRoleControllerTest {
     assertThat(refused.asked()).isEqualTo(8);
   }
 
-  /** A leader sealed it to take it out of its shard, whose master goes on in its old epoch. */
+  /** A leader fenced it to take it out of its shard, whose master goes on in its old epoch. */
   @Test
   void whoIsNamedNoMoreForgetsAllAndMayFollowTheSameMasterLater() {
     copy.onTopology(appointing("node-2", 5), 0);

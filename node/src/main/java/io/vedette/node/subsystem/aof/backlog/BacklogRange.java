@@ -3,9 +3,9 @@ package io.vedette.node.subsystem.aof.backlog;
 import java.nio.file.Path;
 
 /**
- * A part of the replication stream to be read from the increments.
+ * A range of the replication stream to read from the incremental AOF files.
  *
- * @param reader tells the answers of several readers apart
+ * @param reader identifies the reader in its events
  * @param directory {@code dir}/{@code appenddirname}
  * @param fileName {@code appendfilename}
  * @param from offset of the first byte

@@ -61,7 +61,7 @@ public final class NetworkPartition implements FaultPoints.Network {
     }
   }
 
-  /** Loses what passes during a blackout, and then the connection. */
+  /** Loses what passes during a partition, and then the connection. */
   private static final class Line extends ChannelDuplexHandler {
     private boolean isBroken;
 
