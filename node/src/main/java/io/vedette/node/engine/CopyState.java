@@ -3,8 +3,8 @@ package io.vedette.node.engine;
 import io.vedette.store.command.Session;
 
 /**
- * What a copy may do for its clients at present. Answered for every command, so cheap; shard's
- * thread.
+ * Reports which operations a shard copy may currently perform for clients. Called for every
+ * command, so it must be cheap. Confined to the shard's thread.
  */
 public interface CopyState {
   /** Whether a master is, or should be, followed. */
@@ -69,7 +69,7 @@ public interface CopyState {
 
   /**
    * Whether nothing may go into the replication log at present: not even keys are deleted then
-   * whose time has come. A master that was sealed, or has no lease, leaves that to the next one.
+   * whose time has come. A master that was fenced, or has no lease, leaves that to the next one.
    */
   default boolean keepsExpired() {
     return holdsCommands() || holdsWrites() || publishRefusal() != null;

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The state that all {@linkplain Subsystem subsystems} of one shard copy share: keyspace, commands,
- * clients, clock and configuration. It gives no access to a particular subsystem; a class receives
- * the subsystems that it needs as constructor arguments. Confined to the shard's thread.
+ * Holds the state that all {@linkplain Subsystem subsystems} of one shard copy share: keyspace,
+ * commands, clients, clock and configuration. It is not a service locator: a class receives the
+ * subsystems that it needs as constructor arguments. Confined to the shard's thread.
  */
 public final class ShardCopyContext {
   private final CopySettings settings;
@@ -34,7 +34,7 @@ public final class ShardCopyContext {
   private CopyState state;
 
   /**
-   * A copy without parts.
+   * Creates a context without subsystems.
    *
    * @param random for what others must not foresee
    * @param ports to whoever runs the copy
@@ -63,7 +63,7 @@ public final class ShardCopyContext {
             clients, ports.resume(), pushes, session -> alarm.raise(session, System.nanoTime()));
   }
 
-  // ---- parts
+  // ---- subsystems
 
   /** Sets the subsystems, in the order in which their hooks run. Called once. */
   public void install(List<Subsystem> all) {
@@ -108,7 +108,7 @@ public final class ShardCopyContext {
     return keyspace;
   }
 
-  /** Where each part adds its own. */
+  /** The commands; each subsystem registers its own. */
   public Commands commands() {
     return commands;
   }

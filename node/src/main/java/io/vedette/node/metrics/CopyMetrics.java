@@ -10,8 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Copies' figures for Prometheus. Names that begin with {@code redis_} mean what they mean where
- * Redis is watched, so that dashboards and rules for it work; the others are Vedette's own.
+ * Exports the statistics of shard copies to Prometheus. Metrics that start with {@code redis_} have
+ * their usual meaning in Redis monitoring, so existing dashboards and alert rules work. The others
+ * are specific to Vedette.
  */
 public final class CopyMetrics {
   private static final double NANOS = 1e9;
@@ -28,7 +29,7 @@ public final class CopyMetrics {
   /**
    * Those of a process with these copies.
    *
-   * @param ofParts what the copies' parts want to be told of their numbers
+   * @param ofParts the metric definitions of the subsystems
    */
   public static MetricSet of(List<CopyStatsSnapshot> copies, String ofParts) {
     CopyMetrics metrics = new CopyMetrics(new MetricSet(), MetricNames.entries(ofParts));
@@ -55,7 +56,7 @@ public final class CopyMetrics {
     }
   }
 
-  /** Labels of a copy's figures. */
+  /** Labels of a copy's metrics. */
   private static String[] labels(CopyStatsSnapshot copy, String... more) {
     if (copy.shard().isEmpty()) {
       return more;

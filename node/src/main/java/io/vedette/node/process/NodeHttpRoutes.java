@@ -31,13 +31,16 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** What a process that hosts copies tells of them over HTTP. Any thread. */
+/**
+ * Serves the HTTP endpoints of a process that hosts shard copies, such as metrics and the
+ * dashboard's data. Thread-safe.
+ */
 public final class NodeHttpRoutes {
   /**
    * A copy.
    *
    * @param thread its own
-   * @param teller tells its figures there
+   * @param teller reports its statistics on that thread
    */
   private record Source(Executor thread, Consumer<StatsSink> teller) {}
 

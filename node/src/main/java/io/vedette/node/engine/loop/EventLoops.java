@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The event loops of a process. They serve before there are actors; {@code LoopDispatchers} has
- * these run on them.
+ * The event loops of a process. They start before the actor system; {@code LoopDispatchers} later
+ * runs actors on them.
  */
 public final class EventLoops {
   private final Transport transport;
@@ -46,7 +46,7 @@ public final class EventLoops {
     return loops.get(index);
   }
 
-  /** Where trunks lead that end at loop {@code index}. */
+  /** The ports reachable by multiplexed connections on loop {@code index}. */
   public MuxPorts muxPorts(int index) {
     return muxPorts.get(index);
   }

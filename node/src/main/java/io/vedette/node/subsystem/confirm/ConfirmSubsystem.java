@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Confirmed writes: a master's clients hear of a write when the copies, or disks, have it that
- * {@code confirm-writes} names, or that the client or its user asks for instead.
+ * Implements write confirmation: a master replies to a write only after the shard copies or disks
+ * required by {@code confirm-writes} have it. A connection or user can override the policy.
  */
 public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** Its numbers in Prometheus. */
@@ -89,7 +89,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     copy.clients().onLeave(session -> choose(session, null));
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Connects the subsystems that are created after this one. Called once, before the copy starts.

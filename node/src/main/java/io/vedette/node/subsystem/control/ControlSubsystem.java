@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What sentinels want of the copy of a cluster, and what proxies do: its role, its lease, seals. A
- * topology that comes while there is nothing to serve yet waits until there is.
+ * Handles the sentinels' messages to a shard copy (topologies, heartbeats with leases, and fences)
+ * and registers the commands for proxies. A topology that arrives before the copy can serve is
+ * deferred until it can.
  */
 public final class ControlSubsystem implements Subsystem {
   /** Each sentinel hears of the copy's weight in one answer of so many: every ten seconds. */
@@ -126,7 +127,7 @@ public final class ControlSubsystem implements Subsystem {
             });
   }
 
-  // ---- as part of a copy
+  // ---- subsystem lifecycle
 
   /**
    * Connects the command path, which depends on this subsystem through the copy's state. Called
@@ -176,7 +177,7 @@ public final class ControlSubsystem implements Subsystem {
     topologyListener = listener;
   }
 
-  /** Says what to do after each seal. */
+  /** Sets the action to run after each fence. */
   public void onFenceAck(Runnable action) {
     sealed = action;
   }
@@ -189,7 +190,7 @@ public final class ControlSubsystem implements Subsystem {
   /** A sentinel's word. */
   public void on(ToMember message) {
     if (isHalfWay() && !(message instanceof HealthCheck)) {
-      // Sentinels repeat a seal, and what it would answer now is not what the copy holds.
+      // Sentinels repeat a fence, and what it would answer now is not what the copy holds.
       if (message instanceof TopologyUpdate update) {
         deferred = update;
         replication.expectMaster(control.masterIn(update.topology()), clock.monotonicMs());

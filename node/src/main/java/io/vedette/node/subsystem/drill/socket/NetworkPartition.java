@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Has this process hear nobody and say nothing for a while, as if its network was cut. Connections
- * that have missed something end with it.
+ * Simulates a network partition by dropping all traffic to and from this process for a limited
+ * time. Connections that lost data are closed when the partition ends.
  */
 public final class NetworkPartition implements FaultPoints.Network {
   /** How long a connection is tried for meanwhile. */
@@ -61,7 +61,7 @@ public final class NetworkPartition implements FaultPoints.Network {
     }
   }
 
-  /** Loses what passes during a blackout, and then the connection. */
+  /** Loses what passes during a partition, and then the connection. */
   private static final class Line extends ChannelDuplexHandler {
     private boolean isBroken;
 
