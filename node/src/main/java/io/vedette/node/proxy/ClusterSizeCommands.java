@@ -12,8 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
- * CONFIG of the settings that sentinels see to, see {@link DatabaseSize}. The client waits for the
- * answer of one; one for an event loop.
+ * Implements CONFIG GET and CONFIG SET for the numbers of shards and replicas ({@link
+ * DatabaseSize}). The sentinels manage these settings, so the request is forwarded to a sentinel
+ * and the client waits for its reply. There is one instance per event loop.
  */
 final class ClusterSizeCommands {
   private static final String SILENT =

@@ -3,7 +3,7 @@ package io.vedette.node.proxy;
 import io.vedette.node.stats.RateMeter;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The commands of all clients of a proxy, and how fast they come. Safe for any thread. */
+/** Counts the commands of all clients of a proxy and measures their rate. Thread-safe. */
 final class CommandCounter {
   private static final long SAMPLE_MS = 100;
 

@@ -24,8 +24,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
 
 /**
- * Decides for each command who answers it: one shard, several, or the proxy itself. Pure; one for
- * an event loop.
+ * Validates each client command (name, arity, authentication, ACL) and routes it to one shard, to
+ * several shards, or to the proxy itself, according to its {@link Route}. Does no I/O; there is one
+ * instance per event loop.
  */
 final class CommandRouter implements CommandDispatch {
   private static final int WEB_WORD_BYTES = 6;

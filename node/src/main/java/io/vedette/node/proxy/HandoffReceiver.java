@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the connections that another process hands over, on a thread of its own. */
+/**
+ * Receives the client connections that the previous proxy process hands off during a {@link
+ * ProxyTakeover}. Runs on its own thread.
+ */
 final class HandoffReceiver {
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
 

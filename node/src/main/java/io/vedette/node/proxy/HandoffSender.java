@@ -8,10 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the clients of an event loop go, since the process ends. Where another one takes over, their
- * connections go there as they are, each at a moment when nothing is under way on it. Those of whom
- * the other process cannot know everything (subscribers, encrypted connections ...) are closed, and
- * so are all if there is no other process, or no such moment.
+ * Hands off or closes the client connections of one event loop when the proxy stops.
+ *
+ * <p>If a new process takes over, each open socket is passed to it as soon as the connection has no
+ * work in progress. A connection is closed instead if there is no such process, if its state cannot
+ * be transferred (for example, subscribers and TLS connections), or if it does not become idle in
+ * time.
  */
 final class HandoffSender {
   /** How long to wait for that moment: clients may wait for keys, or be amid a transaction. */

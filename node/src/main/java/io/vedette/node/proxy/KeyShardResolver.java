@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Finds the shards of requests by the keys that are in them, as {@link CommandRouter} did when they
- * came; the answer may be another one since slots have changed hands.
+ * Resolves the current shard of a queued request from its keys. The result can differ from the
+ * original choice of {@link CommandRouter} if slots have migrated in the meantime.
  */
 final class KeyShardResolver implements ShardResolver {
   private static final int ANY = SlotRouting.ANY_SHARD;

@@ -23,7 +23,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ReplyMode;
 import java.util.concurrent.Executor;
 
-/** The commands about the connection and the proxy itself. One for an event loop. */
+/**
+ * Executes the commands that concern the client's connection or the proxy itself, such as PING,
+ * SELECT, AUTH and CLIENT. There is one instance per event loop.
+ */
 final class LocalCommands {
   private final ProxyCore core;
   private final ProxyUsers users;

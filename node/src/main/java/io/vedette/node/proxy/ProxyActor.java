@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The proxy at the control plane's well-known address: announces itself to the sentinels, and hands
- * the topologies that they publish to its {@link ProxyPort}.
+ * The proxy's actor on the control plane, at the well-known address. It announces the proxy to the
+ * sentinels periodically and passes the topologies that they publish to the {@link ProxyPort}.
  */
 public final class ProxyActor extends AbstractOnMessageBehavior<WireMessage> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);

@@ -8,27 +8,27 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What a proxy is told at its start.
+ * The startup configuration of a proxy.
  *
- * @param name of this proxy, unique within the database
- * @param database name of the database it serves
- * @param bind addresses to listen on
- * @param host under which clients and other processes reach this one
- * @param port RESP port for clients; 0 lets the system choose
- * @param control control address of this process
- * @param sentinels control addresses of all sentinels
- * @param requirePass password of the clients; empty for none
- * @param masterAuth password towards the shards; empty for none
- * @param members whether a password is that of another process of the cluster
- * @param databases number of databases that SELECT accepts; that of the shards
- * @param maxClients most client connections
- * @param timeoutSeconds idle clients are closed after; 0 for never
+ * @param name the proxy's name, unique within the database
+ * @param database the name of the database that it serves
+ * @param bind the addresses to listen on
+ * @param host the address at which clients and other processes reach this proxy
+ * @param port the RESP port for clients; 0 lets the operating system choose
+ * @param control the control address of this process
+ * @param sentinels the control addresses of all sentinels
+ * @param requirePass the password for clients; empty for none
+ * @param masterAuth the password that the proxy sends to the shards; empty for none
+ * @param members tests whether a password is that of another process of the cluster
+ * @param databases the number of databases that SELECT accepts; the same as on the shards
+ * @param maxClients the maximum number of client connections
+ * @param timeoutSeconds the idle time after which a client is disconnected; 0 for never
  * @param backlog {@code tcp-backlog}
- * @param parkTimeoutMs longest time a command waits for a master
- * @param parkMaxBytes most bytes of commands that wait for masters
- * @param isAtomic whether commands that can be cut are executed as one, too
- * @param eventLoops number of event loops, at least 1
- * @param processors where they may run
+ * @param parkTimeoutMs the maximum time that a command waits for a master
+ * @param parkMaxBytes the maximum total size of the commands that wait for masters
+ * @param isAtomic whether multi-key commands that could be split by shard also run atomically
+ * @param eventLoops the number of event loops, at least 1
+ * @param processors the CPUs on which the event loops may run
  */
 public record ProxyConfig(
     String name,

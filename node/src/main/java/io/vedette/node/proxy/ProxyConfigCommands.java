@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * CONFIG: the proxy's own directives are shown and changed here, all others at the nodes. One for
- * an event loop.
+ * Implements CONFIG in the proxy. The proxy's own directives are read and changed locally; requests
+ * for other directives are forwarded to the nodes. There is one instance per event loop.
  */
 final class ProxyConfigCommands {
   /**

@@ -32,11 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The socket of a client: its bytes become commands for its session, the session's replies leave in
- * one flush an iteration. While the session is paused, nothing is read.
+ * The Netty handler of a client connection. It parses input into commands for the {@link
+ * ProxySession} and flushes the replies once per event loop iteration. While the session is paused,
+ * it stops reading from the socket (backpressure).
  *
- * <p>A client may leave at any time, or close only its half: what it sent before is executed in any
- * case, and replies leave as long as they are taken.
+ * <p>A client may disconnect or half-close its connection at any time. The commands that it has
+ * already sent are still executed, and replies are sent for as long as the client accepts them.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter implements ClientOutput {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyConnection.class);

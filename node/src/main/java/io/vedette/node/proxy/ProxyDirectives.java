@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The directives of a proxy's configuration file, and what they mean together. */
+/**
+ * Defines the directives of a proxy's configuration file and builds a {@link ProxyConfig} from
+ * them.
+ */
 public final class ProxyDirectives {
   static final Directive<String> NAME = Directive.text("name", "").immutable();
   static final Directive<String> DATABASE = Directive.text("database", "vedette").immutable();

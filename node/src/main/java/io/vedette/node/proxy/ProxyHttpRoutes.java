@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What a proxy process tells of itself over HTTP, if it has a port for that. */
+/**
+ * Serves the proxy's HTTP endpoints, if an HTTP port is configured: health and readiness checks,
+ * metrics and the dashboard.
+ */
 final class ProxyHttpRoutes {
   private final ConfigSet values;
   private final ProxyConfig config;

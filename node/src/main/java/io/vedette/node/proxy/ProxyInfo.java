@@ -16,7 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** INFO, and the settings that CONFIG GET shows. */
+/**
+ * Implements INFO in the proxy by combining the proxy's own fields with those of the shard masters.
+ */
 final class ProxyInfo {
   private static final Set<String> EVERYTHING = Set.of("default", "all", "everything");
 

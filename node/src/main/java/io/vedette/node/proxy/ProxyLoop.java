@@ -35,9 +35,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * An event loop with its part of the proxy: its clients, and its connections to the shards. Reads
- * of one iteration are handled first; at the iteration's end each shard gets one write and each
- * client that has replies one flush.
+ * Connects a {@link ProxyCore} to one Netty event loop, with that loop's client connections,
+ * upstream sockets and timers. Each iteration handles all reads first. At its end, each shard gets
+ * one write, and each client with replies gets one flush.
  */
 final class ProxyLoop implements ProxyCore.Shell {
   private static final long TICK_MS = 5;

@@ -4,7 +4,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.metrics.FamilyLatencies;
 import io.vedette.protocol.topology.Topology;
 
-/** A proxy's figures for Prometheus. */
+/** Reports the proxy's Prometheus metrics. */
 final class ProxyMetrics {
   private ProxyMetrics() {}
 

@@ -39,7 +39,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The proxy's port for clients, and the event loops behind it. */
+/**
+ * Listens for client connections and owns the proxy's event loops, with one {@link ProxyLoop} each.
+ */
 public final class ProxyPort implements AutoCloseable {
   /** Unsent reply bytes at which a client is taken for one that does not read ... */
   static final int OUTPUT_HIGH = 1024 * 1024;

@@ -5,18 +5,18 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 
 /**
- * What INFO tells about this proxy process beyond one event loop. Safe for any thread.
+ * The process-wide state of a proxy, which all event loops share and INFO reports. Thread-safe.
  *
- * @param config of the process
+ * @param config the startup configuration
  * @param clients all clients of the process
  * @param runId 40 hexadecimal digits, new at every start
- * @param pid of the process
- * @param transport name of the transport in use
- * @param startedAtMicros wall clock
- * @param settings the proxy's own
- * @param rejected connections refused because there were too many clients
- * @param commands of all event loops
- * @param port tells the actual port for clients
+ * @param pid the process ID
+ * @param transport the name of the transport in use
+ * @param startedAtMicros the wall-clock time of the start
+ * @param settings the proxy's own settings
+ * @param rejected the number of connections rejected because there were too many clients
+ * @param commands the command counter for all event loops
+ * @param port supplies the port on which the proxy actually listens for clients
  */
 record ProxyProcessInfo(
     ProxyConfig config,

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/** What CONFIG knows of the proxy itself. Safe for any thread. */
+/** Holds the proxy's own settings for CONFIG GET and CONFIG SET. Thread-safe. */
 final class ProxySettings {
   private final Map<String, String> atStart;
   private final ConfigSet changeable =

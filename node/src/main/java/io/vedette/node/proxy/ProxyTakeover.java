@@ -10,18 +10,18 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A new proxy process takes the place of one that runs, and clients do not notice.
+ * Replaces a running proxy process with a new one without downtime for clients.
  *
  * <pre>
- *   the new process                                the running one
- *   starts, and asks for its place                 leaves its control port, and goes on serving
- *   hears of users, settings and masters,
- *   and connects to these
- *   listens on the same ports, where all new
- *   clients come from now on; says SIGTERM         hands its clients' connections over, and ends
+ *   new process                                old process
+ *   starts and requests the takeover           releases its control port; keeps serving
+ *   learns the users, settings and masters,
+ *   and connects to the masters
+ *   listens on the same ports and receives
+ *   all new connections; sends SIGTERM         hands off its client connections and exits
  * </pre>
  *
- * If the new process ends before it listens, the running one takes its control port back.
+ * <p>If the new process exits before it listens, the old one reopens its control port.
  */
 final class ProxyTakeover {
   /** How long to wait for connections to the masters. */

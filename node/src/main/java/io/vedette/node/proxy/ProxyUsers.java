@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Who the proxy's clients are and what they may do: the users of the whole database. The shards see
- * one member of the cluster only, so all is judged here. Pure; one for an event loop.
+ * Authenticates the proxy's clients and enforces their ACL rules, using the users of the whole
+ * database. The checks happen here because the shards see the proxy as a single cluster member.
+ * Does no I/O; there is one instance per event loop.
  */
 final class ProxyUsers {
   private final Users users = new Users();

@@ -12,7 +12,10 @@ import io.vedette.store.command.SubscriberRules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** SUBSCRIBE and its like at the proxy. One for an event loop. */
+/**
+ * Handles SUBSCRIBE, UNSUBSCRIBE and their pattern and shard variants in the proxy. There is one
+ * instance per event loop.
+ */
 final class PubSubRoutes {
   private final ProxyCore core;
 

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-/** Who answers a command. */
+/** Specifies where the proxy sends a command, or that it answers the command itself. */
 enum Route {
   /** The shard of its keys. */
   ONE_SHARD,

@@ -8,8 +8,9 @@ import io.vedette.protocol.command.CommandTable;
 import java.util.Set;
 
 /**
- * The {@link Route} of every command, worked out once from the command table: from its tips for
- * proxies, its flags and its keys. Names stand here only where these do not say enough.
+ * Maps every command to its {@link Route}. The routes are derived once from the tips, flags and key
+ * specifications in the command table. Commands are listed here by name only where those are not
+ * sufficient.
  */
 final class RouteTable {
   /** Asked of all shards, though no tip says so, or none says how to make one reply of theirs. */

@@ -11,9 +11,9 @@ import io.vedette.store.keyspace.HashedBytes;
 import java.util.Arrays;
 
 /**
- * Tells the other shards of a script that one of them gets by EVAL, so that EVALSHA finds it
- * whichever keys it names. Each script once, as far as this event loop remembers: not for long,
- * since shards may forget scripts, too.
+ * Sends the script of an EVAL to all other shards, so that a later EVALSHA finds it regardless of
+ * its keys. Each event loop skips the scripts that it has sent recently. It remembers them only
+ * briefly, because shards can evict scripts.
  */
 final class ScriptBroadcast {
   /** A power of two. What is forgotten is told again, which costs no more than a little time. */

@@ -5,9 +5,9 @@ import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.protocol.resp.CommandBatch;
 
 /**
- * Whether a SORT finds all that its patterns name. The names of those keys come from data, so they
- * must all be of the sorted key's shard whatever the data: there is one shard, or the pattern has a
- * hash tag in front of its star.
+ * Checks that the BY and GET patterns of a SORT can only refer to keys on the shard of the sorted
+ * key. The key names depend on the data, so this is certain only if there is a single shard or the
+ * pattern has a hash tag for that shard before its {@code *}.
  */
 final class SortPatterns {
   private static final int KEY = 1;

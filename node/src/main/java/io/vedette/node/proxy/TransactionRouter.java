@@ -18,7 +18,7 @@ import java.util.Locale;
 
 /**
  * Handles MULTI, EXEC, DISCARD, WATCH and UNWATCH, and queues the commands of an open transaction
- * according to their {@link QueueMode}. Pure; one for an event loop.
+ * according to their {@link QueueMode}. Does no I/O; there is one instance per event loop.
  */
 final class TransactionRouter {
   /** The shortest timeout of WAIT and WAITAOF; 0 would mean no limit. */

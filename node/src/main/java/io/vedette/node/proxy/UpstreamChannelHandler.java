@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The socket under a lane of any kind: shakes hands, then cuts what it reads into replies for the
- * lane.
+ * The Netty handler of a socket to a shard copy. It performs the handshake, then splits the input
+ * into replies and passes them to its {@link SocketOwner}.
  */
 final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     implements UpstreamSocket, OutboundHandler {

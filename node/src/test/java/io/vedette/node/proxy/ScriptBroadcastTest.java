@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
+/**
+ * Tests that a script sent with EVAL reaches the other shards. Key {@code bar} is on the first of
+ * two shards, and {@code foo} on the second.
+ */
 class ScriptBroadcastTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();

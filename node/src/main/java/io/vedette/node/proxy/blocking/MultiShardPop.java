@@ -7,22 +7,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a pop does that waits for keys of several shards. It looks at each shard, which takes
- * nothing, until one of them has something; then it looks no more, and takes, which does not wait.
- * If somebody else was faster, it looks again. So no more than one shard is ever asked for an
- * element, and none before the answer of the last is known.
+ * The state machine of a blocking pop whose keys are on several shards. It first asks every shard
+ * to report when an element is available, which removes nothing. When a shard reports one, it stops
+ * looking and sends a non-blocking pop to that shard. If another client was faster, it starts
+ * looking again. At most one pop is therefore in flight at any time.
  *
  * <pre>
- *            all asked, none has anything: the client waits
+ *            no shard has an element: the client blocks
  *               ┌──┐
- *   begin ──▶ LOOKING ──── a shard has something ────▶ TAKING ──── taken, or unknown ────▶ DONE
+ *   begin ──▶ LOOKING ─── a shard has an element ────▶ TAKING ─── popped, or unknown ────▶ DONE
  *               │  ▲                                     │                                  ▲
  *               │  └──────────── nothing left ───────────┘                                  │
- *               └─────────────── time is up, unblocked, client gone ────────────────────────┘
+ *               └─────────────── timeout, unblocked, or client disconnected ────────────────┘
  * </pre>
  *
- * <p>When several shards have something, the first key in the order of the arguments gives; a shard
- * that owes its answer holds up later keys for {@link #WAIT_TIMEOUT_MS} at most. Pure.
+ * <p>If several shards have elements, the first key in argument order wins. A shard that has not
+ * replied delays later keys by at most {@link #WAIT_TIMEOUT_MS}. The class does no I/O.
  */
 final class MultiShardPop {
   /** How long keys wait for what a shard says of earlier ones. */

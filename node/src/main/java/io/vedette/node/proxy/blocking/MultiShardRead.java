@@ -7,16 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a reader does that waits for streams of several shards. It waits at each of them; once one
- * has something it ends the waiting at the others, and gets what all have given by then. So nothing
- * is delivered to a group's consumer that he does not see.
+ * The state machine of a blocking XREAD or XREADGROUP whose streams are on several shards. It
+ * blocks on every shard involved. When one returns entries, it unblocks the others and returns the
+ * entries of all of them, so that a consumer sees every entry that was delivered to it.
  *
  * <pre>
- *   begin ──▶ each shard gives, or waits ──one gives, time is up, unblocked──▶ the others are told
- *                                                                              to answer ──▶ end
+ *   begin ──▶ each shard replies or blocks ──entries, timeout, unblocked──▶ unblock the others ──▶ end
  * </pre>
  *
- * <p>A shard that owes an answer is waited for {@link #WAIT_TIMEOUT_MS} at most. Pure.
+ * <p>The wait for an outstanding reply is limited to {@link #WAIT_TIMEOUT_MS}. The class does no
+ * I/O.
  */
 final class MultiShardRead {
   static final long WAIT_TIMEOUT_MS = 200;

@@ -13,7 +13,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Begins the commands of an event loop that may wait for keys of several shards. */
+/**
+ * Starts blocking commands whose keys are on several shards. There is one instance per event loop.
+ */
 public final class MultiShardWaits {
   private final ProxyCore core;
   private final Set<ShardState> silent = new HashSet<>();

@@ -12,8 +12,8 @@ import io.vedette.store.command.PopRequest;
 import java.util.Set;
 
 /**
- * A command that waits for elements of some keys, cut into its words, of which each shard can be
- * asked with its own keys. One that moves an element waits for its source alone.
+ * A parsed blocking pop, from which a request for each shard's subset of the keys can be built. A
+ * command that moves an element, such as BLMOVE, blocks only on its source key.
  */
 final class PopCommand {
   private static final Set<String> OF_LISTS = Set.of("blpop", "brpop", "blmpop");

@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Speaks to shards and client for one {@link MultiShardPop}. */
+/** Sends the shard requests and the client's reply for one {@link MultiShardPop}. */
 final class PopRequester extends VirtualClient implements MultiShardPop.World {
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");

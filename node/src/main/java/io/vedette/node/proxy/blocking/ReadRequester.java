@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Speaks to shards and client for one {@link MultiShardRead}. */
+/** Sends the shard requests and the client's reply for one {@link MultiShardRead}. */
 final class ReadRequester extends VirtualClient implements MultiShardRead.World {
   private final StreamRead command;
   private final boolean isOfGroup;

@@ -13,10 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A reader of streams that may wait, cut into its words, of which each shard gets its own streams.
+ * A parsed XREAD or XREADGROUP, from which a request for each shard's subset of the streams can be
+ * built.
  *
- * @param words of the command
- * @param options what comes before the streams
+ * @param words the command's name and arguments
+ * @param options the options that precede the streams
  */
 record StreamRead(byte[][] words, ReadOptions options) {
   private static final byte[] FOR_EVER = {'0'};

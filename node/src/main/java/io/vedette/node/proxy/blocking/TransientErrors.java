@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Errors by which nothing was executed, and nothing is wrong with the command. */
+/**
+ * Recognizes the errors of a shard after which a request is safe to retry: it had no effect, and
+ * the command itself is valid.
+ */
 final class TransientErrors {
   private static final byte[] UNBLOCKED = word("UNBLOCKED");
   private static final List<byte[]> WORDS =

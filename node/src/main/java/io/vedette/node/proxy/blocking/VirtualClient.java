@@ -12,8 +12,9 @@ import io.vedette.offheap.PagedBytes;
 import java.util.List;
 
 /**
- * Stands for a client towards the lanes while one of its commands waits at several shards, since
- * what ends one of its waits there does not end the command. Each of its requests has a collector.
+ * Represents a client to the upstream connections while one of its commands blocks on several
+ * shards. The real session cannot do this, because the end of a wait on one shard does not complete
+ * the command. Every request of a virtual client has a reply collector.
  */
 abstract class VirtualClient implements Requester, WaitLocation {
   final ProxyCore core;

@@ -2,7 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.offheap.PagedBytes;
 
-/** The connection of a client. */
+/** The operations that a session needs on its client's socket: output, flow control and closing. */
 public interface ClientOutput {
   /** Takes over a copy of the bytes; they leave at the end of the loop iteration. */
   void append(byte[] bytes, int from, int to);

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The clients of all event loops, in order of their ids. Safe for any thread. */
+/** The clients of all event loops of a proxy, ordered by ID. Thread-safe. */
 public final class ClientRegistry {
   /** Refusals that ACL LOG keeps. */
   private static final int MAX_REFUSALS = 128;

@@ -6,8 +6,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.TrackingMode;
 
 /**
- * What one client of the proxy chose by CLIENT TRACKING. Each of its commands says to the shard
- * whose it is, so that changes are told to the right client of a connection that many share.
+ * The CLIENT TRACKING settings of one proxy client. Clients share upstream connections, so commands
+ * are prefixed with the client's ID where necessary. The shard uses the ID to address cache
+ * invalidations to the right client.
  */
 final class ClientTracking extends TrackingMode {
   private final byte[] untold;

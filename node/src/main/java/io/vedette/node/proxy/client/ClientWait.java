@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Whether a command of a client waits for keys. Confined to the client's event loop, but for the
- * methods that say otherwise.
+ * Records whether a client is blocked on keys, so that it can be unblocked. Confined to the
+ * client's event loop, except where a method says otherwise.
  */
 final class ClientWait {
   private static final long NONE = 0;

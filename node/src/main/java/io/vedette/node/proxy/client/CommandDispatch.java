@@ -2,7 +2,7 @@ package io.vedette.node.proxy.client;
 
 import io.vedette.protocol.resp.CommandBatch;
 
-/** Decides for each command who answers it. */
+/** Routes a session's commands to the shards or to the proxy itself. */
 public interface CommandDispatch {
   /**
    * Starts a command.

@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Redis's words for commands that are not as they should be, and ours for those it alone has. */
+/**
+ * The proxy's error replies for invalid or unsupported commands. They use Redis's text where Redis
+ * has the same error.
+ */
 public final class CommandErrors {
   public static final String NO_TOPOLOGY =
       "LOADING The proxy has not received the topology from the sentinels yet.";

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 
-/** Has commands executed atomically whose keys belong to several shards. */
+/** Executes commands atomically when their keys belong to several shards. */
 public interface CrossShardExecutor {
   /**
    * Starts commands. The client's next commands wait until they are answered.

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The scripts and functions that were seen to need keys of other shards which they do not declare:
- * it spares time to send them to a coordinator at once. A script that is taken for one by mistake
- * only takes longer. Confined to one event loop.
+ * Remembers the scripts and functions that have accessed undeclared keys on other shards, so that
+ * later calls go directly to a transaction coordinator. A false positive only makes a call slower.
+ * Confined to one event loop.
  */
 public final class CrossShardScripts {
   /** A power of two; of two scripts in one place the later counts. */

@@ -13,7 +13,7 @@ import java.util.Arrays;
  * The commands of one transaction that the proxy runs itself, such as INFO or CLIENT SETNAME. They
  * run one after another, and only after the shards have executed the block of the other commands.
  * Their replies are inserted into the block's reply, and the client gets the array in one piece.
- * Pure; confined to the session's event loop.
+ * Does no I/O; confined to the session's event loop.
  */
 final class DeferredCommands {
   /** Approximate heap use of a step beyond its request. */

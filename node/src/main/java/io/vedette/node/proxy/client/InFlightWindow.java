@@ -1,8 +1,9 @@
 package io.vedette.node.proxy.client;
 
 /**
- * How many commands of one client may be in flight, so that the replies they bring do not pile up:
- * small replies widen the window, large ones narrow it.
+ * An adaptive limit on the number of commands that one client has in flight. It provides
+ * backpressure so that replies do not accumulate: small replies widen the window, and large ones
+ * narrow it.
  */
 public final class InFlightWindow {
   /** Most commands of one client that are not answered yet. */

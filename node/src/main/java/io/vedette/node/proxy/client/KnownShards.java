@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The shards as one event loop knows them, from one topology to the next. Pure. */
+/** One event loop's view of the shards, updated with each new topology. Does no I/O. */
 final class KnownShards {
   private final UpstreamContext host;
   private SlotRouting routing = new SlotRouting(Topology.none());

@@ -8,7 +8,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A command that the proxy answers itself: its arguments, who asks, and where the reply goes. */
+/** A command that the proxy answers itself, with its arguments, session and reply buffer. */
 public record LocalCall(
     ProxySession session, CommandBatch batch, int command, CommandSpec spec, ReplyBuffer out) {
   /** The same for who answers at all ports alike. */

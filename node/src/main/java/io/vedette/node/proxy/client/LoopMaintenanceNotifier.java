@@ -8,8 +8,9 @@ import io.vedette.protocol.topology.Topology;
 import java.util.function.Consumer;
 
 /**
- * When the clients of an event loop get {@link MaintenanceNotices}: while commands wait for a
- * master, whether it hands over or has failed, and when a topology appoints one. Pure.
+ * Decides when the clients of an event loop receive {@link MaintenanceNotices}: while commands wait
+ * for a master during a handover or failover, and when a new topology changes a shard's master or
+ * slots. Does no I/O.
  */
 public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<ProxyClientInfo> {
   /** Commands also wait while a lane merely connects. */

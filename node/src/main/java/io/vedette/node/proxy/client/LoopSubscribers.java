@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The subscribers among an event loop's clients. A message is published at one shard, that of its
- * channel's slot, but whoever speaks to a shard directly may publish any channel there, and shards
- * tell events of their own keys: so channels and patterns are subscribed to at every shard, shard
- * channels at theirs. A client's subscription is confirmed when all shards have confirmed it. Pure.
+ * Manages the Pub/Sub subscriptions of an event loop's clients and delivers messages to them.
+ *
+ * <p>The proxy publishes a message on the shard that owns the channel's slot. However, a client
+ * connected directly to a shard can publish to any channel there, and each shard publishes its own
+ * keyspace notifications. Channels and patterns are therefore subscribed to on every shard, and
+ * shard channels only on their own. A client's subscription is confirmed when all shards involved
+ * have confirmed it. The class does no I/O.
  */
 public final class LoopSubscribers {
   /** Bytes that a subscriber may leave untaken; Redis's default for its class. */

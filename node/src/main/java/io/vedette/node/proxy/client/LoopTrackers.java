@@ -18,10 +18,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The clients of an event loop that keep what they read. The shards remember what each has read and
- * name it when that changes. They do so on the connection of its reads, so that the word comes
- * behind the replies that it concerns; once a connection is lost, so is what its shard remembered,
- * and every client is told to drop everything. Pure.
+ * Delivers client-side cache invalidations to the clients of an event loop that use CLIENT
+ * TRACKING.
+ *
+ * <p>The shards record which keys each client has read. They send an invalidation on the connection
+ * that carried the read, so it arrives after the reply that it invalidates. When a connection is
+ * lost, the shard's records are lost too, and every tracking client is told to flush its cache. The
+ * class does no I/O.
  */
 public final class LoopTrackers {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -5,7 +5,10 @@ import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProxyCommands;
 
-/** Where commands go that wait at a shard which does not have their keys, or not all. Pure. */
+/**
+ * Chooses the new destination of a command that is queued for a shard that does not own all of its
+ * keys. Does no I/O.
+ */
 final class MisroutedCommandRouter {
   private final ProxyCore core;
 

@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A subscription of a client that some shards have not confirmed yet. Confined to its event loop.
+ * A client's subscription that some shards have not confirmed yet. It buffers the messages that
+ * arrive before the last confirmation. Confined to its event loop.
  */
 final class PendingSubscription implements SubscriptionWaiter {
   private final LoopSubscribers subscribers;

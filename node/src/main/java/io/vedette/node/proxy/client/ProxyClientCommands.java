@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** The CLIENT family. */
+/** Implements the CLIENT subcommands in the proxy. */
 public final class ProxyClientCommands implements ClientReplies.Port {
   private final ProxyCore core;
   private final ClientRegistry registry;

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One event loop's part of the proxy: the shards with their lanes, and what sessions and lanes
- * share. Pure: bytes, time and topology come in by calls, and go out through {@link Shell} and the
- * links.
+ * The proxy logic of one event loop. It holds the shards with their upstream connections, and the
+ * state that sessions and upstream connections share. It does no I/O: input, time and topologies
+ * arrive as method calls, and output goes through {@link Shell} and the socket interfaces.
  *
- * <p>Work is collected while the loop handles what it read; {@link #flush} at the end of the
- * iteration sends each lane's commands in one write, and lets sessions go on that had to pause.
+ * <p>Work is batched while the loop handles its reads. At the end of the iteration, {@link #flush}
+ * sends the commands of each upstream connection in one write and resumes paused sessions.
  */
 public final class ProxyCore implements UpstreamContext {
   /** What the core asks of the event loop around it. */

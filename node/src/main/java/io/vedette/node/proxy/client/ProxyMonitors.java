@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The clients that see by MONITOR what all clients of this proxy ask, whichever event loop serves
- * them. Safe for any thread.
+ * Implements MONITOR in the proxy: sends the commands of all of this proxy's clients, on any event
+ * loop, to the monitoring clients. Thread-safe.
  */
 public final class ProxyMonitors {
   private final List<ProxyClientInfo> watching = new CopyOnWriteArrayList<>();

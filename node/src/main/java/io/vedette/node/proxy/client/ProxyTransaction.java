@@ -13,9 +13,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * MULTI, EXEC and WATCH of one client. Commands are queued here and leave at EXEC as one contiguous
- * block, so that nothing comes between them on the shared connection. Commands that the proxy
- * answers itself are not in the block: see {@link DeferredCommands}.
+ * The MULTI, EXEC and WATCH state of one client. Commands are queued here and sent at EXEC as one
+ * contiguous block, so that they do not interleave with other commands on the shared upstream
+ * connection. Commands that the proxy answers itself are not in the block; see {@link
+ * DeferredCommands}.
  */
 public final class ProxyTransaction {
   /** Most bytes of queued commands. */

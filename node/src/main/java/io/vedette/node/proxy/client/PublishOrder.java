@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message reaches whoever asked for its channel before it was sent, as at a server with one
- * thread: clients rely on that, and subscribe without awaiting the reply. Here another event loop
- * may read them, and the shard hears of them over another connection. So a message leaves when all
- * loops have read what had come by then, and the shard has confirmed their subscriptions. Pure; one
- * for an event loop.
+ * Delays a PUBLISH until earlier subscriptions are in effect, as they would be on a single-threaded
+ * server. Clients rely on this order and subscribe without waiting for the reply.
+ *
+ * <p>In the proxy, another event loop may read the SUBSCRIBE, and it reaches the shard on another
+ * connection. A message is therefore sent only after all loops have read the input that had arrived
+ * by then and the shard has confirmed the resulting subscriptions. Does no I/O; there is one
+ * instance per event loop.
  */
 public final class PublishOrder {
   private final ProxyCore core;

@@ -8,9 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How long clients wait for what shards answer: from when a command was read to when its reply was.
- * Taken of the last command of a batch, once {@value #EVERY} have come, by times that the event
- * loop has anyway: it stands for all since the one before. Confined to the event loop.
+ * Samples the latency of commands that shards answer, from reading the command to reading its
+ * reply. After at least {@value #EVERY} commands, the last command of a batch is timed, and the
+ * sample counts for all commands since the previous sample. It uses the event loop's existing
+ * timestamps. Confined to the event loop.
  */
 public final class ReplyLatencies {
   static final int EVERY = 16;

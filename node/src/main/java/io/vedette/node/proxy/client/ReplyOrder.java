@@ -5,8 +5,8 @@ import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
 
 /**
- * The replies of one client in the order of its commands: what comes early waits for those before
- * it. Confined to its event loop.
+ * Returns one client's replies in the order of its commands. A reply that arrives early is buffered
+ * until the earlier ones have been sent. Confined to its event loop.
  */
 final class ReplyOrder {
   /** A client with more request bytes than this in flight gets no further command started. */

@@ -9,14 +9,15 @@ import io.vedette.protocol.confirm.ConfirmPolicy;
 import java.util.List;
 
 /**
- * What a client takes along when the process changes behind its connection. Fields that a later
- * release adds come last, and readers pass over what they do not know.
+ * The session state that accompanies a client connection when it is handed off to a new proxy
+ * process. Later releases append new fields, and readers ignore the fields that they do not know.
  *
- * @param user whose rights it has
- * @param shards to which it wrote what no WAIT has confirmed
- * @param lost those of them where none can any more, since the master was replaced
- * @param ageMs since it connected
- * @param confirmedBy what it chose by CLIENT CONFIRM; null for nothing
+ * @param user the name of the client's ACL user
+ * @param shards the shards on which the client has writes that no WAIT has confirmed
+ * @param lost the shards among these whose writes can no longer be confirmed, because the master
+ *     was replaced
+ * @param ageMs the time since the client connected
+ * @param confirmedBy the policy set with CLIENT CONFIRM; null for none
  */
 public record SessionSnapshot(
     long id,

@@ -5,7 +5,7 @@ import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
 
-/** Where requests belong that were accepted before slots changed hands. */
+/** Finds the current shard of a request that was accepted before a slot migration. */
 public interface ShardResolver {
   /** All keys that the commands name, as often as they do. */
   List<byte[]> keysOf(CommandBatch request);

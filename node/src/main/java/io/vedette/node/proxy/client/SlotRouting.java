@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Which shard a key belongs to, as an index into the topology's shards. Immutable. */
+/** Maps a key to its shard, given as an index into the topology's shards. Immutable. */
 public final class SlotRouting {
   /** Answer for keys of several shards. */
   public static final int CROSS = -1;

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The keys that one client watches, and its connections to their shards: a shard watches per
- * connection, so the client has these for itself until it is done.
+ * Holds the keys that one client watches and its dedicated upstream connections to their shards. A
+ * shard keeps WATCH state per connection, so the client has exclusive use of these connections
+ * until it stops watching.
  */
 public final class WatchConnections {
   private static final byte[] UNWATCH = CommandText.of("UNWATCH");

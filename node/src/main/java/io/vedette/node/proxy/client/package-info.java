@@ -1,6 +1,8 @@
 /**
- * The clients of an event loop: what each chose, subscribed to and queued, and the order of its
- * replies. {@link io.vedette.node.proxy.client.ProxyCore} leads them and the lanes to the shards.
- * Pure.
+ * The client sessions of a proxy event loop: their settings, subscriptions, tracked keys and
+ * transactions, and the order of their replies. Start with {@link
+ * io.vedette.node.proxy.client.ProxyCore}, which drives the sessions and upstream connections of a
+ * loop, and {@link io.vedette.node.proxy.client.ProxySession}, the state of one client. The package
+ * does no I/O.
  */
 package io.vedette.node.proxy.client;

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** CONFIG GET: a shard's directives, with the proxy's own in their place. */
+/** Builds the reply to CONFIG GET from one shard's directives, overridden by the proxy's own. */
 public final class ConfigOverlay extends Gather {
   private final Map<String, String> all = new LinkedHashMap<>();
   private final Map<String, String> own;

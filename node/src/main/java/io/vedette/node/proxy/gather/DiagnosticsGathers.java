@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ways in which the shards' answers to ACL LOG, SLOWLOG and LATENCY become one. */
+/** Merges the shards' replies to ACL LOG, SLOWLOG and LATENCY. */
 final class DiagnosticsGathers {
   private static final int DEFAULT_COUNT = 10;
 

@@ -8,9 +8,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
 /**
- * Makes one reply of the replies of several shards. If a shard answers an error, the client gets
- * the first such error; it is awaited like the others, so that nothing of the command is in flight
- * afterwards.
+ * Merges the replies of several shards into one reply. If any shard returns an error, the client
+ * gets the first error. All replies are awaited even then, so that no request of the command
+ * remains in flight.
  */
 abstract class Gather implements ReplyCollector {
   private final ProxyCore core;

@@ -11,7 +11,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import java.util.Arrays;
 
-/** The ways in which replies of several shards become one. */
+/** General-purpose {@link Gather} implementations, such as sums and concatenations. */
 final class Gathers {
   private Gathers() {}
 

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Makes one INFO out of those of several shards. Counts and sizes are added up, measures and
- * percentages averaged, {@code key=value} lists merged value by value; what the shards have in
- * common, such as a version, stays as it is.
+ * Merges the INFO output of several shards. Counts and sizes are summed, ratios and percentages are
+ * averaged, and {@code key=value} lists are merged value by value. Values that the shards have in
+ * common, such as the version, are kept.
  */
 public final class InfoMerge {
   /** Of these the shards' greatest counts: added up they would say nothing. */

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** LATENCY HISTOGRAM of all shards: for each command its calls by their time, added up. */
+/** Merges the shards' LATENCY HISTOGRAM replies by summing each command's buckets. */
 final class LatencyHistogramMerge extends Gather {
   /** For each command how many calls took at most so many microseconds and more than the next. */
   private final Map<String, Map<Long, Long>> callsByMicros = new TreeMap<>();

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has every node of the database do something to its configuration, which all copies of a node
- * share. One node is asked first: what it refuses, none does.
+ * Sends a CONFIG command to every node of the database. One shard copy per node receives it,
+ * because the copies on a node share their configuration. One node is asked first; if it rejects
+ * the command, the others are not asked.
  */
 public final class NodeBroadcast {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);

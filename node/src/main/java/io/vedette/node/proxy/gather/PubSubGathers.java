@@ -10,7 +10,7 @@ import io.vedette.store.channel.ChannelName;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The ways in which the shards' answers to PUBSUB become one. */
+/** Merges the shards' replies to PUBSUB. */
 final class PubSubGathers {
   private PubSubGathers() {}
 

@@ -11,13 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The cursor of a SCAN over all shards: the shard's index in the low bits, the shard's own cursor
- * above them, in the form that keeps both short enough for any language. Any proxy of the database
- * can go on with it. A shard's cursor follows the hash seed of its process, as in Redis: after a
- * failover the scan ends as it should, but may pass over keys.
+ * Encodes the cursor of a SCAN over all shards. The low bits hold the shard's index. The higher
+ * bits hold the shard's own cursor in compact form, which keeps the number small enough for any
+ * client language. Any proxy of the database can continue the scan. As in Redis, a shard's cursor
+ * depends on the hash seed of its process: after a failover, the scan still terminates but may miss
+ * keys.
  *
- * <p>Once slots have changed hands, a cursor notes how often they had. If they have again since, a
- * key may have gone from a shard still to come to one that was passed, so the scan begins anew.
+ * <p>Once slots have migrated, the cursor also records a migration counter. If the counter changes
+ * during a scan, a key may have moved to a shard that was already scanned, so the scan restarts.
  */
 final class ScanCursor {
   /** What {@link #parse} answers for bytes that are no cursor. */

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Commands for more than one shard: cuts them into parts and chooses how the replies are put
- * together. A spread write is not atomic over shards.
+ * Splits a command into one request per shard and chooses the {@link Gather} that merges the
+ * replies. A write that is split this way is not atomic across shards.
  */
 public final class Scatter {
   private static final byte[] UNKNOWN =

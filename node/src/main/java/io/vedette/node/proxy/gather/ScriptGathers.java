@@ -8,7 +8,7 @@ import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
-/** The ways in which the shards' answers to SCRIPT and FUNCTION become one. */
+/** Merges the shards' replies to SCRIPT and FUNCTION. */
 final class ScriptGathers {
   private ScriptGathers() {}
 

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** INFO of all shards as that of one server, with what the proxy says of itself in its place. */
+/**
+ * Builds the INFO reply of the whole database, as if it were one server, from the shards' replies.
+ * The proxy's own fields override those of the shards.
+ */
 final class ShardsInfo extends Gather {
   /** Who is whose replica is nothing that the clients of a proxy may go by. */
   private static final String REPLICATION = "Replication";

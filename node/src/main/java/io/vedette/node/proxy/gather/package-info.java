@@ -1,5 +1,6 @@
 /**
- * Commands that concern several shards: {@link io.vedette.node.proxy.gather.Scatter} cuts them into
- * parts, and a {@link io.vedette.node.proxy.gather.Gather} makes one reply of the shards'. Pure.
+ * Scatter-gather execution of commands that involve several shards. Start with {@link
+ * io.vedette.node.proxy.gather.Scatter}, which sends a request to each shard. A {@link
+ * io.vedette.node.proxy.gather.Gather} merges the replies. The package does no I/O.
  */
 package io.vedette.node.proxy.gather;

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.Arrays;
 
-/** The commands of a request that a lane keeps, taken apart again. */
+/** Parses the buffered bytes of an upstream request back into commands. */
 public final class BufferedRequest {
   private static final byte[] LEFT_OUT = {};
 

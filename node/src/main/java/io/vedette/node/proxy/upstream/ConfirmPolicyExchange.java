@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a lane and its shard tell each other of confirmed writes, at first and later: which users
- * have policies of their own, and which one holds for all that comes over this connection. The lane
- * also announces that it retries commands whose keys are locked. A copy of an earlier release knows
- * none of this.
+ * Exchanges write confirmation policies between an upstream connection and its shard. The shard
+ * reports which users have their own policy, in the handshake and after each change. The connection
+ * sets the policy for all of its commands, and also announces that it retries commands whose keys
+ * are locked. A shard copy of an earlier release supports none of this.
  */
 final class ConfirmPolicyExchange {
   private static final byte[] UNKNOWN = "-ERR unknown ".getBytes(StandardCharsets.US_ASCII);

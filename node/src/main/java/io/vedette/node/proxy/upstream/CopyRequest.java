@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * One request to one copy, master or replica, over a connection of its own. Pure; confined to its
- * event loop.
+ * Sends one request to one shard copy, master or replica, over a dedicated connection. Does no I/O
+ * itself; confined to its event loop.
  */
 final class CopyRequest implements SocketOwner {
   /** How long a copy may take, connecting included. */

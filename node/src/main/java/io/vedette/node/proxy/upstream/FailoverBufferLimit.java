@@ -1,7 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * How many bytes of commands wait for a master, over all lanes of one event loop, and how many may.
+ * Counts and limits the bytes of the commands that wait for a master, across all upstream
+ * connections of one event loop. It also holds the timeout for these commands.
  */
 public final class FailoverBufferLimit {
   private final long maxBytes;

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What becomes of a lane's commands when their connection is gone: what was refused or never sent
- * stays, reads in flight are asked again, writes in flight are unknown. These get their error when
- * a master is known again, so that a client which asks again at once finds one.
+ * Decides what happens to the commands of an upstream connection when its socket is lost. Refused
+ * and unsent commands stay queued, and reads in flight are retried. Writes in flight have an
+ * unknown outcome. Their error is delayed until a master is known again, so that a client that
+ * retries immediately finds one.
  *
- * <p>Deciding answers nobody: a client that has all of its answers may close the lane.
+ * <p>No command is answered while these decisions are made, because a client that receives its last
+ * reply may close the upstream connection.
  */
 final class InFlightCommands {
   private final UpstreamContext core;

@@ -4,10 +4,11 @@ import io.vedette.offheap.PagedBytes;
 import java.util.List;
 
 /**
- * Sends requests of the proxy's own, each of which has a collector for its reply.
+ * The {@link Requester} for requests that the proxy itself generates. Each request must have a
+ * reply collector.
  *
  * @param protocol the RESP version of the replies
- * @param written where its writes are noted for WAIT
+ * @param written records the writes for WAIT
  */
 public record InternalRequester(int protocol, UnconfirmedWrites written) implements Requester {
   @Override

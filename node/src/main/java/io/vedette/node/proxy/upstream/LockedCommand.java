@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A command that a shard refused because a cross-shard transaction locks its keys. It waits in the
- * proxy, with what its client pipelined behind it, while the lane serves other clients.
+ * A command that a shard refused because a cross-shard transaction has locked its keys. It waits in
+ * the proxy, together with the commands that its client pipelined after it, while the upstream
+ * connection serves other clients.
  */
 final class LockedCommand {
   private static final String ABANDONED =

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Commands that wait at a lane while their keys have gone to another shard, or turned out to be at
- * several, since scripts need more than they declare. They follow them as soon as nothing is in
- * flight: before that, one that is refused yet would come behind later ones. Meanwhile their
- * clients begin nothing new, which might overtake them on the way to the new owner.
+ * Reroutes the queued commands of an upstream connection whose keys have migrated to another shard,
+ * or whose scripts need undeclared keys on other shards.
+ *
+ * <p>Rerouting waits until nothing is in flight; otherwise a command that is refused later would
+ * end up behind its successors. Meanwhile the affected clients are paused, so that their new
+ * commands cannot reach the new shard first.
  */
 final class MisroutedCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);

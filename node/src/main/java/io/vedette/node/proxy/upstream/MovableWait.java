@@ -1,6 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
-/** A command that waits for keys, with all that is needed to have it wait elsewhere. */
+/**
+ * Keeps the request of a blocked command so that the command can block again on another shard or
+ * master.
+ */
 final class MovableWait {
   /** What the shard was asked, with what comes before it. */
   final byte[] request;

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A command between its arrival and its reply: its place in the client's order of replies, in a
- * lane's order of commands, or both. Pooled; confined to one event loop.
+ * A command that has been received and not yet answered. It is an entry in the client's reply
+ * order, in the queue of an upstream connection, or in both. Instances are pooled and confined to
+ * one event loop.
  *
- * <p>A command for one shard is one {@code PendingCommand} in both orders. A command that is spread
- * over shards is one in the client's order, whose {@link #gather} collects several in the lanes'
- * orders.
+ * <p>A single-shard command is one instance in both. A multi-shard command is one instance in the
+ * client's reply order, plus one per shard whose {@link #gather} collects the reply.
  */
 public final class PendingCommand {
   /** What is special about a command on its way through a lane. */

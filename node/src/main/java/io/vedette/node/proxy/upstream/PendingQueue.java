@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
-/** A growing ring of entries in the order of their commands. */
+/** A FIFO queue of pending commands, implemented as a growable ring buffer. */
 final class PendingQueue {
   private static final int INITIAL_CAPACITY = 64;
 

@@ -4,9 +4,9 @@ import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 
 /**
- * What a shard tells a subscriber.
+ * The parsed header of a Pub/Sub push frame from a shard: a message or a confirmation.
  *
- * @param name of the channel; of the pattern if that is the kind
+ * @param name the name of the channel, or the pattern for a pattern subscription
  */
 record PushFrame(Event event, ChannelKind kind, ChannelName name) {
   enum Event {

@@ -1,6 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
-/** When a lane may connect again; the delay doubles with each failure. Pure. */
+/**
+ * Exponential backoff for reconnecting to a shard: the delay doubles with each failure, up to a
+ * limit. The caller supplies the time.
+ */
 final class ReconnectBackoff {
   static final long FIRST_RETRY_MS = 5;
   static final long LAST_RETRY_MS = 80;

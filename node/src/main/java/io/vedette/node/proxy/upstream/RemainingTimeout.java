@@ -5,7 +5,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** How long a command may still wait for keys that has waited for them at another shard. */
+/**
+ * Rewrites the timeout of a blocking command to subtract the time that it has already waited on
+ * another shard.
+ */
 final class RemainingTimeout {
   private static final long MIN_MS = 1;
 

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.Decimal;
 import java.util.Arrays;
 
-/** Where the elements of a shard's complete reply lie. */
+/** Helpers for reading the elements of a complete RESP reply in place. */
 public final class ReplyBytes {
   private ReplyBytes() {}
 

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.offheap.PagedBytes;
 import java.util.List;
 
-/** A client, as lanes see it. */
+/** The sender of commands on an upstream connection: a client session or the proxy itself. */
 public interface Requester {
   /** RESP version of its replies. */
   int protocol();

@@ -3,9 +3,9 @@ package io.vedette.node.proxy.upstream;
 import java.util.Arrays;
 
 /**
- * The bytes of commands that a lane has not got the reply of, so that they can be sent, and sent
- * again. Commands lie one after the other in chunks; a chunk is reused when all of its commands are
- * answered, so in the steady state nothing is allocated.
+ * Stores the bytes of an upstream connection's unanswered commands, so that they can be sent and
+ * retried. Commands are stored consecutively in chunks. A chunk is reused when all of its commands
+ * are answered, so the steady state allocates nothing.
  */
 final class ResendBuffer {
   private static final int CHUNK_BYTES = 64 * 1024;

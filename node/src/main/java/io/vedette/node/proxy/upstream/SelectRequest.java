@@ -2,7 +2,9 @@ package io.vedette.node.proxy.upstream;
 
 import io.vedette.protocol.resp.CommandText;
 
-/** The SELECT that a lane puts before a command for another database than the last one's. */
+/**
+ * Encodes the SELECT that precedes a command when the upstream connection must switch databases.
+ */
 final class SelectRequest {
   private static final int CACHED = 256;
   private static final byte[][] CACHE = new byte[CACHED][];

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What one event loop knows of one shard: its master, and the lanes towards it. */
+/** One event loop's state for one shard: the current master and the upstream connections to it. */
 public final class ShardState {
   /** Most lanes that clients with watched keys may hold at a time, per shard and event loop. */
   static final int MAX_WATCH_LANES = 256;

@@ -3,7 +3,10 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.ReplyBuffer;
 
-/** Whoever speaks over a connection to the master of a shard, or to another copy. */
+/**
+ * The user of an {@link UpstreamSocket} to a shard's master or to another copy. It receives the
+ * socket's replies and connection events.
+ */
 public interface SocketOwner {
   /** The shard whose master is spoken to. */
   ShardState shard();

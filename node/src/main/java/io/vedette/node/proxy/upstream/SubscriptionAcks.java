@@ -3,8 +3,8 @@ package io.vedette.node.proxy.upstream;
 import java.util.ArrayDeque;
 
 /**
- * How many subscriptions a shard was asked for and has confirmed, which it does in their order, and
- * what is to be done once it has. Confined to its event loop.
+ * Counts the subscriptions requested from a shard and the confirmations, which arrive in the same
+ * order. It runs the tasks that wait for these confirmations. Confined to its event loop.
  */
 final class SubscriptionAcks {
   /** What is to be done after so many confirmations. */

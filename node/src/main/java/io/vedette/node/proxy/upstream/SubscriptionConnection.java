@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The one connection over which an event loop hears the messages of a shard, for all of its clients
- * together. It is made when a client first wants to hear something, and follows the shard's master:
- * after a failover it subscribes again to all that is wanted. A master that is appointed anew goes
- * on telling messages, but must be greeted before it takes anything else. Pure; confined to its
+ * The Pub/Sub connection from one event loop to one shard, shared by all clients of the loop. It
+ * connects on the first subscription and follows the shard's master: after a failover, it
+ * resubscribes to all names. A master that is reappointed in a new epoch keeps delivering messages,
+ * but requires a new handshake before it accepts requests. Does no I/O itself; confined to its
  * event loop.
  *
- * <p>Messages come as push frames of RESP3, so that they are told from errors.
+ * <p>The connection uses RESP3, so that messages arrive as push frames and can be distinguished
+ * from errors.
  */
 public final class SubscriptionConnection implements SocketOwner {
   private enum State {

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
-/** Whoever waits until shards have confirmed subscriptions. */
+/** A callback that counts the subscription confirmations still expected from the shards. */
 public interface SubscriptionWaiter {
   /** One more confirmation is to come. */
   void awaits();

@@ -1,13 +1,13 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * How closely a lane's batches follow each other: what comes in while the shard works on one is
- * collected, and leaves when that is answered.
+ * Decides when an upstream connection sends its next batch. Commands that arrive while a batch is
+ * in flight are collected until that batch is answered or the next one is full.
  *
- * <p>Without that a fast shard gets batches of one or two commands, and both sides spend their time
- * on being woken up. A second batch under way beside the first brings that back: 60,200 instead of
- * 66,000 SETs a second of 50 clients on two busy processors. A lane with nothing in flight sends at
- * once, so a single client never waits.
+ * <p>Otherwise a fast shard receives batches of one or two commands, and both sides spend their CPU
+ * time on wakeups. Allowing a second batch in flight has the same effect: 60,200 instead of 66,000
+ * SETs per second with 50 clients on two busy cores. A connection with nothing in flight sends
+ * immediately, so a single client never waits.
  */
 final class UpstreamBatching {
   /** A batch of this many commands is worth sending whatever is in flight. */

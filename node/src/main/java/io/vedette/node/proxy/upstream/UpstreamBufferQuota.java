@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
-/** One lane's share of the bytes that wait for masters, see {@link FailoverBufferLimit}. */
+/** Accounts for one upstream connection's share of the {@link FailoverBufferLimit}. */
 final class UpstreamBufferQuota {
   private final FailoverBufferLimit parking;
   private long bytes;

@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 
-/** What the lanes of an event loop share. */
+/** The services that an event loop provides to its upstream connections. */
 public interface UpstreamContext {
   /** Monotonic milliseconds, as of the loop's last input. */
   long nowMs();

@@ -5,7 +5,10 @@ import io.vedette.protocol.resp.UndeclaredKeysError;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Errors of a shard that concern the proxy, and the proxy's own about a shard. */
+/**
+ * Recognizes the shard errors that the proxy handles itself, and builds the proxy's own errors
+ * about a shard.
+ */
 final class UpstreamErrors {
   private static final byte[][] REFUSALS = {
     word("READONLY"), word("LOADING"), word("MASTERDOWN"), word(ProxyCommands.STALE_PROXY)

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a proxy says first on a connection to a shard: password, RESP version, and that it speaks to
- * the master of that shard at that epoch. Every line must be answered without an error.
+ * Writes the handshake of a connection to a shard: the password, the RESP version, and the shard
+ * and epoch whose master the proxy expects. Every command of the handshake must succeed.
  */
 public final class UpstreamHandshake {
   private final String proxyName;

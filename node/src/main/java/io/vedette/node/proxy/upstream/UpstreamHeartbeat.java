@@ -3,8 +3,8 @@ package io.vedette.node.proxy.upstream;
 import io.vedette.protocol.resp.CommandText;
 
 /**
- * The sign of life that a lane asks of an idle connection. A master that fell silent while nobody
- * talked to it is noticed this way before a write is sent to it, whose fate would then be unknown.
+ * Defines the heartbeat (PING) of an idle upstream connection and its interval. The heartbeat
+ * detects an unresponsive master before a write is sent to it, whose outcome would then be unknown.
  */
 public final class UpstreamHeartbeat {
   /** A connection that answered something within this time needs no probe. */

@@ -2,7 +2,7 @@ package io.vedette.node.proxy.upstream;
 
 import io.vedette.offheap.PagedBytes;
 
-/** A connection to the master of a shard. */
+/** The socket to a shard copy, as seen by its {@link SocketOwner}. */
 public interface UpstreamSocket {
   /** Takes over a copy of the bytes, to be sent by {@link #flush}. */
   void write(byte[] bytes, int from, int to);

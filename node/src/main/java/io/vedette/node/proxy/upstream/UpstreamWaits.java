@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a shard has taken and not yet ended: {@code VEDETTE WAIT}s and {@code WAITAOF}s, and
- * commands that wait for keys. Once the connection is lost, none of what the former wait for can be
- * confirmed any more: they end with 0 replicas. The latter end with an error, since one that took
- * something may have lost only its reply.
+ * Tracks the requests that are blocked on a shard: {@code VEDETTE WAIT}, {@code WAITAOF}, and
+ * commands that block on keys.
+ *
+ * <p>When the socket is lost, the first two return 0 replicas, because their writes can no longer
+ * be confirmed. Commands that block on keys fail with an error, because they may have removed an
+ * element and lost only the reply.
  */
 public final class UpstreamWaits {
   /** The reply of a wait that no replica is known to have confirmed. */

@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
-/** Puts the commands of a lane on its connection. */
+/** Writes the queued commands of an upstream connection to its socket, adding SELECT as needed. */
 final class UpstreamWriter {
   private UpstreamWriter() {}
 

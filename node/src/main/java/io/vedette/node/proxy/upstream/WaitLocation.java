@@ -1,6 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
-/** Where a command waits for keys: at one shard, or at several. */
+/** The place where a command is blocked, on one shard or on several. Used to unblock it. */
 public interface WaitLocation {
   /** The command is to wait no longer, unless it has ended. */
   void interruptWait(long id, boolean byError);

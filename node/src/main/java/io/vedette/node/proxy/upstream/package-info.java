@@ -1,9 +1,11 @@
 /**
- * The way to the shards: one order of commands towards the master of each, whoever they are from,
- * and what becomes of them while masters come and go.
+ * The proxy's connections to the shards. The commands of many clients share an ordered pipeline to
+ * each master, and are buffered, retried or rerouted during failover and slot migration. Start with
+ * {@link io.vedette.node.proxy.upstream.UpstreamConnection}; Pub/Sub uses {@link
+ * io.vedette.node.proxy.upstream.SubscriptionConnection}.
  *
- * <p>Pure, and confined to one event loop. {@link io.vedette.node.proxy.upstream.UpstreamContext}
- * is what lanes need of it, {@link io.vedette.node.proxy.upstream.Requester} what they know of a
- * client.
+ * <p>The classes do no I/O and are confined to one event loop. They see the loop through {@link
+ * io.vedette.node.proxy.upstream.UpstreamContext} and a client through {@link
+ * io.vedette.node.proxy.upstream.Requester}.
  */
 package io.vedette.node.proxy.upstream;

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients whose writes are confirmed by policies of their own, beside those without. */
+/** Tests clients with their own write confirmation policy alongside clients without one. */
 class PolicyUpstreamsTest {
   private final ProxyHarness proxy = new ProxyHarness();
   private final ProxyHarness.FakeClient client = proxy.client();

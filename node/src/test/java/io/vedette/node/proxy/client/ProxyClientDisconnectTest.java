@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients of the proxy that leave, or send nothing more, before their commands are answered. */
+/** Tests proxy clients that disconnect or half-close before their commands are answered. */
 @Timeout(120)
 class ProxyClientDisconnectTest {
   private static final int COMMANDS = 5000;

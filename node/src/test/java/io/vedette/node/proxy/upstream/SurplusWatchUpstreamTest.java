@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients that watch keys have connections of their own, of which only so many are kept for the
- * next: one more is closed by the very answer that ends its client's transaction.
+ * Tests the closing of surplus WATCH connections. Only a limited number are kept for reuse, so the
+ * reply that ends a client's transaction can also close its upstream connection.
  */
 class SurplusWatchUpstreamTest {
   private final ProxyHarness proxy = new ProxyHarness();

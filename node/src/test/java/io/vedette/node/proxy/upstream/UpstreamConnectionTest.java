@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of commands while masters come and go. */
+/** Tests what happens to commands when masters fail or are replaced. */
 class UpstreamConnectionTest {
   private static final String UNKNOWN =
       "-UNKNOWN The master of shard-0 failed while this write was in flight: it may or may not have"
