@@ -12,10 +12,11 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.ResourceMeter;
 
 /**
- * Global variables and the scripts that see them. Confined to one thread at a time.
+ * An isolated Lua state: a set of global variables and the scripts that share them. It compiles and
+ * calls scripts. Only one thread at a time may use it.
  *
- * <p>A new world has the standard libraries; the host adds its own tables and functions and then
- * calls {@link #freeze}.
+ * <p>A new environment contains the standard libraries. The host adds its own tables and functions
+ * and then calls {@link #freeze}.
  */
 public final class LuaEnvironment {
   private final LuaTable globals = new LuaTable();

@@ -1,17 +1,19 @@
 /**
- * Lua 5.1 as Redis has it: a compiler to JVM bytecode with the libraries that scripts see. It knows
- * nothing of commands and keys; what a script can reach outside itself, the host puts in.
+ * Lua 5.1 as used by Redis: a compiler to JVM bytecode, a runtime and the script libraries. It is
+ * independent of commands and keys; the host provides everything that a script can reach outside
+ * itself. Start with {@link io.vedette.lua.LuaEnvironment}. The subpackages are {@code syntax},
+ * {@code compile}, {@code runtime} and {@code library}.
  *
  * <pre>{@code
- * LuaEnvironment world = new LuaEnvironment(host);
+ * LuaEnvironment lua = new LuaEnvironment(host);
  * LuaTable redis = new LuaTable();
  * redis.set("call", new JavaFunction(arguments -> reply(arguments)));
- * world.globals().set("redis", redis);
- * world.seal();
+ * lua.globals().set("redis", redis);
+ * lua.freeze();
  *
- * LuaFunction script = world.compile(source, "@user_script"); // LuaError: a syntax error
- * world.globals().set("KEYS", LuaTable.ofList(LuaString.wrap(key)));
- * Object result = world.call(script); // LuaError: value(), source(), line()
+ * LuaFunction script = lua.compile(source, "@user_script"); // LuaError: a syntax error
+ * lua.globals().set("KEYS", LuaTable.ofList(LuaString.wrap(key)));
+ * Object result = lua.call(script); // LuaError: value(), source(), line()
  * }</pre>
  *
  * <p>Values are plain Java objects:
@@ -27,13 +29,13 @@
  * <tr><td>userdata</td><td>{@link io.vedette.lua.runtime.LuaPointer}: {@code cjson.null}</td></tr>
  * </table>
  *
- * <p>A function of the host returns one value as it is, several or none as an {@code Object[]}. It
- * raises a Lua error by {@link io.vedette.lua.runtime.LuaError}: with a table or string as its
- * value, or by {@link io.vedette.lua.runtime.LuaError#here} with the script's position before the
- * text. Any other exception ends the script and reaches who called {@link
- * io.vedette.lua.LuaEnvironment#call}, past every {@code pcall}.
+ * <p>A host function returns a single value as is, and several values or none as an {@code
+ * Object[]}. It raises a Lua error by throwing {@link io.vedette.lua.runtime.LuaError} with a table
+ * or string as its value; {@link io.vedette.lua.runtime.LuaError#here} prefixes the text with the
+ * script's position. Any other exception bypasses {@code pcall}, stops the script and reaches the
+ * caller of {@link io.vedette.lua.LuaEnvironment#call}.
  *
- * <p>A script runs on the caller's thread. {@link io.vedette.lua.runtime.LuaHost#onInterval} is
- * where it can be paused or ended.
+ * <p>A script runs on the caller's thread. The host can pause or stop it in {@link
+ * io.vedette.lua.runtime.LuaHost#onInterval}.
  */
 package io.vedette.lua;

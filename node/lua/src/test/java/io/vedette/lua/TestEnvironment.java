@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaHost;
 import io.vedette.lua.runtime.LuaNumber;
 import java.nio.charset.StandardCharsets;
 
-/** A world for one test, with what its host does at intervals. */
+/** A Lua environment for one test, with an optional interval callback. */
 final class TestEnvironment {
   static final long MEMORY_BYTES = 64 << 20;
 

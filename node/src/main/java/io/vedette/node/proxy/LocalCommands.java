@@ -81,7 +81,7 @@ final class LocalCommands {
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
-    // Behind these its commands may take other lanes, where they could overtake earlier ones.
+    // Behind these its commands may take other upstream connections, where they could overtake earlier ones.
     boolean needsQuiet =
         switch (spec.name()) {
           case "hello", "reset", "client|confirm" -> true;

@@ -50,7 +50,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private int limit;
   private int handshakeReplies;
 
-  /** How many of them, at the end, are the lane's. */
+  /** How many of them, at the end, are the upstream connection's. */
   private int greetings;
 
   /** Whether hands were shaken before, and whether that is refused now. */

@@ -161,7 +161,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     iterate();
   }
 
-  /** Connects and accepts every lane that wants to, as healthy shards do. */
+  /** Connects and accepts every upstream connection that wants to, as healthy shards do. */
   public void accept() {
     for (FakeLink link : List.copyOf(links)) {
       if (!link.ready && !link.closed) {

@@ -13,7 +13,10 @@ import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
 import java.lang.classfile.ClassHierarchyResolver.ClassHierarchyInfo;
 import java.util.List;
 
-/** Compiles a chunk to a hidden class, which goes when nobody holds the chunk's functions. */
+/**
+ * Compiles a Lua chunk to a hidden class, which the JVM can unload when none of the chunk's
+ * functions is referenced any more.
+ */
 public final class ChunkCompiler {
   /** Where two ways meet, a value is an object of no special class. */
   private static final ClassFile CLASS_FILE =

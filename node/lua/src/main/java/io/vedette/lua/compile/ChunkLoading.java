@@ -4,8 +4,9 @@ import io.vedette.lua.runtime.LuaFunction;
 import java.lang.invoke.MethodHandles;
 
 /**
- * Hands a new class its constants, and takes the chunk's function from it, while it initializes.
- * Public for that class alone.
+ * Loads the class of a compiled chunk. The class's static initializer fetches its constants from
+ * here and passes back the chunk's main function. This class is public only for that generated
+ * code.
  */
 public final class ChunkLoading {
   private static final ThreadLocal<ChunkLoading> CURRENT = new ThreadLocal<>();

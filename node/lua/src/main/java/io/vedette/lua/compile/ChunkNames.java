@@ -10,7 +10,7 @@ import io.vedette.lua.syntax.Expression.Variable;
 import io.vedette.lua.syntax.FunctionBody;
 import io.vedette.lua.syntax.Local;
 
-/** What messages call the value of an expression. */
+/** Derives the name that error messages use for an expression, such as {@code local 'x'}. */
 final class ChunkNames {
   private ChunkNames() {}
 

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a chunk's class: a static method for each function's body, and the methods by which a
- * function object, which knows its body's number, gets there.
+ * Generates the class of a chunk: one static method per function body, and the methods that
+ * dispatch a call to the right body by the function's number.
  */
 final class ChunkWriter {
   static final String METER = "METER";

@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The objects that a chunk's class keeps in static fields, which the JIT takes for constants. */
+/**
+ * The objects that a chunk's class holds in static fields, so that the JIT treats them as
+ * constants.
+ */
 final class Constants {
   /** A static field, its type, and what it holds. */
   record Field(String name, ClassDesc type, Object value) {}

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One function's code as it grows: its variables' slots, its places that can fail. */
+/** Emits the bytecode of one function, and tracks its variable slots and its error sites. */
 final class Emitter {
   private static final int MAX_SITES = 0xffff;
 

@@ -18,7 +18,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
-/** Classes and signatures that compiled code names. */
+/** Descriptors of the classes and methods that generated code refers to. */
 final class Jvm {
   static final ClassDesc OBJECT = ConstantDescs.CD_Object;
   static final ClassDesc OBJECTS = OBJECT.arrayType();

@@ -12,7 +12,10 @@ import io.vedette.lua.syntax.Statement.While;
 import java.lang.classfile.Label;
 import java.util.List;
 
-/** Compiles loops. Each turn counts down a local; the meter is asked when that is used up. */
+/**
+ * Compiles loops. Each iteration decrements a local counter; when the counter runs out, the loop
+ * calls the resource meter.
+ */
 final class Loops {
   private final Emitter out;
   private final Expressions expressions;

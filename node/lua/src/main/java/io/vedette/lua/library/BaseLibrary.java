@@ -16,7 +16,7 @@ import io.vedette.lua.runtime.Metatables;
 import io.vedette.lua.runtime.NextFunction;
 import java.util.Arrays;
 
-/** The functions that are global variables, but for those about errors and chunks. */
+/** Lua's global functions, except those in {@link ErrorFunctions} and {@link ChunkFunctions}. */
 final class BaseLibrary {
   private static final LuaString METATABLE = LuaString.of("__metatable");
   private static final LuaString TO_STRING = LuaString.of("__tostring");

@@ -1,6 +1,6 @@
 package io.vedette.lua.library;
 
-/** What scripts can set about {@code cjson}; it holds for all scripts of a world. */
+/** The {@code cjson} settings, shared by all scripts of an environment. */
 final class JsonSettings {
   /** What becomes of a number that JSON does not have. */
   enum InvalidNumbers {

@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.Memory;
 import java.util.Arrays;
 
-/** A string that grows, within the memory that a script may take. */
+/** A growable byte buffer for building Lua strings within the script's memory limit. */
 final class LuaBytes {
   byte[] array = new byte[64];
   int length;

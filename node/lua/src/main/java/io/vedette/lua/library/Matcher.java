@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.ResourceMeter;
 import java.util.Arrays;
 
-/** Matches one pattern against one text. Places are indexes; -1 is no match. */
+/** Matches one Lua pattern against one string. Positions are indexes; -1 means no match. */
 final class Matcher {
   private static final int MAX_CAPTURES = 32;
   private static final int UNFINISHED = -1;

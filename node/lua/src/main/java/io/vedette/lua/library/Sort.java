@@ -6,8 +6,8 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaTable;
 
 /**
- * C Lua's quicksort, comparison by comparison: scripts see in which order it leaves equal elements,
- * and which errors a comparator without sense gets.
+ * Implements {@code table.sort} with exactly the comparisons of C Lua's quicksort. Scripts can
+ * observe the order of equal elements and the errors caused by an inconsistent comparator.
  */
 final class Sort {
   private final LuaTable table;

@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.lua.runtime.ResourceMeter;
 import java.util.function.BiFunction;
 
-/** Puts all libraries into a world. */
+/** Installs all libraries in the globals of a Lua environment. */
 public final class StandardLibraries {
   private StandardLibraries() {}
 

@@ -2,7 +2,7 @@ package io.vedette.lua.runtime;
 
 import java.util.Arrays;
 
-/** What compiled code does around calls. */
+/** Runtime support for function calls in compiled code. */
 public final class Calls {
   private static final LuaString CALL = LuaString.of("__call");
 

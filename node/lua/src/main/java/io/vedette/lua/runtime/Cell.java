@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** A local variable that functions share and change. */
+/** A mutable upvalue: a local variable that closures share and can assign. */
 public final class Cell {
   public Object value;
 

@@ -3,7 +3,10 @@ package io.vedette.lua.runtime;
 import io.vedette.lua.runtime.SourceLocation.Level;
 import java.lang.StackWalker.StackFrame;
 
-/** What errors need to know of a compiled chunk. The chunk's class holds it in a static field. */
+/**
+ * The debug information of a compiled chunk, used in error messages: its source name and its {@link
+ * Site}s. The chunk's class holds it in a static field.
+ */
 public final class ChunkDebugInfo {
   /** The name of that field. */
   public static final String FIELD = "NOTES";

@@ -1,8 +1,8 @@
 package io.vedette.lua.runtime;
 
 /**
- * A function written in Lua. Each chunk is compiled to one subclass, whose methods lead by {@link
- * #id} to the code of its functions.
+ * A function written in Lua. Each chunk is compiled to one subclass, whose methods dispatch on
+ * {@link #id} to the code of the function.
  */
 public abstract class Closure extends LuaFunction {
   /** Which of its chunk's functions this is. */

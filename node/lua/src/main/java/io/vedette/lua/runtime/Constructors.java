@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** What compiled code does to make tables. */
+/** Runtime support for table constructors in compiled code. */
 public final class Constructors {
   private static final LuaString N = LuaString.of("n");
 

@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** A thread of Lua. */
+/** A Lua coroutine: a value of type {@code thread}. */
 public final class Coroutine {
   /** What {@code coroutine.status} tells. */
   public enum Status {

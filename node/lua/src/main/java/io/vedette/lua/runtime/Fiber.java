@@ -6,12 +6,13 @@ import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
 
 /**
- * A computation that can be left in the middle and gone on with: the JDK's continuation, on which
- * its virtual threads run too. They need {@code --add-exports
- * java.base/jdk.internal.vm=ALL-UNNAMED}; without that it is a {@link ThreadFiber}, which is
- * slower.
+ * A computation that can be suspended and resumed. It uses the JDK's internal continuations, on
+ * which virtual threads also run. These require {@code --add-exports
+ * java.base/jdk.internal.vm=ALL-UNNAMED}; without that option, the slower {@link ThreadFiber} is
+ * used.
  *
- * <p>It is bound by handles, since the compiler takes no such option beside {@code --release}.
+ * <p>The continuation is called through method handles, because the compiler does not accept that
+ * option together with {@code --release}.
  */
 public final class Fiber {
   private static final MethodHandle NEW_SCOPE;

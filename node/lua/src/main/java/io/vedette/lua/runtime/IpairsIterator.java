@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** The function that {@code ipairs} gives to a loop. */
+/** The iterator function that {@code ipairs} returns. */
 public final class IpairsIterator extends LuaFunction {
   @Override
   public Object call(Object[] arguments) {

@@ -1,6 +1,9 @@
 package io.vedette.lua.runtime;
 
-/** The state of a {@code for ... in} loop. Walks over tables it makes itself, without calls. */
+/**
+ * The state of a {@code for ... in} loop. For {@code pairs} and {@code ipairs}, it traverses the
+ * table directly instead of calling the iterator function.
+ */
 public final class Iteration {
   private final LuaFunction function;
   private final Object state;

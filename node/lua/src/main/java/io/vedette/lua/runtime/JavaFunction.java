@@ -1,8 +1,8 @@
 package io.vedette.lua.runtime;
 
 /**
- * A function of the host. All its calls go through {@link #call(Object[])}, by which errors know
- * that a level of the stack is not Lua.
+ * A Lua function implemented in Java. Every call goes through {@link #call(Object[])}, which lets
+ * error reporting recognize the stack level as non-Lua code.
  */
 public final class JavaFunction extends LuaFunction {
   /** What the function does. It throws a {@link LuaError} for what Lua calls an error. */

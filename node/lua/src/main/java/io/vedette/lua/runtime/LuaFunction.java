@@ -1,13 +1,14 @@
 package io.vedette.lua.runtime;
 
 /**
- * A function, written in Lua or in Java.
+ * A function that scripts can call, written in Lua or in Java.
  *
- * <p>Arguments are Lua values (see the package). So is a result: one value stands for itself, any
- * other number of them is an {@code Object[]}, and {@link #NOTHING} is none. Neither arguments nor
- * results may be changed by who gets them.
+ * <p>Arguments and results are Lua values (see the package). A single result is returned as is, any
+ * other number of results as an {@code Object[]}, and no result as {@link #NOTHING}. The receiver
+ * must not modify argument or result arrays.
  *
- * <p>The forms for few arguments spare the array. A function overrides those that it is quick for.
+ * <p>The overloads for few arguments avoid allocating an array. A function overrides those for
+ * which it has a fast path.
  */
 public abstract class LuaFunction {
   /** No arguments, or no results. */

@@ -1,6 +1,9 @@
 package io.vedette.lua.runtime;
 
-/** What a world of scripts needs from who runs it. All of it is called on the script's thread. */
+/**
+ * The limits and callbacks that the embedding application provides to a Lua environment. All
+ * methods are called on the script's thread.
+ */
 public interface LuaHost {
   /**
    * Called at short intervals while a script runs, about every hundred thousand steps. It may pause

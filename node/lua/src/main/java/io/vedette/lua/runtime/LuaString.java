@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A string of Lua: any bytes. Java text that goes in and out ({@link #of}, {@link #toString}) has
- * one char for each byte, so that nothing is lost on the way.
+ * A Lua string, which can contain any bytes. Conversions from and to Java strings ({@link #of},
+ * {@link #toString}) use one char per byte, so they are lossless.
  */
 public final class LuaString implements Comparable<LuaString> {
   public static final LuaString EMPTY = new LuaString(new byte[0]);

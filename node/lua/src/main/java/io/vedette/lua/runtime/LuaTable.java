@@ -3,8 +3,8 @@ package io.vedette.lua.runtime;
 import java.util.Arrays;
 
 /**
- * A table. The host's methods here are raw: they heed neither metatables nor {@link #isReadOnly},
- * which binds scripts only.
+ * A Lua table. The methods for the host are raw: they ignore metatables and {@link #isReadOnly},
+ * which restricts only scripts.
  */
 public final class LuaTable extends TableNodes {
   private static final Object[] NO_ARRAY = {};

@@ -5,8 +5,8 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Keeps a script from filling the heap. What a thread allocates the JVM counts anyway; only when
- * that is more than the script may hold does it matter how much of it is still alive.
+ * Enforces the memory limit of a script. It uses the JVM's per-thread allocation counter, and
+ * measures the live heap only after the script has allocated more than it may hold.
  */
 public final class Memory {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

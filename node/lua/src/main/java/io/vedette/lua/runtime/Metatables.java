@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** What metatables say about operators. */
+/** Looks up the metamethods of values. */
 public final class Metatables {
   private Metatables() {}
 

@@ -1,6 +1,6 @@
 package io.vedette.lua.runtime;
 
-/** The function {@code next}. */
+/** Implements Lua's {@code next} function. */
 public final class NextFunction extends LuaFunction {
   @Override
   public Object call(Object[] arguments) {

@@ -2,7 +2,7 @@ package io.vedette.lua.runtime;
 
 import io.vedette.lua.runtime.SourceLocation.Level;
 
-/** The errors of operators, worded as C Lua words them. */
+/** Builds the runtime errors of operators, with the same text as C Lua. */
 final class OperatorErrors {
   private OperatorErrors() {}
 

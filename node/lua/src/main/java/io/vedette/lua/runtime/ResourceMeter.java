@@ -4,8 +4,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What runs in a world of scripts: counts their steps, calls and memory, so that none goes on,
- * recurses or grows without an end.
+ * Counts the steps, stack depth and memory of the scripts in one Lua environment. It enforces the
+ * stack and memory limits, and calls the host at intervals so that the host can stop a long-running
+ * script.
  */
 public final class ResourceMeter {
   private static final int INTERVAL_STEPS = 100_000;

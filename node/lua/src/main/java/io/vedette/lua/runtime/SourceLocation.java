@@ -6,8 +6,8 @@ import java.util.Iterator;
 import java.util.Set;
 
 /**
- * A place in Lua code. Nothing is noted while a script runs: an error looks at the thread's stack,
- * where the "line numbers" of compiled functions are numbers of {@link Site}s.
+ * A position in Lua source code. Positions are not tracked while a script runs. Instead, an error
+ * walks the Java stack, where the line numbers of compiled functions are {@link Site} numbers.
  */
 public record SourceLocation(String source, int line) {
   private static final SourceLocation JAVA = new SourceLocation("=[C]", -1);

@@ -3,14 +3,14 @@ package io.vedette.lua.runtime;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A fiber for processes that may not use the JDK's continuations: a thread that works only while
- * the one that runs it waits, so that no two are ever at the data. It must be {@linkplain #end
- * ended} if it is not run to its end.
+ * A fiber backed by a platform thread, for JVMs in which continuations are not accessible. The
+ * thread runs only while its caller waits, so the two never access data concurrently. A fiber that
+ * does not run to completion must be {@linkplain #end ended}.
  */
 final class ThreadFiber {
   private static final ThreadLocal<ThreadFiber> CURRENT = new ThreadLocal<>();
 
-  /** Leaves the body of a strand that nobody goes on with. */
+  /** Leaves the body of a fiber that nobody goes on with. */
   private static final class Ended extends Error {
     private static final long serialVersionUID = 1L;
 
@@ -63,7 +63,7 @@ final class ThreadFiber {
     LockSupport.unpark(runner);
   }
 
-  /** Leaves the strand that the calling thread is, until it is run again. */
+  /** Leaves the fiber that the calling thread is, until it is run again. */
   static void pause() {
     ThreadFiber current = CURRENT.get();
     current.giveBack();

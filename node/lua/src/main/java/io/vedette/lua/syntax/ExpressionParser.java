@@ -24,7 +24,7 @@ import io.vedette.lua.syntax.Expression.Variable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The half of the grammar that makes values. */
+/** Parses expressions for {@link Parser}. */
 abstract class ExpressionParser {
   private static final int MAX_LEVELS = 200;
   private static final int UNARY_PRIORITY = 8;

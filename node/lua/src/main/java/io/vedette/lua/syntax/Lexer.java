@@ -7,7 +7,7 @@ import io.vedette.lua.runtime.LuaString;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Cuts a chunk into tokens. The fields tell of the current one. */
+/** Splits Lua source into tokens. The fields describe the current token. */
 final class Lexer {
   private static final int END = -1;
 

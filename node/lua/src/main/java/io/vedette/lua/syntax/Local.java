@@ -4,7 +4,7 @@ import io.vedette.lua.runtime.LuaString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A local variable, with what the compiler needs to know to keep it well. */
+/** A local variable, with the facts that the compiler uses to choose its representation. */
 public final class Local {
   public final LuaString name;
   public final FunctionBody owner;

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the variables that hold nothing but numbers, whatever happens: they need no objects.
- * Arithmetic on two numbers is a number; on anything else a metatable may have its say.
+ * Infers which local variables always hold numbers, so that they need no boxing. Arithmetic on two
+ * numbers yields a number; on other operands, a metamethod can return anything.
  */
 public final class Numbers {
   private Numbers() {}

@@ -23,7 +23,7 @@ import io.vedette.lua.syntax.Statement.While;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the syntax tree of a chunk. */
+/** Parses a Lua chunk into its syntax tree. */
 public final class Parser extends ExpressionParser {
   private static final LuaString SELF = LuaString.of("self");
   private static final LuaString ARG = LuaString.of("arg");

@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The functions around the place where the parser is, and the locals that are visible there. */
+/** Tracks the enclosing functions and the visible local variables during parsing. */
 final class Scopes {
   private static final int MAX_LOCALS = 200;
   private static final int MAX_CAPTURES = 60;

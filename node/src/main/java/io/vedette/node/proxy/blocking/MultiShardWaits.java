@@ -59,7 +59,7 @@ public final class MultiShardWaits {
   /**
    * Goes on with a command that waited at one shard, which has not all of its keys any more.
    *
-   * @param stray has the command's place; the lane keeps it no more then
+   * @param stray has the command's place; the upstream connection keeps it no more then
    * @return false if it is only a part of one
    */
   public boolean goOn(

@@ -18,7 +18,7 @@ public interface CrossShardExecutor {
   /**
    * Takes over commands that were sent to one shard and turned out to need several.
    *
-   * @param stray has their place; the lane releases it
+   * @param stray has their place; the upstream connection releases it
    * @return false if that is not possible
    */
   boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from);

@@ -53,7 +53,7 @@ final class KnownShards {
     return all().filter(shard -> shard.name().equals(name)).findFirst();
   }
 
-  /** Lanes to masters that changed are redirected, and what waits for keys. */
+  /** Upstream connections to masters that changed are redirected, and what waits for keys. */
   void follow(Topology topology, Iterable<ProxySession> sessions) {
     SlotRouting now = new SlotRouting(topology);
     BitSet[] heirs = routing.heirs(now);

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * slots. Does no I/O.
  */
 public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<ProxyClientInfo> {
-  /** Commands also wait while a lane merely connects. */
+  /** Commands also wait while an upstream connection merely connects. */
   private static final int UNNOTICED_MS = 10;
 
   private static final long NEVER = Long.MAX_VALUE;

@@ -110,7 +110,7 @@ public final class LoopTrackers {
     return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
   }
 
-  /** The client's commands take other lanes from now on, since it speaks another version. */
+  /** The client's commands take other upstream connections from now on, since it speaks another version. */
   public void moved(ProxySession session, int oldProtocol) {
     for (int i = 0; i < core.routing().shards(); i++) {
       returned(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
@@ -118,7 +118,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** The same where nobody says which lanes they took. */
+  /** The same where nobody says which upstream connections they took. */
   void moved(ProxySession session) {
     if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
       for (int i = 0; i < core.routing().shards(); i++) {
@@ -128,7 +128,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** The client's reads go over this lane as well from now on. */
+  /** The client's reads go over this upstream connection as well from now on. */
   void lent(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
@@ -137,7 +137,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** The client's reads go over this lane no more; what it read there is still remembered. */
+  /** The client's reads go over this upstream connection no more; what it read there is still remembered. */
   void returned(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
@@ -145,7 +145,7 @@ public final class LoopTrackers {
     }
   }
 
-  /** A lane has a connection whose shard knows nothing of the clients yet. */
+  /** An upstream connection has a new socket whose shard knows nothing of the clients yet. */
   void connected(UpstreamConnection upstream) {
     for (ProxySession session : byId.values()) {
       if (session.sharedUpstream(upstream.shard()) == upstream

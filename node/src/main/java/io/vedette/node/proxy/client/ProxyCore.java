@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class ProxyCore implements UpstreamContext {
   /** What the core asks of the event loop around it. */
   public interface Shell extends SiblingLoop {
-    /** Begins to connect a lane to its shard's target; the outcome is reported to the lane. */
+    /** Opens a socket to the owner's target and reports the outcome to the owner. */
     UpstreamSocket connect(SocketOwner upstream);
 
     /** Wants {@link ProxyCore#flush} called at the end of this loop iteration. */
@@ -236,7 +236,7 @@ public final class ProxyCore implements UpstreamContext {
     return ++lastWaitId;
   }
 
-  /** A newer topology: lanes to masters that changed are redirected, and what waits for keys. */
+  /** A newer topology: upstream connections to masters that changed are redirected, and what waits for keys. */
   public void onTopology(Topology topology) {
     if (!topology.version().isNewerThan(routing().topology().version())) {
       return;
@@ -303,7 +303,7 @@ public final class ProxyCore implements UpstreamContext {
     shell.scheduleFlush();
   }
 
-  /** Ends a loop iteration: paused sessions go on, and every lane sends what it got. */
+  /** Ends a loop iteration: paused sessions go on, and every upstream connection sends what it got. */
   public void flush() {
     if (!paused.isEmpty()) {
       List<ProxySession> resuming = paused;
@@ -338,7 +338,7 @@ public final class ProxyCore implements UpstreamContext {
     return shards.probe();
   }
 
-  /** Time passed: lanes connect, and give up what waited too long. */
+  /** Time passed: upstream connections connect, and give up what waited too long. */
   public void tick() {
     if (subscribers.tick() | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
@@ -385,12 +385,12 @@ public final class ProxyCore implements UpstreamContext {
     policies++;
   }
 
-  /** Whether some users' commands take other lanes, or did. */
+  /** Whether some users' commands take other upstream connections, or did. */
   public boolean knowsPolicies() {
     return policies > 0;
   }
 
-  /** Another number than before: some users' commands may have to take other lanes. */
+  /** Another number than before: some users' commands may have to take other upstream connections. */
   int policies() {
     return policies;
   }

@@ -94,12 +94,12 @@ public final class ProxyTransaction {
     return !open && watches.areAtRest();
   }
 
-  /** Whether the lane is the client's own at present. */
+  /** Whether the upstream connection is the client's own at present. */
   boolean has(UpstreamConnection upstream) {
     return watches.have(upstream);
   }
 
-  /** The lane for a command of this client: its own one if it watches keys of that shard. */
+  /** The upstream connection for a command of this client: its own one if it watches keys of that shard. */
   public UpstreamConnection upstreamFor(ShardState to) {
     UpstreamConnection own = watches.to(to);
     return own != null ? own : session.sharedUpstream(to);
@@ -399,7 +399,7 @@ public final class ProxyTransaction {
     watches.breakAll();
   }
 
-  /** The same if what is to confirm its writes now is not what its lane has them confirmed by. */
+  /** The same if what is to confirm its writes now is not what its upstream connection has them confirmed by. */
   void breakWatchOfOthers() {
     watches.breakThoseOfOthers();
   }

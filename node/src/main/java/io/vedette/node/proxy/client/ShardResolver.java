@@ -22,7 +22,7 @@ public interface ShardResolver {
   /**
    * Gives each shard its keys of a command that waited at one.
    *
-   * @param stray has the command's place; the lane keeps it no more then
+   * @param stray has the command's place; the upstream connection keeps it no more then
    * @return false if the command cannot be cut
    */
   boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from);

@@ -30,10 +30,10 @@ public final class WatchConnections {
   private final List<byte[]> keys = new ArrayList<>();
   private boolean releasing;
 
-  /** Whether the shards may still watch when the lanes are given back. */
+  /** Whether the shards may still watch when the upstream connections are given back. */
   private boolean isToForget;
 
-  /** Whether keys were watched by a lane that is gone. */
+  /** Whether keys were watched by an upstream connection that is gone. */
   private boolean broken;
 
   WatchConnections(ProxyCore core, ProxySession session) {
@@ -54,12 +54,12 @@ public final class WatchConnections {
     return upstreams.containsValue(upstream);
   }
 
-  /** The client's own lane to a shard, or null. */
+  /** The client's own upstream connection to a shard, or null. */
   public UpstreamConnection to(ShardState shard) {
     return upstreams.get(shard);
   }
 
-  /** The only lane; null if there are none or several. */
+  /** The only upstream connection; null if there are none or several. */
   UpstreamConnection only() {
     return upstreams.size() == 1 ? upstreams.values().iterator().next() : null;
   }
@@ -166,7 +166,7 @@ public final class WatchConnections {
     release();
   }
 
-  /** The lanes are given back as soon as everything of this client is answered. */
+  /** The upstream connections are given back as soon as everything of this client is answered. */
   void release() {
     broken = false;
     session.info().watchedKeys = 0;
@@ -218,7 +218,7 @@ public final class WatchConnections {
     }
   }
 
-  /** The same if what is to confirm its writes now is not what a lane has them confirmed by. */
+  /** The same if what is to confirm its writes now is not what an upstream connection has them confirmed by. */
   void breakThoseOfOthers() {
     if (upstreams.values().stream()
         .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {

@@ -50,7 +50,7 @@ abstract class Gather implements ReplyCollector {
     return core;
   }
 
-  /** A part of the command, to be given to a lane. */
+  /** A part of the command, to be given to an upstream connection. */
   final PendingCommand part(int index, PendingCommand.Kind kind, int db) {
     PendingCommand part = core.pool().take(place.client, kind);
     part.gather = this;

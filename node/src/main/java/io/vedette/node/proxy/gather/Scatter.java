@@ -58,7 +58,7 @@ public final class Scatter {
   }
 
   /**
-   * The same of one that waited at a lane, or of a part of one: it had all of its keys at one
+   * The same of one that waited at an upstream connection, or of a part of one: it had all of its keys at one
    * shard, and has not any more.
    *
    * @param preface what each shard must hear right before; null for nothing
@@ -74,9 +74,9 @@ public final class Scatter {
   }
 
   /**
-   * Either a client has just sent it, or it comes from a lane.
+   * Either a client has just sent it, or it comes from an upstream connection.
    *
-   * @param session null if it comes from a lane
+   * @param session null if it comes from an upstream connection
    * @param from null if it does not
    */
   private void spread(

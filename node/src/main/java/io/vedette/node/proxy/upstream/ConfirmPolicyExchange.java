@@ -22,13 +22,13 @@ final class ConfirmPolicyExchange {
 
   private final ShardState shard;
 
-  /** Null: the lane is for clients without a policy of their own. */
+  /** Null: the upstream connection is for clients without a policy of their own. */
   private final ConfirmPolicy policy;
 
   private boolean toldOfLocks;
   private boolean toldOfUsers;
 
-  /** Whether the shard cannot do for this lane what it is for. */
+  /** Whether the shard cannot do for this upstream connection what it is for. */
   private boolean isPolicyUnsupported;
 
   ConfirmPolicyExchange(ShardState shard, ConfirmPolicy policy) {

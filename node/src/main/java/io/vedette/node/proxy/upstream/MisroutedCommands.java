@@ -24,7 +24,7 @@ final class MisroutedCommands {
   private boolean expected;
   private boolean left;
 
-  /** Whether commands were refused for their keys, so that the lane can go on at once. */
+  /** Whether commands were refused for their keys, so that the upstream connection can go on at once. */
   private boolean isMasterHealthy;
 
   MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
@@ -70,10 +70,10 @@ final class MisroutedCommands {
   }
 
   /**
-   * Takes all of a lane's commands, none of which is in flight, if there may be strays among them;
+   * Takes all of an upstream connection's commands, none of which is in flight, if there may be strays among them;
    * {@link #send} follows.
    *
-   * @return those that the lane has left
+   * @return those that the upstream connection has left
    */
   PendingQueue takeOut(PendingQueue queue) {
     isMasterHealthy = false;
@@ -96,7 +96,7 @@ final class MisroutedCommands {
   }
 
   /**
-   * Sends the strays on, and gives the others back to the lane. All go in their order, since a
+   * Sends the strays on, and gives the others back to the upstream connection. All go in their order, since a
    * command that is cut may leave a part here. Keys that are watched where they are no more make
    * their transaction void, and what clients keep of such keys would not be told of any more.
    */

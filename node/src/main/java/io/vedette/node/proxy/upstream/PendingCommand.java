@@ -14,13 +14,13 @@ import java.util.List;
  * client's reply order, plus one per shard whose {@link #gather} collects the reply.
  */
 public final class PendingCommand {
-  /** What is special about a command on its way through a lane. */
+  /** What is special about a command on its way through an upstream connection. */
   public enum Kind {
     /** May be asked again when its fate is unknown. */
     READ,
     /** Must not be sent twice: its fate is unknown once it was sent and not answered. */
     WRITE,
-    /** A {@code WATCH} on a lane of the client's own; else like a read. */
+    /** A {@code WATCH} on an upstream connection of the client's own; else like a read. */
     WATCH,
     /** A transaction that watches keys and writes: void once its connection is lost. */
     WATCHED_EXEC,
@@ -97,7 +97,7 @@ public final class PendingCommand {
   /** The locked keys for which the shard refused it, empty for all keys; else null. */
   List<byte[]> lockedKeys;
 
-  /** What its client sent behind it to the same lane, which then waits for it; else null. */
+  /** What its client sent behind it to the same upstream connection, which then waits for it; else null. */
   public Runnable behind;
 
   /** The command of which this is the only part; null: it is one itself, or one part of many. */
@@ -125,7 +125,7 @@ public final class PendingCommand {
     return (long) length + longBytes;
   }
 
-  /** The commands of a request that waits at a lane; a long value counts as an empty one. */
+  /** The commands of a request that waits at an upstream connection; a long value counts as an empty one. */
   public CommandBatch commands() {
     int gap = pages == null ? -1 : offset + pagesAt;
     return BufferedRequest.parse(chunk.bytes, offset, offset + length, gap);
@@ -143,7 +143,7 @@ public final class PendingCommand {
     return BufferedRequest.parse(all, 0, all.length, -1);
   }
 
-  /** The request's bytes, as long as a lane keeps them. */
+  /** The request's bytes, as long as an upstream connection keeps them. */
   byte[] requestCopy() {
     return Arrays.copyOfRange(chunk.bytes, offset, offset + length);
   }

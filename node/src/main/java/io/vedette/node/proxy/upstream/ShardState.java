@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /** One event loop's state for one shard: the current master and the upstream connections to it. */
 public final class ShardState {
-  /** Most lanes that clients with watched keys may hold at a time, per shard and event loop. */
+  /** Most upstream connections that clients with watched keys may hold at a time, per shard and event loop. */
   static final int MAX_WATCH_LANES = 256;
 
   static final int MAX_IDLE_WATCH_LANES = 16;
@@ -113,13 +113,13 @@ public final class ShardState {
     }
   }
 
-  /** The lane that all clients of a RESP version share, except for those with policies. */
+  /** The upstream connection that all clients of a RESP version share, except for those with policies. */
   public UpstreamConnection upstream(int protocol) {
     return usual[protocol - 2];
   }
 
   /**
-   * The lane that clients of a RESP version and a policy share: replies that wait for more than
+   * The upstream connection that clients of a RESP version and a policy share: replies that wait for more than
    * others hold up only each other there.
    *
    * @param policy null for clients without one of their own
@@ -157,13 +157,13 @@ public final class ShardState {
     return !users.isEmpty();
   }
 
-  /** The lane over which all clients hear messages. */
+  /** The upstream connection over which all clients hear messages. */
   public SubscriptionConnection subscriptions() {
     return subscriptions;
   }
 
   /**
-   * A lane for one client that watches keys; null when too many have one.
+   * An upstream connection for one client that watches keys; null when too many have one.
    *
    * @param policy as for {@link #upstream(int, ConfirmPolicy)}
    */
@@ -182,7 +182,7 @@ public final class ShardState {
     return upstream;
   }
 
-  /** The client watches nothing any more and all of its commands on this lane are answered. */
+  /** The client watches nothing any more and all of its commands on this upstream connection are answered. */
   public void giveWatchUpstream(UpstreamConnection upstream) {
     boolean isClean = !upstream.watchBroken();
     upstream.resetWatch();
@@ -199,7 +199,7 @@ public final class ShardState {
     upstream.close(UpstreamErrors.parkedTooLong(name, 0));
   }
 
-  /** Commands in flight or parked, over all lanes. */
+  /** Commands in flight or parked, over all upstream connections. */
   int load() {
     int load = 0;
     for (UpstreamConnection upstream : shared) {

@@ -16,16 +16,16 @@ public interface UpstreamContext {
   /** Returns a new id for a request that a push frame answers. */
   long nextWaitId();
 
-  /** Starts a connection for a lane, which hears of its fate. */
+  /** Opens a socket and reports the outcome to its owner. */
   UpstreamSocket connect(SocketOwner upstream);
 
-  /** The lane has something to send at the end of the iteration. */
+  /** The upstream connection has something to send at the end of the iteration. */
   void dirty(UpstreamConnection upstream);
 
   /** Has every {@link SubscriptionConnection} flush at the end of the iteration. */
   void flushSubscriptions();
 
-  /** Has every lane be told soon that time has passed. */
+  /** Has every upstream connection be told soon that time has passed. */
   void scheduleTick();
 
   /** The reply of a command arrived. */
@@ -39,7 +39,7 @@ public interface UpstreamContext {
 
   byte[] nullArray(int protocol);
 
-  /** Whether the keys of a request that waits at a lane are its shard's. */
+  /** Whether the keys of a request that waits at an upstream connection are its shard's. */
   boolean isAtHome(UpstreamConnection upstream, CommandBatch request);
 
   /** Sends a command on for which that is not so. */
@@ -48,10 +48,10 @@ public interface UpstreamContext {
   /** Some users' writes are confirmed by other policies from now on. */
   void policiesChanged();
 
-  /** A lane for clients' commands has a new connection. */
+  /** An upstream connection for clients' commands has a new socket. */
   void connected(UpstreamConnection upstream);
 
-  /** A lane for clients' commands has lost its connection. */
+  /** An upstream connection for clients' commands has lost its socket. */
   void lost();
 
   /** Takes a push frame about changed keys; false if it is another one. */

@@ -32,7 +32,7 @@ public final class UpstreamHandshake {
     return login(out, protocol) + introduce(out, target);
   }
 
-  /** What gives leave to ask for a trunk; empty where the shards know none. */
+  /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
   public Optional<byte[]> muxLogin() {
     String password = masterAuth.get();
     return toVedette

@@ -1,7 +1,7 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * The lifecycle of a {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in every
+ * The lifecycle of an {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in every
  * other state they are parked.
  *
  * <pre>

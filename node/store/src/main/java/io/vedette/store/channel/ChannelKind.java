@@ -3,7 +3,7 @@ package io.vedette.store.channel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The three name spaces of publish and subscribe, which know nothing of each other. */
+/** The three independent Pub/Sub namespaces: channels, patterns and shard channels. */
 public enum ChannelKind {
   /** Channels by their exact names. */
   CHANNEL("subscribe", "unsubscribe", "message"),

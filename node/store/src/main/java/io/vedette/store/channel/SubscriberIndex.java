@@ -13,10 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Who subscribed to which name. Finding a channel's subscribers costs nothing for those of other
- * channels; every pattern is tried for every message, as in Redis. Confined to one thread.
+ * Maps channels and patterns to their subscribers. The cost of a channel lookup does not depend on
+ * the subscribers of other channels. Every pattern is tested against every message, as in Redis.
+ * Confined to one thread.
  *
- * @param <S> a subscriber; told apart by its {@code equals}
+ * @param <S> the type of subscribers, which are compared with {@code equals}
  */
 public final class SubscriberIndex<S> {
   /** Gets each message for each subscriber; must not subscribe or unsubscribe anybody. */

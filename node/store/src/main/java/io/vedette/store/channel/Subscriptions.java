@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What one client is subscribed to, in the order in which it subscribed. One thread's. */
+/** The subscriptions of one client, in the order in which it made them. Confined to one thread. */
 public final class Subscriptions {
   /** Null before the first, as with most clients for ever. */
   private Map<ChannelKind, Set<ChannelName>> byKind;

@@ -1,5 +1,6 @@
 /**
- * Publish and subscribe, as far as it is the same in a shard copy and in the proxy: names, who
- * subscribed to what, and the frames that subscribers get. Pure: no Akka, no Netty, no clock.
+ * The Pub/Sub code that shard copies and the proxy share. {@code SubscriberIndex} maps names to
+ * subscribers, {@code Subscriptions} holds the names of one client, and {@code PubSubFrames}
+ * encodes what subscribers receive. The package uses no Akka, Netty or clock.
  */
 package io.vedette.store.channel;

@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.number.LongDouble;
 import java.math.BigDecimal;
 
-/** Reads the timeouts of blocking commands, in Redis's words where they are none. */
+/** Parses the timeouts of blocking commands, with Redis's errors for invalid values. */
 public final class BlockTimeout {
   private static final CommandError NEGATIVE = new CommandError("ERR timeout is negative");
   private static final CommandError OUT_OF_RANGE = new CommandError("ERR timeout is out of range");

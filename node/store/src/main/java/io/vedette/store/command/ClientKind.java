@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-/** What a connection is to a copy; CLIENT LIST and CLIENT KILL choose by it. */
+/** The type of a client connection, by which CLIENT LIST and CLIENT KILL can filter. */
 public enum ClientKind {
   NORMAL,
   MASTER,

@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Optional;
 
-/** The connection behind a session, as far as the core may touch it. Shard's thread only. */
+/** The operations that command execution may perform on a client's socket. Shard's thread only. */
 public interface ClientSocket {
   /**
    * Sends bytes that were produced outside a batch of this client, for example a late WAIT reply.

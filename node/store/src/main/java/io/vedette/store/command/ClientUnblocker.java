@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-/** Ends the waiting of a client before its time, as CLIENT UNBLOCK does. Shard's thread only. */
+/** Unblocks a blocked client early, as CLIENT UNBLOCK does. Shard's thread only. */
 public interface ClientUnblocker {
   /** The reason of CLIENT UNBLOCK that has the client answered an error. */
   String ERROR = "ERROR";

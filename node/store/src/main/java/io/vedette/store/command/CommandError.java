@@ -4,7 +4,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ErrorReply;
 import java.util.Locale;
 
-/** The answer to a command that cannot be executed as it was asked. */
+/** Thrown by a command handler to send an error reply to the client. */
 public final class CommandError extends ErrorReply {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,9 @@
 package io.vedette.store.command;
 
 /**
- * What one command does: reads arguments and the key space, writes exactly one reply, and says what
- * changed. Runs on the shard's thread; keeps nothing of the {@link Execution} after it returns.
+ * Implements one command: reads the arguments and the keyspace, writes exactly one reply, and
+ * reports any changes. It runs on the shard's thread and must not keep anything of the {@link
+ * Execution} after it returns.
  */
 @FunctionalInterface
 public interface CommandHandler {

@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The handlers of all commands of a copy, found by what the {@link CommandTable} says of a name.
+ * The registry of a shard copy's command handlers, indexed by the entries of the {@link
+ * CommandTable}.
  */
 public final class Commands {
   private static final CommandHandler ABSENT = Commands::refuseAbsent;

@@ -4,8 +4,9 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Commands as they go to the replication log: the deterministic form of what a command did. Written
- * only by handlers whose own words would not have the same result at another time or place.
+ * The deterministic commands that are written to the replication log in place of the original
+ * command. Only handlers whose command could have a different result at another time or on another
+ * copy write effects.
  */
 public final class Effects {
   private final ReplyBuffer out = new ReplyBuffer().sharing();

@@ -20,14 +20,14 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
- * One command being executed: its arguments, its session, the key space, the reply, and what it
- * changed. One instance serves a shard; it is valid only while a handler runs.
+ * The context of the command being executed: its arguments, session, keyspace, reply and changes. A
+ * shard reuses one instance, which is valid only while a handler runs.
  *
- * <p>Arguments are views into {@link #bytes()}: argument {@code i} lies at {@link #offset} with
- * {@link #length} bytes. Argument 0 is the command's name.
+ * <p>Arguments are views into {@link #bytes()}: argument {@code i} starts at {@link #offset} and
+ * has {@link #length} bytes. Argument 0 is the command's name.
  *
- * <p>A handler that changed a key says so with {@link #changed()}. Then the command goes to the
- * replication log in its own words, unless the handler wrote {@link #effects()} instead.
+ * <p>A handler that modifies a key calls {@link #changed()}. The command is then written to the
+ * replication log verbatim, unless the handler has written {@link #effects()} instead.
  */
 public final class Execution {
   private final Keyspace keyspace;

@@ -4,16 +4,17 @@ import io.vedette.store.keyspace.ValueType;
 import java.util.List;
 
 /**
- * What a command has its client wait for: that one of some keys holds a value of a type. Then the
- * command is executed again, and answers, or says the same once more and waits on in its place.
+ * Describes what a blocked command waits for: that one of its keys holds a value of a given type.
+ * The command is then executed again. It either replies or blocks again, keeping its place in the
+ * queue.
  *
- * @param type of the values that it can use
- * @param firstKey index of the argument that is the first key
- * @param keys how many arguments are keys, one behind the other
- * @param timeoutMs how long to wait at most; 0: for ever. A null array is the answer then.
- * @param alsoWhenGone whether to execute it as well when a key was deleted or became another type
- * @param words what to execute then instead of the command's own words, with keys in the same
- *     places; null: those
+ * @param type the type of value that the command can use
+ * @param firstKey the argument index of the first key
+ * @param keys the number of consecutive arguments that are keys
+ * @param timeoutMs the timeout, after which the reply is a null array; 0 for none
+ * @param alsoWhenGone whether to execute the command also when a key is deleted or changes its type
+ * @param words the command to execute instead of the original, with the keys in the same positions;
+ *     null for the original
  */
 public record KeyWait(
     ValueType type,

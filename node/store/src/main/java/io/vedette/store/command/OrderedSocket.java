@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A client's connection whose replies may be held back until what they say is durable. What is sent
- * after a held reply waits behind it, whoever sends it, so that the order never changes; {@link
+ * A client socket on which replies can be held back until the writes that they reflect are durable.
+ * All later output, from any sender, waits behind a held reply, so the order is preserved. {@link
  * #close} waits as well. Shard's thread only.
  */
 public final class OrderedSocket implements ClientSocket {

@@ -5,9 +5,10 @@ import io.vedette.protocol.resp.ProxyCommands;
 import java.util.Locale;
 
 /**
- * The multiplexed connection of a proxy. Once a command was refused because the copy may not
- * execute it now, all later ones are refused as well until the next accepted handshake: what a
- * client pipelined is never executed out of order. See {@link ProxyCommands}.
+ * A shard's state for a connection from a proxy, which carries the commands of many clients. After
+ * the copy refuses a command that it may not execute now, it refuses all later ones until the next
+ * accepted handshake. Pipelined commands are therefore never executed out of order. See {@link
+ * ProxyCommands}.
  */
 public final class ProxySocket {
   private static final String HANDSHAKE =

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What the commands share that answer random members: distinct ones of a large collection. */
+/** Helps commands that return random members to draw distinct ones from a large collection. */
 public final class RandomSample {
   /** A member drawn again is drawn anew; beyond this share of all it pays to go through all. */
   private static final int SPARSE_FACTOR = 3;

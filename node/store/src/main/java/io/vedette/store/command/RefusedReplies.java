@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Errors in place of replies that may not be sent any more: as many, so that each that follows is
- * taken for the reply to its own command.
+ * Replaces replies that may no longer be sent with errors. Each reply becomes one error, so that
+ * later replies still match their commands.
  */
 final class RefusedReplies {
   private static final byte PUSH = '>';

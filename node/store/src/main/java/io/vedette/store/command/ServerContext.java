@@ -3,8 +3,8 @@ package io.vedette.store.command;
 import java.util.Collection;
 
 /**
- * What commands may ask of the shard copy that runs them, beyond keys: its clients, its settings
- * and its counters. Implemented by the shard; used on the shard's thread only.
+ * Gives command handlers access to the clients of the shard copy: to list, block, unblock and close
+ * them, and to push messages to them. Implemented by the shard; used only on its thread.
  */
 public interface ServerContext {
   /** The connected clients, in order of their ids. */

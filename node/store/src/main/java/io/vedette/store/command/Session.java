@@ -12,8 +12,8 @@ import io.vedette.store.channel.Subscriptions;
 import java.util.Locale;
 
 /**
- * One client connection as commands see it: who it is and what it chose. Confined to the shard's
- * thread.
+ * The state of one client connection as command handlers see it: its user, selected database,
+ * transaction and other settings. Confined to the shard's thread.
  */
 public final class Session extends ClientState {
   private final OrderedSocket socket;

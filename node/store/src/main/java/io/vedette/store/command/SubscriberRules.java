@@ -4,7 +4,7 @@ import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import java.util.Set;
 
-/** What a client may say that has subscribed to channels, and how it is answered. */
+/** Defines which commands a client in subscriber mode may send, and the replies that it gets. */
 public final class SubscriberRules {
   /**
    * What a subscriber that speaks RESP2 may say; with RESP3 replies and messages are told apart.

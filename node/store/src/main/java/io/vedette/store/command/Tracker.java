@@ -3,8 +3,8 @@ package io.vedette.store.command;
 import java.util.function.BiConsumer;
 
 /**
- * A client that keeps what it read and wants to hear of changes. Clients that do not track have no
- * tracker, and cost one look for it. Confined to the shard's thread.
+ * The state of a client that uses client-side caching (CLIENT TRACKING). Other clients have no
+ * tracker and cost only a null check. Confined to the shard's thread.
  */
 public final class Tracker extends TrackingMode {
   private static final long DIRECT = -1;

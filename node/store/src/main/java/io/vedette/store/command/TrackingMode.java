@@ -4,7 +4,7 @@ import io.vedette.store.keyspace.HashedBytes;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a client chose by CLIENT TRACKING. */
+/** The options that a client has set with CLIENT TRACKING. */
 public class TrackingMode {
   /** Which keys a client wants to hear of. */
   public enum Mode {

@@ -1,6 +1,6 @@
 package io.vedette.store.command;
 
-/** Executes what a transaction queued; the shard's core does. */
+/** Executes the commands queued in a transaction. Implemented by the shard's core. */
 @FunctionalInterface
 public interface TransactionRunner {
   /** Runs all commands in order, with nothing between them, and answers an array of replies. */

@@ -1,5 +1,7 @@
 /**
- * What a command is and gets: the table of all handlers, the {@link
- * io.vedette.store.command.Execution} that one works on, and the session of who asked.
+ * The framework for implementing commands. Start with {@code CommandHandler}, which implements one
+ * command, and {@link io.vedette.store.command.Execution}, which gives it the arguments, the
+ * keyspace and the reply buffer. {@code Commands} is the registry of handlers, and {@code Session}
+ * is the state of the calling client.
  */
 package io.vedette.store.command;

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Turns events of the key space into messages. While nothing is selected an event costs one look at
- * a number. Confined to the shard's thread.
+ * Publishes keyspace events as Pub/Sub messages. While notifications are disabled, an event costs
+ * one check of a bit mask. Confined to the shard's thread.
  */
 public final class KeyspaceEvents implements KeyListener {
   /** Takes messages for the channels' subscribers. */

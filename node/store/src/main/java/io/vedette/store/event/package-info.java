@@ -1,6 +1,6 @@
 /**
- * Keyspace notifications: which classes of events are wanted, and how one becomes messages.
- * Commands report through {@link io.vedette.store.command.Execution#notify}; nothing is built
- * unless wanted.
+ * Keyspace notifications. Commands report events through {@link
+ * io.vedette.store.command.Execution#notify}. {@code KeyspaceEvents} publishes those that {@code
+ * EventSelection} ({@code notify-keyspace-events}) enables, and builds no message for the others.
  */
 package io.vedette.store.event;

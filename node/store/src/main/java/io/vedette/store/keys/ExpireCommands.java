@@ -8,8 +8,8 @@ import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 
 /**
- * Setting the time at which a key expires. Whatever the form, the effect is an absolute time, or
- * the deletion of the key if that time is over.
+ * Implements EXPIRE and its variants. Every variant is replicated as an absolute time, or as a
+ * deletion if that time has passed.
  */
 final class ExpireCommands {
   private static final int KEY = 1;

@@ -6,7 +6,7 @@ import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Entry;
 
-/** The commands on keys and their handlers; here those that only ask or delete. */
+/** Registers the generic key commands, and implements those that only query or delete keys. */
 public final class KeyCommands {
   private KeyCommands() {}
 

@@ -7,7 +7,7 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import java.util.Arrays;
 
-/** Giving a value another key or another database. */
+/** Implements the commands that move or copy a value to another key or database. */
 final class MoveCommands {
   private static final int SOURCE = 1;
   private static final int TARGET = 2;

@@ -6,7 +6,7 @@ import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 
-/** Asking for the time at which a key expires, and taking it away. */
+/** Implements the commands that read or remove the expiry of a key, such as TTL and PERSIST. */
 final class TtlCommands {
   private static final int KEY = 1;
   private static final int NO_KEY = -2;

@@ -1,6 +1,7 @@
 /**
- * Commands on keys of any type: existence, expiry, names, databases, iteration.
+ * Commands that work on keys of any type: existence, expiry, renaming, databases and iteration.
+ * Start with {@code KeyCommands}.
  *
- * <p>Replies, error texts and edge cases are those of Redis 7.2.
+ * <p>Replies, error texts and edge cases follow Redis 7.2.
  */
 package io.vedette.store.keys;

@@ -3,11 +3,12 @@ package io.vedette.store.keyspace;
 import java.util.random.RandomGenerator;
 
 /**
- * What an entry remembers of its use, in 24 bits: the second of the last one, or, where the policy
- * asks how often, the minute of the last decay (16 bits) and a logarithmic counter (8 bits).
+ * Maintains the 24 bits of access data that each entry holds for eviction. For LRU, they hold the
+ * second of the last access. For LFU, they hold the minute of the last decay (16 bits) and a
+ * logarithmic counter (8 bits).
  *
- * <p>A change of the policy does not translate what entries hold, as in Redis: it takes some time
- * until their bits mean something again.
+ * <p>As in Redis, a change of policy does not convert the stored values, so they take some time to
+ * become meaningful again.
  */
 public final class AccessClock {
   static final int MASK = 0xffffff;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Deletes keys, and parts of their values, whose time has come though nobody asks for them.
+ * Deletes expired keys and hash fields that no command accesses.
  *
- * <p>Each segment knows a lower bound of its earliest expiry, so a pass looks only into segments
- * where something is due; such a visit also makes the bound exact again. A pass stops when its time
- * is used up and goes on at the same place next time.
+ * <p>Each segment keeps a lower bound of its earliest expiry, so a pass visits only segments in
+ * which something may have expired. A visit makes the bound exact again. A pass stops when its time
+ * budget is used up, and the next one resumes at the same position.
  */
 public final class ActiveExpiry {
   /** Parts of one value that are deleted at a time. */

@@ -4,11 +4,11 @@ import io.vedette.protocol.resp.Decimal;
 import java.util.Arrays;
 
 /**
- * Puts many small entries into a database that nobody watches yet. A table of millions of entries
- * is larger than any cache, so that each insertion alone would wait for memory several times; here
- * the places of a whole batch are touched first, and their waits overlap.
+ * Inserts many small entries in batches into a database that has no watchers yet. A table with
+ * millions of entries exceeds the CPU caches, so each separate insertion would stall on several
+ * cache misses. This class prefetches the slots of a whole batch, so that the misses overlap.
  *
- * <p>What was put is in the database after {@link #flush}.
+ * <p>The entries are in the database after {@link #flush}.
  */
 public final class BulkLoad {
   private static final int BATCH = 128;

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** A script of EVAL that is known by the SHA-1 of its source. */
+/** A script in the {@link ScriptCache}: its source, SHA-1 digest and compiled form. */
 public final class CachedScript {
   private final byte[] source;
   private final String sha;

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** Hears of every change to any key of any database. Must not change the key space. */
+/** Is notified of every change to a key in any database. It must not modify the keyspace. */
 public interface ChangeListener {
   /** A key was written or is gone; the range is valid during the call. */
   void onChange(byte[] bytes, int offset, int length);

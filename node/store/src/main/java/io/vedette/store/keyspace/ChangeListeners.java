@@ -2,7 +2,7 @@ package io.vedette.store.keyspace;
 
 import java.util.List;
 
-/** Several that hear of every change. */
+/** Forwards each change to several {@link ChangeListener}s. */
 record ChangeListeners(List<ChangeListener> all) implements ChangeListener {
   /** One for all of them; null: there is none. */
   static ChangeListener of(List<ChangeListener> listeners) {

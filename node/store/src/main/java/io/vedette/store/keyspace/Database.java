@@ -5,11 +5,11 @@ import io.vedette.protocol.resp.Decimal;
 import java.util.function.Consumer;
 
 /**
- * One numbered database: keys to strings and other values, with expiry.
+ * One numbered database, which maps keys to values with an optional expiry.
  *
- * <p>A key is passed as a range of the caller's array and copied only when it is kept. Every write
- * touches the key's watchers. Entries that are returned may be read until the next call; an entry
- * from {@link #findForWrite} may also be changed in place, followed by {@link #changed}.
+ * <p>A key is passed as a range of the caller's array and is copied only when it is stored. Every
+ * write notifies the key's watchers. A returned entry is valid until the next call. An entry from
+ * {@link #findForWrite} may also be modified in place; the caller must then call {@link #changed}.
  */
 public final class Database {
   /** Expiry of an entry that has none. */

@@ -3,9 +3,9 @@ package io.vedette.store.keyspace;
 import java.util.Arrays;
 
 /**
- * What can be asked of any entry: of a packed one (a {@code byte[]}, see {@link PackedEntry}) and
- * of an {@link ObjectEntry}. Entries are plain {@code Object}s so that the common one is a single
- * array.
+ * Static accessors for both kinds of entry: a packed {@code byte[]} (see {@link PackedEntry}) and
+ * an {@link ObjectEntry}. Entries are typed as {@code Object} so that the common kind can be a
+ * single array.
  */
 public final class Entry {
   private static final int CACHE_LINE_BYTES = 64;

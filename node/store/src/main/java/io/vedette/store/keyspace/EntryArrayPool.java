@@ -1,9 +1,9 @@
 package io.vedette.store.keyspace;
 
 /**
- * Arrays of entries that were evicted or replaced, for new ones. In a full cache, and where values
- * change, as many come as go, of about the same sizes: so the garbage collector, which would have
- * to look at everything that stays, finds little to do.
+ * Recycles the arrays of evicted or replaced entries for new entries. In a full cache, or when
+ * values are overwritten, entries of similar sizes are created and dropped at the same rate. Reuse
+ * then avoids most garbage collections, which would have to traverse all live data.
  */
 final class EntryArrayPool {
   /** Room for a value of 1 kB with its key; longer ones are rarer, and dear to keep. */

@@ -4,12 +4,13 @@ import io.vedette.offheap.PageMemory;
 import java.util.function.Consumer;
 
 /**
- * The entries of one database: extendible hashing on the leading bits of a seeded 64-bit hash.
+ * The hash table of one database. It uses extendible hashing on the leading bits of a seeded 64-bit
+ * hash.
  *
- * <p>A directory of 2^n references leads from the first n bits of a hash to its {@link Segment}. A
- * full segment splits in two, which moves at most {@link Segment#MAX_ENTRIES} entries; only the
- * directory's references ever double. There is no moment at which the whole table is rehashed. Two
- * buddies that have become nearly empty are merged again.
+ * <p>A directory of 2^n references maps the first n bits of a hash to a {@link Segment}. A full
+ * segment splits in two, which moves at most {@link Segment#MAX_ENTRIES} entries. Only the
+ * directory ever doubles; the table is never rehashed as a whole. Two buddy segments that are
+ * nearly empty are merged.
  */
 final class EntryTable {
 

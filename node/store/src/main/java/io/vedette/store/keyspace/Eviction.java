@@ -4,8 +4,9 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Deletes keys to make room: of each database a few neighbours from a random place of its table
- * become candidates, and the best of those and of earlier samples goes.
+ * Evicts keys to free memory according to {@code maxmemory-policy}. It samples a few adjacent
+ * entries at a random position in each database, and evicts the best candidate from this sample and
+ * earlier ones.
  */
 public final class Eviction {
   /** How an attempt to make room ended. */

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** Hears of every key that was deleted to make room. */
+/** Is notified of every evicted key. */
 @FunctionalInterface
 public interface EvictionListener {
   /**

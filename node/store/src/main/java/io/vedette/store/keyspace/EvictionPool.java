@@ -1,10 +1,11 @@
 package io.vedette.store.keyspace;
 
 /**
- * The best candidates of the latest samples, so that each sample may be small.
+ * Keeps the best eviction candidates of recent samples, so that each sample can be small.
  *
- * <p>A candidate is remembered by its hash and rank and not by its entry, which would keep the
- * memory of a deleted value. Whoever has that hash and still such a rank deserves to go as well.
+ * <p>A candidate is stored as its hash and rank, because a reference to the entry would retain the
+ * memory of a deleted value. Any entry that has this hash and still has such a rank is an equally
+ * good candidate.
  */
 final class EvictionPool {
   static final int SIZE = 16;

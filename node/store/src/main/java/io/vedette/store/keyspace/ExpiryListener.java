@@ -2,7 +2,7 @@ package io.vedette.store.keyspace;
 
 import java.util.List;
 
-/** Hears of every key that was deleted because its time had come. */
+/** Is notified of every key that is deleted because it has expired. */
 @FunctionalInterface
 public interface ExpiryListener {
   /**

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** What becomes of a key whose time has come. */
+/** Specifies how a shard copy treats expired keys. */
 public enum ExpiryPolicy {
   /** It is deleted when met, and the {@link ExpiryListener} hears of it: a master. */
   DELETE,

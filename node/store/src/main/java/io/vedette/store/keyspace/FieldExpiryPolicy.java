@@ -2,7 +2,10 @@ package io.vedette.store.keyspace;
 
 import java.util.List;
 
-/** What becomes of {@linkplain PartlyExpiring parts of values} whose time has come. */
+/**
+ * Deletes or hides the {@linkplain PartlyExpiring expired fields of a hash}, according to the
+ * keyspace's {@link ExpiryPolicy}.
+ */
 final class FieldExpiryPolicy {
   private FieldExpiryPolicy() {}
 

@@ -4,7 +4,10 @@ import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbWriter;
 
-/** A long string as it was; shares its memory until it is written. */
+/**
+ * A point-in-time view of a large off-heap string. It shares the string's memory until it is
+ * written.
+ */
 final class FrozenPages implements FrozenValue {
   private static final int COPIED_BYTES = 64 * 1024;
 

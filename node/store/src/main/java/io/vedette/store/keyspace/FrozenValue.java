@@ -3,8 +3,8 @@ package io.vedette.store.keyspace;
 import io.vedette.protocol.rdb.RdbWriter;
 
 /**
- * A value as it was at one instant, to be written as RDB: shares what it can with the value, which
- * may go on changing. Dropped without a word when nobody needs it any more.
+ * A point-in-time view of a value, for writing it incrementally as RDB. It shares as much memory as
+ * possible with the live value, which may continue to change. It does not need to be released.
  */
 public interface FrozenValue {
   /** The type byte of the RDB encoding. */

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Libraries of functions, as their sources: data of the copy as keys are, but of no database. What
- * they do is for others to know.
+ * Stores the source code of function libraries. Like keys, libraries are part of a shard copy's
+ * data, but they belong to no database. This class does not compile or run them.
  */
 public final class FunctionLibraries {
   private final Map<String, byte[]> sources = new LinkedHashMap<>();

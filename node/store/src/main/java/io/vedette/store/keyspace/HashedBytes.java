@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * Bytes that a client chose, as a key of Java's maps. Nobody can choose many that collide, for
- * their hash is seeded; and they have an order, by which a map finds those that do.
+ * A client-supplied byte string for use as a key in Java maps. It resists hash flooding: the hash
+ * is seeded, and instances are comparable, so that a map can search colliding keys efficiently.
  */
 public final class HashedBytes implements Comparable<HashedBytes> {
   /** Drawn once a process and never shown. */

@@ -1,23 +1,25 @@
 package io.vedette.store.keyspace;
 
 /**
- * The forms of a cursor of SCAN. All hold a hash prefix, the depth of the segment that it leads to,
+ * Encodes SCAN cursors. Every format holds a hash prefix, the depth of the segment for that prefix,
  * and a home slot.
  *
  * <pre>
  * wide     30 bits: prefix                            5 bits: depth   9 bits: home
  * compact  1, then as many bits of the prefix as      5 bits: 31      9 bits: home
- *          the depth says
+ *          the depth specifies
  * noted    the same, then 5 bits: a note              5 bits: 30      9 bits: home
  * </pre>
  *
- * <p>JavaScript and PHP keep numbers exactly only up to 2<sup>53</sup>, and write them in full only
- * up to 15 digits. So a wide cursor of more than {@value #SHORT_BITS} bits is given out as a
- * compact one, which stays that short up to billions of keys, with the index of a shard beside it.
- * Both are understood, since processes that know only the wide one may take part in a scan. Shown a
- * compact one, these go on at an earlier place: they repeat, but leave nothing out.
+ * <p>JavaScript and PHP represent integers exactly only up to 2<sup>53</sup>, and print them in
+ * full only up to 15 digits. A wide cursor of more than {@value #SHORT_BITS} bits is therefore
+ * returned in the compact format, which stays short enough for billions of keys, even with a shard
+ * index added. Both formats are accepted, because processes that know only the wide one may take
+ * part in a scan. Given a compact cursor, they resume at an earlier position: they repeat keys but
+ * skip none.
  *
- * <p>The noted form is for proxies, which take the note out before a shard gets the cursor.
+ * <p>Only proxies use the noted format. They remove the note before they send the cursor to a
+ * shard.
  */
 public final class KeyCursor {
   static final int HOME_BITS = 9;

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** Hears of keys as they come, and of those that are looked for in vain. */
+/** Is notified of new keys and of key misses. */
 public interface KeyListener {
   /** A key that did not exist now does; the range is valid during the call. */
   void onNew(int database, byte[] bytes, int offset, int length);

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * All data of one shard copy: the numbered databases, the time they live by, and what becomes of
- * keys whose time has come.
+ * All data of one shard copy: the numbered databases, scripts, function libraries and transaction
+ * state. It also holds the current time and the policy for expired keys.
  */
 public final class Keyspace {
   private final Database[] databases;

@@ -1,8 +1,9 @@
 package io.vedette.store.keyspace;
 
 /**
- * Which keys the configuration wants freed beside the commands. Here that costs nothing either way,
- * but replicas and files that hear {@code UNLINK} for {@code DEL} may be those of a Redis.
+ * The lazy-free settings, which select the deletions that are replicated as {@code UNLINK} instead
+ * of {@code DEL}. The cost is the same here, but the replica or the reader of the file may be a
+ * Redis server.
  */
 public final class LazyFree {
   /** Those whose time has come. */

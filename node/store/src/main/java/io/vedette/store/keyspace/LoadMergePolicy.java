@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** How data that were loaded meet those that are there. */
+/** Specifies how loaded data is combined with the existing data of a keyspace. */
 public enum LoadMergePolicy {
   /** They take their place. */
   INSTEAD,

@@ -4,8 +4,8 @@ import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotSet;
 
 /**
- * The keys of slots that go from one shard to another: they are counted, and nobody sees them while
- * they are another shard's.
+ * Identifies the keys of the slots that are migrating to or from this shard. These keys are
+ * counted, and they are hidden while another shard owns them.
  */
 public record MigratingKeys(SlotSet slots, Fate fate) {
   /** What becomes of them. */

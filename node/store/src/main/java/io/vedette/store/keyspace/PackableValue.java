@@ -1,13 +1,13 @@
 package io.vedette.store.keyspace;
 
 /**
- * A value that lies packed in its entry, behind the key, while it is small, and is an object of its
- * own when it is large.
+ * A value that is packed into its entry, after the key, while it is small, and is a separate object
+ * when it is large.
  *
- * <p>Of a packed one, an instance is only a view that one command makes: it reads and edits the
- * entry's array from {@link #from} on. An edit that changes the length makes a new array with the
- * same bytes in front; {@link Database#putBack} puts it into the entry's place. A value that was
- * made for itself, not found, has its bytes from 0 on until it is put.
+ * <p>For a packed value, an instance is only a view for one command: it reads and edits the entry's
+ * array starting at {@link #from}. An edit that changes the length creates a new array with the
+ * same prefix, and {@link Database#putBack} replaces the entry with it. A newly created value has
+ * its bytes at offset 0 until it is stored.
  */
 public abstract class PackableValue implements Value {
   private byte[] bytes;

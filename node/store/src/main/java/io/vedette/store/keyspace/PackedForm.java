@@ -1,8 +1,8 @@
 package io.vedette.store.keyspace;
 
 /**
- * What the bytes behind the key of a packed entry are; its number is kept in the entry. Only what
- * must be known without the type itself stands here.
+ * The encoding of the value in a packed entry; its number is stored in the entry. It describes only
+ * what must be known independently of the value's type.
  */
 public enum PackedForm {
   /** A string, as its bytes or as a number; see {@link PackedEntry#isInteger}. */

@@ -1,9 +1,9 @@
 package io.vedette.store.keyspace;
 
 /**
- * Up to where collections stay packed: the directives of these names, with Redis's defaults. Plain
- * fields that only the thread of their key space touches; a change holds for later writes, as in
- * Redis.
+ * The size limits up to which collections stay packed, named after their directives and with
+ * Redis's defaults. Only the keyspace's thread accesses the fields. As in Redis, a change applies
+ * to later writes.
  */
 public final class PackedLimits {
   /** Fields. */

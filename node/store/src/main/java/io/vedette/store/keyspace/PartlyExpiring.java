@@ -3,8 +3,8 @@ package io.vedette.store.keyspace;
 import java.util.List;
 
 /**
- * A value of which parts have a time of their own at which they are gone, while the rest stays: a
- * hash with fields that expire. Only values that have such parts are of this kind.
+ * A value whose elements can expire individually: a hash with expiring fields. Only values that
+ * have such elements implement this interface.
  */
 public interface PartlyExpiring extends Value {
   /** No part expires before this; Unix milliseconds. */

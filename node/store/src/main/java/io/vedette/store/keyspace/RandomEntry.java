@@ -3,11 +3,11 @@ package io.vedette.store.keyspace;
 import java.util.random.RandomGenerator;
 
 /**
- * Picks a random entry: a random slot of the segment under a random hash, again until the slot is
- * used; where few are, the entry of a random rank.
+ * Picks a random entry. It tries random slots of the segment for a random hash until it finds an
+ * occupied one; in a sparse segment, it picks the entry of a random rank.
  *
- * <p>A segment that covers more of the hash space is met more often in proportion, though its slots
- * are no more; it is therefore passed over with the matching probability.
+ * <p>A segment that covers more of the hash space is hit proportionally more often, although it has
+ * no more slots. Rejection sampling corrects this bias.
  */
 final class RandomEntry {
   /** So many expired entries in a row mean that hardly any other is left. */

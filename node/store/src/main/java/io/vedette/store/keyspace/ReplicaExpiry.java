@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Deletes what clients wrote to a writable replica once its time has come: the master, whose
- * deletions the other keys wait for, does not know it.
+ * Expires the keys that clients have written to a writable replica. Other keys wait for the
+ * master's deletion, but the master does not know these.
  */
 public final class ReplicaExpiry {
   /** Keys between two looks at the clock. */

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The scripts that EVALSHA finds. Those that only EVAL brought leave when {@value #MAX_EVALUATED}
- * others came after their last use; those of SCRIPT LOAD stay. Confined to the shard's thread.
+ * The script cache for EVALSHA. Scripts added by EVAL are evicted in LRU order when there are more
+ * than {@value #MAX_EVALUATED}; scripts added by SCRIPT LOAD are never evicted. Confined to the
+ * shard's thread.
  */
 public final class ScriptCache {
   public static final int MAX_EVALUATED = 500;

@@ -1,11 +1,12 @@
 package io.vedette.store.keyspace;
 
 /**
- * Some hundred slots with linear probing: the entries whose hashes start with one prefix.
+ * One segment of an {@link EntryTable}: a few hundred slots with linear probing, for the entries
+ * whose hashes share a prefix.
  *
- * <p>An entry's home slot is the low bits of its hash. The tag of a slot repeats the home and some
- * more bits of the hash: so probing touches an entry only when it is very likely the right one, and
- * removal (by moving later entries of the cluster back) and scans touch none at all.
+ * <p>The low bits of an entry's hash select its home slot. Each slot has a tag that holds the home
+ * slot and some more hash bits. Probing therefore reads an entry only when it is very likely the
+ * right one, and removal (by backward shifting) and scans read no entries at all.
  */
 final class Segment {
   static final int SLOTS = 512;

@@ -5,9 +5,9 @@ import io.vedette.protocol.topology.SlotRange;
 import java.util.function.LongSupplier;
 
 /**
- * How the memory of a key space is spread over its slots, estimated at leisure. Walks follow each
- * other in the order of hashes, which knows nothing of slots: what has been walked so far is
- * therefore a fair sample. What earlier walks saw fades.
+ * Estimates the memory usage of each hash slot incrementally. It scans the keyspace repeatedly in
+ * hash order, which is independent of slots, so a partial scan is an unbiased sample. The results
+ * of earlier scans decay.
  */
 public final class SlotBytes {
   /** Of what earlier walks saw, a fourth is left at each new one. */

@@ -1,9 +1,9 @@
 package io.vedette.store.keyspace;
 
 /**
- * How many keys of some slots a table has. A walk in the order of hashes counts what is there, and
- * every change to what it has passed is counted as well; so the number is exact once the walk has
- * ended, and stays so.
+ * Counts a table's keys in a set of hash slots. An incremental scan in hash order counts the
+ * existing keys, and every change to the range already scanned is counted too. The count is exact
+ * from the end of the scan onward.
  */
 final class SlotCount {
   private final MigratingKeys which;

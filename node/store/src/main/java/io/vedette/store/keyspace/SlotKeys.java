@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Counts the keys of every slot of the first database, and notes some of one slot: nothing else
- * knows a key's slot. It walks a little at a time; what is written meanwhile may be missed.
+ * Counts the keys in each hash slot of database 0 and collects some keys of one slot. There is no
+ * index by slot, so it scans incrementally and may miss keys that are written meanwhile.
  */
 public final class SlotKeys {
   private final Keyspace keyspace;

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Deletes all keys of some slots, a few at a time. They count neither as expired nor as evicted. It
- * only looks at what is there, so that another one, or this after a restart, goes on by itself.
+ * Incrementally deletes all keys of a set of hash slots. They count neither as expired nor as
+ * evicted. The sweep is idempotent and depends only on the keys that exist, so a new one can finish
+ * the work, for example after a restart.
  */
 public final class SlotSweep {
   /** Hears of what was deleted. */

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A walk over the whole key space as it was at one instant, in slices, while writes go on.
+ * Iterates incrementally over a point-in-time snapshot of the whole keyspace while writes continue.
  *
- * <p>The walk goes segment by segment. A write to an entry that was not yet walked hands it over
- * before it changes it, and the walk leaves it out then; so no copy of the data exists at any time,
- * and a snapshot costs a write no more than the one entry that it changes. A database that is
- * flushed or swapped stays with the snapshot as it was.
+ * <p>The cursor advances segment by segment. A write to an entry that has not been visited first
+ * passes that entry to the snapshot, and the cursor skips it later. The data is therefore never
+ * copied, and a write pays only for the entry that it changes. If a database is flushed or swapped,
+ * the snapshot keeps its previous content.
  */
 public final class SnapshotCursor {
   private record Source(int database, EntryTable table) {}

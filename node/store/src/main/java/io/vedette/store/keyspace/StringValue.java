@@ -6,8 +6,8 @@ import io.vedette.protocol.rdb.RdbWriter;
 import java.util.Arrays;
 
 /**
- * A string that is large, or that grows in place: an array with room behind its content, or {@link
- * PagedBytes} until a command works on its bytes.
+ * A string value that is large or grows in place. It is stored in an array with spare capacity, or
+ * as {@link PagedBytes} until a command operates on its bytes.
  */
 public final class StringValue implements Value {
   private static final int OBJECT_BYTES = 24;

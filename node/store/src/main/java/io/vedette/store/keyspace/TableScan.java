@@ -3,13 +3,13 @@ package io.vedette.store.keyspace;
 import java.util.function.Consumer;
 
 /**
- * The scan order of a table: by hash prefix, within a segment by home slot.
+ * Implements SCAN on a table, in order of hash prefix and, within a segment, of home slot.
  *
- * <p>A cursor holds the prefix (up to 30 bits), the depth of the segment it was made in, and the
- * next home slot. The home comes from hash bits that no split uses: when the segment has split
- * since, its low half continues at the home and its high half repeats what came before it; when it
- * was merged with its buddy, the scan repeats the merged segment from its start. So nothing is left
- * out.
+ * <p>A cursor holds the prefix (up to 30 bits), the depth of the segment at that time, and the next
+ * home slot. The home slot comes from hash bits that splits do not use. If the segment has split
+ * since, the scan resumes at the home slot in the low half and repeats the earlier slots in the
+ * high half. If it has merged with its buddy, the scan repeats the merged segment. No key is
+ * skipped.
  */
 final class TableScan {
   private static final int HOME_BITS = KeyCursor.HOME_BITS;

@@ -3,11 +3,11 @@ package io.vedette.store.keyspace;
 import java.util.function.Supplier;
 
 /**
- * How the entries of a type become objects that its commands can use.
+ * Describes how commands obtain value objects for the entries of one type.
  *
  * @param large the class of the values
- * @param view makes the view of a packed entry
- * @param create makes an empty value, which lies in no entry yet
+ * @param view creates a view of a packed entry
+ * @param create creates an empty value that is not yet stored in an entry
  */
 public record ValueKind<V extends Value>(
     ValueType type, Class<V> large, PackedView<V> view, Supplier<V> create) {

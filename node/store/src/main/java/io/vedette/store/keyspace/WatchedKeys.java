@@ -7,11 +7,10 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Who watches which keys of one database.
+ * Tracks the watchers of each key in one database, for WATCH.
  *
- * <p>A watch remembers whether the key had outlived its expiry when it began: then its physical
- * removal changes nothing for the watcher; conversely a watched key that runs out counts as
- * changed.
+ * <p>A watch records whether the key had already expired when it began. If so, the physical
+ * deletion does not count as a change. A key that expires while it is watched counts as changed.
  */
 public final class WatchedKeys {
   private final Database database;

@@ -1,6 +1,6 @@
 package io.vedette.store.keyspace;
 
-/** Somebody whose transaction must fail when a watched key changes. */
+/** A client whose transaction must fail when a watched key changes. */
 @FunctionalInterface
 public interface Watcher {
   /** A watched key has changed; may be called more than once. */

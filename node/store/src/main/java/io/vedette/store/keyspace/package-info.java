@@ -1,12 +1,14 @@
 /**
- * The key space of one shard copy: entries, their hash tables, expiry, scans, snapshots and watched
- * keys.
+ * The in-memory data of one shard copy: entries, hash tables, expiry, eviction, scans, snapshots
+ * and watched keys.
  *
- * <p>A {@link io.vedette.store.keyspace.Keyspace} has numbered {@link
- * io.vedette.store.keyspace.Database}s. The entries of a database lie in an extendible hash table
- * whose segments are the unit of everything that must not stop the shard: growth splits one
- * segment, active expiry visits one segment, a snapshot serializes one segment.
+ * <p>Start with {@link io.vedette.store.keyspace.Keyspace}, which holds the numbered {@link
+ * io.vedette.store.keyspace.Database}s. A database stores its entries in an extendible hash table,
+ * {@code EntryTable}. Long operations work on one segment of the table at a time, so that they do
+ * not stall the shard: growth splits one segment, active expiry visits one, and a snapshot
+ * serializes one.
  *
- * <p>Pure and confined to one thread: time, randomness and the tables' seeds come from outside.
+ * <p>The package does no I/O and is confined to one thread. The caller supplies the time,
+ * randomness and hash seeds.
  */
 package io.vedette.store.keyspace;

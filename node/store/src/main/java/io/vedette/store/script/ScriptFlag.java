@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a script says of itself, in its first line or when it registers a function. */
+/** A flag that a script declares in its shebang line or when it registers a function. */
 public enum ScriptFlag {
   NO_WRITES,
   ALLOW_OOM,

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The first line of a script where it begins with {@code #!}: the engine and what the script says
- * of itself.
+ * The parsed shebang ({@code #!}) line of a script, which declares the engine and the flags.
  *
- * @param flags null if the script says nothing: then each of its commands is checked by itself
- * @param code the script without the line, whose end stays so that lines keep their numbers
+ * @param flags null if the script declares nothing; each of its commands is then checked separately
+ * @param code the script without the shebang line; the line break stays, to preserve line numbers
  */
 public record ScriptHeader(Set<ScriptFlag> flags, byte[] code) {
   private static final String ENGINE = "#!lua";

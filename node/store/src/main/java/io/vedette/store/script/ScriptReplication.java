@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a master's stream says of scripts that EVALSHA finds, so that a replica that takes over
- * finds them too. It stands in {@code REPLCONF capa}, whose unknown words every Redis and every
- * older version of ours passes over.
+ * Encodes changes to the script cache in the replication stream, so that EVALSHA still works after
+ * a failover. They are sent as arguments of {@code REPLCONF capa}, because Redis and earlier
+ * Vedette releases ignore unknown capabilities.
  */
 public final class ScriptReplication {
   private static final byte[] EVALUATED = word("vedette-script:");

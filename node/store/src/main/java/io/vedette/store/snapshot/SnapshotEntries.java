@@ -17,9 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 
 /**
- * Writes a snapshot's entries as RDB. One whose value is large is frozen when it is handed over,
- * and written in parts later; what is handed over between two parts waits, since entries must not
- * interleave. Small values may change in place, so those that wait are copies.
+ * Writes the entries of a snapshot as RDB. A large value is frozen when it is received and written
+ * in pieces later. Entries that arrive between two pieces are queued, because entries must not
+ * interleave. Queued small values are copied, because they may be modified in place.
  */
 final class SnapshotEntries implements SnapshotConsumer {
   /** Values of up to this are written whole when they are handed over, and strings always. */

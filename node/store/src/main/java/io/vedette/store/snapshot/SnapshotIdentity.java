@@ -1,12 +1,12 @@
 package io.vedette.store.snapshot;
 
 /**
- * What a snapshot says of the replication stream that follows it.
+ * The position of a snapshot in the replication stream.
  *
- * @param replicationId the history that the data belong to
- * @param offsetBytes where in it they were taken
- * @param database the database that the stream has selected; 0 if the stream says it first itself
- * @param epoch of the copy's role; 0 where no sentinel gave it
+ * @param replicationId the replication history to which the data belongs
+ * @param offsetBytes the replication offset at which the snapshot was taken
+ * @param database the database selected in the stream; 0 if the stream starts with its own SELECT
+ * @param epoch the epoch of the copy's role; 0 if no sentinel assigned it
  */
 public record SnapshotIdentity(String replicationId, long offsetBytes, int database, long epoch) {
 

@@ -17,8 +17,8 @@ import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Puts what an RDB holds into a key space. Keys whose time has passed are loaded as well: whether
- * they are gone is for the copy's role to say.
+ * Loads the content of an RDB into a keyspace. Expired keys are loaded too, because their treatment
+ * depends on the copy's role.
  */
 public final class SnapshotLoader implements RdbVisitor {
   /** Type, lengths, and a few bytes of key and value. */

@@ -5,7 +5,7 @@ import io.vedette.protocol.rdb.RdbSink;
 import io.vedette.protocol.topology.SlotSet;
 import java.util.Optional;
 
-/** Where a full resync gets its snapshot from: the key space, walked in slices. */
+/** Provides the incrementally written keyspace snapshot for a full resync. */
 public interface SnapshotSource {
   /** A snapshot that is being taken. */
   interface Walk {

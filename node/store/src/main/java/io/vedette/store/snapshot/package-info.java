@@ -1,5 +1,6 @@
 /**
- * Snapshots of a key space as RDB: one mechanism for full resyncs, for saving and for rewriting. A
- * snapshot is walked in slices between batches and costs no copy of the data.
+ * Writes and loads RDB snapshots of a keyspace. Full resync, saving and AOF rewrite all use this
+ * mechanism. A snapshot is written incrementally between command batches and does not copy the
+ * data. Start with {@code KeyspaceSnapshots} for writing and {@code SnapshotLoader} for loading.
  */
 package io.vedette.store.snapshot;

@@ -28,7 +28,9 @@ import io.vedette.store.type.zset.ZSetCommands;
 import io.vedette.store.type.zset.ZSetRdb;
 import io.vedette.store.type.zset.ZSetValue;
 
-/** All types of values: their commands, how they lie in entries, and how they are read from RDB. */
+/**
+ * The registry of all data types: their commands, their storage in entries, and their RDB readers.
+ */
 public final class Types {
   private Types() {}
 

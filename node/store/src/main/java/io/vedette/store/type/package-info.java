@@ -1,5 +1,5 @@
 /**
- * The types of values: a folder for each, which holds how it is stored, its commands and its RDB
- * encodings. {@link io.vedette.store.type.Types} lists them.
+ * The data types. Each has a subpackage with its storage, commands and RDB encodings. Start with
+ * {@link io.vedette.store.type.Types}, which lists them.
  */
 package io.vedette.store.type;

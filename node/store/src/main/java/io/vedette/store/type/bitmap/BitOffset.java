@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 
-/** Places of bits in arguments. */
+/** Parses bit offsets in command arguments. */
 final class BitOffset {
   private BitOffset() {}
 

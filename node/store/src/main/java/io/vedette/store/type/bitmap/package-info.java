@@ -1,7 +1,8 @@
 /**
- * Bitmaps: strings as arrays of bits, bit 0 being the highest of the first byte.
+ * Bitmap commands, which treat a string as an array of bits. Bit 0 is the most significant bit of
+ * the first byte. Start with {@code BitmapCommands}.
  *
- * <p>Stored as strings, so there is nothing of their own to encode or digest. Replies, error texts
- * and edge cases are those of Redis 7.2.
+ * <p>Bitmaps are stored as strings, so they have no encoding or digest of their own. Replies, error
+ * texts and edge cases follow Redis 7.2.
  */
 package io.vedette.store.type.bitmap;

@@ -1,5 +1,5 @@
 /**
- * DUMP and RESTORE: single values of any type as RDB. Replies, error texts and edge cases are those
- * of Redis 7.2.
+ * DUMP and RESTORE, which serialize a single value of any type in RDB format. Start with {@code
+ * DumpCommands}. Replies, error texts and edge cases follow Redis 7.2.
  */
 package io.vedette.store.type.dump;

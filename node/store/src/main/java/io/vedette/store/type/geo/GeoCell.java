@@ -1,10 +1,10 @@
 package io.vedette.store.type.geo;
 
 /**
- * A rectangle of a grid over the earth: both axes are halved {@code step} times.
+ * A geohash cell: a rectangle of the grid that results from halving both axes {@code step} times.
  *
- * <p>Format of its number: the bits of row and column in turn, the column's above the row's; Redis
- * keeps it with 26 steps as the score.
+ * <p>The cell's number interleaves the bits of row and column, with each column bit above the row
+ * bit. Redis stores the number for 26 steps as the score.
  *
  * @param row counted from the south
  * @param column counted from the west

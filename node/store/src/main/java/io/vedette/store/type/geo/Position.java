@@ -1,7 +1,7 @@
 package io.vedette.store.type.geo;
 
 /**
- * A place on the earth, taken for a ball, in degrees.
+ * A position in degrees on the earth, which is modeled as a sphere.
  *
  * @param longitude -180 to 180
  * @param latitude within plus and minus {@link GeoCell#MAX_LATITUDE}

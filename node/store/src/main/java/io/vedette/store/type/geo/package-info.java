@@ -1,6 +1,6 @@
 /**
- * Positions on the earth as sorted sets: the score of a member is the number of its cell, of 52
- * bits, so that near positions mostly have near scores. A search looks at up to nine ranges of
- * scores and then at each position in them.
+ * Geospatial commands, built on sorted sets. A member's score is the 52-bit geohash of its position
+ * ({@code GeoCell}), so nearby positions usually have similar scores. A search reads up to nine
+ * score ranges and tests each position in them. Start with {@code GeoCommands}.
  */
 package io.vedette.store.type.geo;

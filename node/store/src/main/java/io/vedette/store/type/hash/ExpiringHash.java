@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A hash of which fields expire. It is always large, and has their times beside its table, so that
- * one becomes the other without a look at the fields, and others cost nothing more.
+ * A hash with expiring fields. It always uses the large encoding and stores the expiry times beside
+ * the table. Conversion from and to a plain hash therefore does not visit the fields, and plain
+ * hashes have no overhead.
  */
 final class ExpiringHash extends HashValue implements PartlyExpiring {
   private static final byte[] EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);

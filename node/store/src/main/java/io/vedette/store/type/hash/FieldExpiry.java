@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One command's changes to when fields of a hash expire. At a master a time that is over deletes
- * its field at once. Whatever the command was, its effects are absolute times and deletions.
+ * Applies one command's changes to the expiry of hash fields. On a master, a time in the past
+ * deletes the field immediately. The changes are always replicated as absolute times and deletions.
  */
 final class FieldExpiry {
   private static final int KEY = 1;

@@ -8,9 +8,10 @@ import io.vedette.store.type.table.MemberWalk;
 import java.util.Arrays;
 
 /**
- * When the fields of one hash expire: a heap of entries, the earliest first, each a field's name
- * with its time behind it. Few are looked through; of many there is also a table. An entry that the
- * table has no more stays in the heap until it is met, or until such ones are the most.
+ * The expiry times of the fields of one hash, as a min-heap. Each entry is a field name followed by
+ * its time. A few entries are searched linearly; with many, there is also a table. Deletion from
+ * the heap is then lazy: an entry that is no longer in the table stays until it is reached, or
+ * until stale entries are the majority.
  */
 final class FieldTimes {
   /** A field that does not expire. */

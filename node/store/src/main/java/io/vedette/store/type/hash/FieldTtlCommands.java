@@ -6,7 +6,10 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 
-/** Commands whose fields stand at the end: asking for times, taking them away, taking fields. */
+/**
+ * Implements the commands that end with a list of fields and read their expiry, remove their
+ * expiry, or get and delete them.
+ */
 final class FieldTtlCommands {
   private static final int KEY = 1;
   private static final int FIELDS = 2;

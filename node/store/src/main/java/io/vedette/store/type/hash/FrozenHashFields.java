@@ -4,7 +4,10 @@ import io.vedette.protocol.rdb.RdbDialect;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.keyspace.FrozenValue;
 
-/** A hash of which fields expire at one instant: the earliest time, to which all others relate. */
+/**
+ * A point-in-time view of a hash with expiring fields. Its RDB encoding stores the earliest expiry
+ * time, and all other times relative to it.
+ */
 final class FrozenHashFields implements FrozenValue {
   private final long earliestMs;
   private final FrozenValue fields;

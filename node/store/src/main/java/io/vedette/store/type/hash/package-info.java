@@ -1,5 +1,6 @@
 /**
- * Hashes: fields with their values, as a listpack while small, as a table beyond {@code
- * hash-max-listpack-entries} and {@code hash-max-listpack-value}.
+ * The hash type. A hash is a listpack while it is small, and a hash table beyond {@code
+ * hash-max-listpack-entries} or {@code hash-max-listpack-value}. Start with {@code HashValue} and
+ * {@code HashCommands}; {@code ExpiringHash} adds field expiry.
  */
 package io.vedette.store.type.hash;

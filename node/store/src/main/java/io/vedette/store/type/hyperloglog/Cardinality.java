@@ -1,6 +1,6 @@
 package io.vedette.store.type.hyperloglog;
 
-/** How many elements probably made registers what they are, by Ertl's improved estimator. */
+/** Estimates the cardinality from the registers, with Ertl's improved estimator. */
 final class Cardinality {
   private static final double ALPHA_INFINITY = 0.721347520444481703680;
 

@@ -5,8 +5,8 @@ import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 
 /**
- * A part of a large list: the elements of a listpack, without its head and end, somewhere in an
- * array, so that there may be room on both sides. Places are indexes into the array.
+ * One chunk of a large list. It holds listpack elements, without the header and terminator, in an
+ * array that can have free space on both sides. Positions are indexes into the array.
  */
 final class ListChunk {
   /** Head and end of a listpack. */

@@ -5,11 +5,11 @@ import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 
 /**
- * The chunks of a large list, in a ring that grows at both ends.
+ * The chunks of a large list, in a ring buffer that grows at both ends.
  *
- * <p>A point-in-time view is the row of the chunks as it is; from then on the list is in a new
- * epoch, and a chunk of an older one is copied before its first change. Nobody has to say that a
- * view is of no use any more.
+ * <p>Point-in-time views use copy-on-write. A view holds the current sequence of chunks and starts
+ * a new epoch; a chunk of an older epoch is copied before its first change. Views do not need to be
+ * released.
  */
 final class ListChunks {
   /** Instead of a place: the chunk is no more. */

@@ -6,7 +6,8 @@ import io.vedette.store.type.packed.PackedElement;
 import java.util.Arrays;
 
 /**
- * A text that elements are compared with, as a number if it is one, since elements are then too.
+ * A value to compare list elements with. If it is an integer, it is compared as one, because the
+ * elements store integers that way too.
  */
 final class ListPattern {
   private final byte[] bytes;

@@ -14,10 +14,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A list. Packed: a listpack. Large: chunks of listpacks, which grow in place.
+ * A list value: a listpack while it is packed, and listpack chunks that grow in place when it is
+ * large.
  *
- * <p>A list leaves its entry well before Redis would make a quicklist of it, since every change
- * makes a new entry; what {@code OBJECT ENCODING} answers follows Redis's limits all the same.
+ * <p>A list is unpacked well before Redis would convert it to a quicklist, because every change to
+ * a packed list allocates a new entry. {@code OBJECT ENCODING} still follows Redis's limits.
  */
 public final class ListValue extends PackableValue {
   /** How entries become lists. */

@@ -5,15 +5,15 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
 /**
- * Reads and edits a listpack: elements one after the other in an array, from a base to its end.
+ * Reads and edits a listpack that extends from a base offset to the end of an array.
  *
- * <p>A place is an index into the array where an element begins; {@link #NONE} stands for none. An
- * edit answers with the array that holds the result: a new one, with what lies before the base
- * copied, or the same one where the bytes fit. Places of before an edit are void, except where said
+ * <p>A position is the array index at which an element starts; {@link #NONE} means no element. An
+ * edit returns the array that holds the result: the same array if the bytes fit, or else a new one
+ * with a copy of the bytes before the base. An edit invalidates earlier positions unless stated
  * otherwise.
  *
- * <p>Format: Redis's listpack: 4 bytes size, 2 bytes count (65535: to be counted), elements, {@code
- * ff}.
+ * <p>The format is Redis's listpack: size (4 bytes), count (2 bytes; 65535 means unknown), the
+ * elements, and {@code ff}.
  */
 public final class PackedList {
   /** No place: beyond the first or last element, or nothing found. */

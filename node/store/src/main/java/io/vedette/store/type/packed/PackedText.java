@@ -2,7 +2,7 @@ package io.vedette.store.type.packed;
 
 import io.vedette.protocol.resp.Decimal;
 
-/** The text of an element, number or not, where it lies or spelled out; to be used again. */
+/** A reusable view of an element as text: a string in place, or a number converted to digits. */
 public final class PackedText {
   private static final int LONGEST_NUMBER = 20;
 

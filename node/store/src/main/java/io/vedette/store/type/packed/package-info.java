@@ -1,7 +1,8 @@
 /**
- * Small collections as one block of bytes, in Redis's own forms, and up to where they stay so.
+ * Redis's listpack format, which stores a small collection in one block of bytes. Start with {@code
+ * PackedList}; {@code PackedElement} encodes a single element.
  *
- * <p>A block may lie behind other bytes of the same array (the key and the head of its entry): it
- * begins at a given base and goes to the array's end.
+ * <p>A block may follow other bytes in the same array, namely the entry's header and key. It starts
+ * at a given base offset and extends to the end of the array.
  */
 package io.vedette.store.type.packed;

@@ -1,5 +1,5 @@
 /**
- * Sets: {@link io.vedette.store.type.set.SetValue} with its forms, their RDB encodings, and the
- * commands.
+ * The set type: its encodings, RDB formats and commands. Start with {@link
+ * io.vedette.store.type.set.SetValue} and {@code SetCommands}.
  */
 package io.vedette.store.type.set;

@@ -8,9 +8,10 @@ import io.vedette.store.type.string.StringBytes;
 import java.util.Arrays;
 
 /**
- * Names a value for each element: {@code #} the element itself, {@code weight_*} the string at the
- * key that the element makes in the place of the first star, {@code object_*->name} a field of the
- * hash there. As in Redis, star and arrow count only in front of a zero byte.
+ * A BY or GET pattern of SORT, which selects a value for each element. {@code #} selects the
+ * element itself. {@code weight_*} selects the string at the key formed by substituting the element
+ * for the first {@code *}, and {@code object_*->name} selects a field of the hash at that key. As
+ * in Redis, {@code *} and {@code ->} are recognized only before the first zero byte.
  */
 final class SortPattern {
   private static final byte[] NOTHING = {};

@@ -1,5 +1,6 @@
 /**
- * SORT and SORT_RO: the elements of a list, set or sorted set in an order, by themselves or by
- * other keys. Replies, error texts and edge cases are those of Redis 7.2.
+ * SORT and SORT_RO, which sort the elements of a list, set or sorted set by their own values or by
+ * external keys. Start with {@code SortCommands}. Replies, error texts and edge cases follow Redis
+ * 7.2.
  */
 package io.vedette.store.type.sort;

@@ -1,6 +1,6 @@
 package io.vedette.store.type.stream;
 
-/** A running sum of what several structures occupy, so that nobody has to go over them for it. */
+/** A running total of the heap usage of several structures, which avoids traversing them. */
 final class HeapUse {
   private long bytes;
 

@@ -4,7 +4,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import java.util.List;
 
-/** XNACK: a consumer gives entries back, which are then idle enough for anybody to claim. */
+/** Implements XNACK, which releases pending entries so that any consumer can claim them at once. */
 final class NackCommand {
   private static final int KEY = 1;
   private static final int GROUP = 2;

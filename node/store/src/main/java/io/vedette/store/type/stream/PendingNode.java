@@ -4,15 +4,15 @@ import io.vedette.store.keyspace.PackedEntry;
 import java.util.Arrays;
 
 /**
- * A node of a {@link PendingTree}: slots in the order of their ids, each an id with its delivery in
- * a leaf, a child above.
+ * A node of a {@link PendingTree}, with slots in ID order. A slot holds an ID and its delivery data
+ * in a leaf, and a child in an inner node.
  *
- * <p>The id of a child's slot is a lower bound: none in the child is less, and all in the child
- * before are less. That of the first slot means nothing.
+ * <p>The ID in a child's slot is a lower bound: no ID in that child is smaller, and all IDs in the
+ * previous child are smaller. The bound in the first slot is unused.
  *
- * <p>It splits and merges as a sorted set's node does. They share no code: here an id and what
- * belongs to it are words in one array, there a search reads nothing but scores. What fits both
- * would cost an object per entry or a call per comparison.
+ * <p>Nodes split and merge like those of a sorted set, but share no code with them. Here an ID and
+ * its data are words in one array, whereas a sorted set's search reads only scores. A common
+ * implementation would cost an object per entry or a call per comparison.
  */
 final class PendingNode {
   static final int MAX_SLOTS = 64;

@@ -1,12 +1,13 @@
 package io.vedette.store.type.stream;
 
 /**
- * The ids of entries that were delivered and not acknowledged yet, in their order: a B+ tree. That
- * of a group holds with each id when it was delivered last, how often, and to which consumer; that
- * of a consumer the ids alone. Adding, finding and removing take logarithmic time.
+ * The pending entries list (PEL): a B+ tree of the IDs that were delivered but not yet
+ * acknowledged. A group's tree stores the last delivery time, the delivery count and the consumer
+ * with each ID; a consumer's tree stores only IDs. Insertion, lookup and removal take logarithmic
+ * time.
  *
- * <p>{@link #freeze} and {@link #copy} share all nodes; one of an older epoch than the tree's is
- * cloned before it changes. Confined to one thread.
+ * <p>{@link #freeze} and {@link #copy} share all nodes by copy-on-write: a node from an older epoch
+ * than the tree's is cloned before it changes. Confined to one thread.
  */
 final class PendingTree {
   /** As a consumer's number: there is no such id. */

@@ -1,11 +1,11 @@
 package io.vedette.store.type.stream;
 
 /**
- * How many nodes Redis's radix tree of the nodes' ids has, which XINFO shows: it tells nothing of
- * our memory, but programs compare it.
+ * Computes the number of nodes that Redis's radix tree would have for the IDs of a stream's nodes.
+ * XINFO reports it because programs compare it; it does not reflect Vedette's memory usage.
  *
- * <p>Each id of 16 bytes ends in a node of its own; each place where ids part is a node, and so is
- * each run of bytes between such places.
+ * <p>Each 16-byte ID ends in its own node. Each branching point is a node, and so is each run of
+ * bytes between branching points.
  */
 final class RadixTreeSize {
   private static final int KEY_BYTES = 16;

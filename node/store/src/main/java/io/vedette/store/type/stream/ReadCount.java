@@ -3,8 +3,8 @@ package io.vedette.store.type.stream;
 import java.util.OptionalLong;
 
 /**
- * How many entries a group has read and how many it has not, as far as that can be told: deleted
- * entries count as added once, and nobody knows where between two ids they were.
+ * Computes the entries-read counter and the lag of a consumer group, where they can be determined.
+ * Deleted entries still count as added, and their positions between two IDs are unknown.
  */
 final class ReadCount {
   private ReadCount() {}

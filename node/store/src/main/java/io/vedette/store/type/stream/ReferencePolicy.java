@@ -2,7 +2,7 @@ package io.vedette.store.type.stream;
 
 import io.vedette.store.command.Execution;
 
-/** What the deletion of an entry has to do with the groups that refer to it. */
+/** Specifies how the deletion of an entry treats the consumer groups that refer to it. */
 enum ReferencePolicy {
   /** It stays pending where it is. */
   KEEPREF,

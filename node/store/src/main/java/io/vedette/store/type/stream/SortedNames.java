@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Things with different names, in the order of the names' bytes; few enough to move in memory. */
+/** A small collection of uniquely named items, sorted by the bytes of their names. */
 final class SortedNames<T extends SortedNames.Named> {
   /** What has a name, which never changes. */
   interface Named {

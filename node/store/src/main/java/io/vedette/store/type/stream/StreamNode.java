@@ -6,13 +6,14 @@ import io.vedette.store.type.packed.PackedList;
 import java.util.Arrays;
 
 /**
- * A part of a stream: some entries, whose ids are written as differences to that of the node, and
- * whose fields are left out where they are the node's. Places are indexes into the array.
+ * A node of a stream, which holds a run of entries. Their IDs are stored as deltas from the node's
+ * ID, and their field names are omitted if they equal the node's. Positions are indexes into the
+ * array.
  *
- * <p>Format: Redis's listpack of a stream. It begins with number of entries, number of deleted
- * ones, number of fields, the fields and 0; then each entry: flags, difference of the time, of the
- * sequence, either the values or the number of fields and fields with values, and last the number
- * of the entry's elements before this one. A deleted entry is only flagged.
+ * <p>The format is Redis's stream listpack. The header has the number of entries, the number of
+ * deleted entries, the number of fields, the fields, and 0. Each entry has flags, the time delta,
+ * the sequence delta, either the values or the number of fields followed by fields and values, and
+ * finally the number of preceding elements in the entry. A deleted entry is only flagged.
  */
 final class StreamNode {
   static final int DELETED = 1;

@@ -4,11 +4,11 @@ import io.vedette.store.keyspace.PackedEntry;
 import java.util.Arrays;
 
 /**
- * The nodes of a stream in order of their ids, in an array with room on both sides.
+ * The nodes of a stream in ID order, in an array with free space on both sides.
  *
- * <p>A point-in-time view is the row of the nodes as it is; from then on the stream is in a new
- * epoch, and a node of an older one is copied before its first change. Nobody has to say that a
- * view is of no use any more.
+ * <p>Point-in-time views use copy-on-write. A view holds the current sequence of nodes and starts a
+ * new epoch; a node of an older epoch is copied before its first change. Views do not need to be
+ * released.
  */
 final class StreamNodes {
   private static final int OBJECT_BYTES = 48;

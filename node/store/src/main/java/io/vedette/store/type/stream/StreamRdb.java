@@ -7,7 +7,7 @@ import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.rdb.stream.StreamVisitor;
 import java.util.OptionalLong;
 
-/** Makes a stream of its parts in an RDB. */
+/** Builds a stream from its RDB encoding. */
 public final class StreamRdb implements StreamVisitor {
 
   private final StreamValue stream = new StreamValue();

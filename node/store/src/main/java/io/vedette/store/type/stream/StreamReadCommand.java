@@ -8,7 +8,7 @@ import io.vedette.store.keyspace.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** XREAD: what some streams have behind an id each, or will have. */
+/** Implements XREAD, which returns or waits for the entries after a given ID in each stream. */
 final class StreamReadCommand {
   private static final CommandError GROUP_ONLY =
       new CommandError(

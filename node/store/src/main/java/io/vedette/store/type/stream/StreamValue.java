@@ -7,7 +7,7 @@ import io.vedette.store.keyspace.Value;
 import io.vedette.store.keyspace.ValueKind;
 import io.vedette.store.keyspace.ValueType;
 
-/** A stream: entries in order of their ids, what its ids were so far, and its groups. */
+/** A stream value: its entries in ID order, its ID metadata, and its consumer groups. */
 public final class StreamValue implements Value {
   public static final ValueKind<StreamValue> KIND =
       new ValueKind<>(

@@ -4,7 +4,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 
-/** XPENDING: what was delivered and not acknowledged, in sum or one by one. */
+/**
+ * Implements XPENDING, which summarizes or lists the entries that were delivered but not
+ * acknowledged.
+ */
 final class XPendingCommand {
   private static final int KEY = 1;
   private static final int GROUP = 2;

@@ -1,5 +1,6 @@
 /**
- * Streams: entries with ascending ids in nodes of listpacks, in the layout of Redis's RDB, and the
- * groups of consumers that read them.
+ * The stream type. Entries with ascending IDs are stored in listpack nodes, in the layout of
+ * Redis's RDB. Start with {@code StreamValue} and {@code StreamCommands}; for consumer groups, see
+ * {@code StreamGroup} and {@code GroupCommands}.
  */
 package io.vedette.store.type.stream;

@@ -6,7 +6,10 @@ import io.vedette.store.command.Execution;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Whether a command shall change a string that is, or is not, what the client thinks. */
+/**
+ * The condition of a compare-and-set command: whether the current string must match, or differ
+ * from, what the client expects.
+ */
 enum StringCondition {
   IFEQ(true, false),
   IFNE(false, false),

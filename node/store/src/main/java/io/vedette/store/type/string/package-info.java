@@ -1,6 +1,7 @@
 /**
- * Strings: their commands, as pure functions of a {@link io.vedette.store.command.Execution}.
+ * The string commands, implemented as functions of an {@link io.vedette.store.command.Execution}.
+ * Start with {@code StringCommands}.
  *
- * <p>Replies, error texts and edge cases are those of Redis 7.2.
+ * <p>Replies, error texts and edge cases follow Redis 7.2.
  */
 package io.vedette.store.type.string;

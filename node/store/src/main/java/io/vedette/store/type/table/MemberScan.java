@@ -3,15 +3,16 @@ package io.vedette.store.type.table;
 import java.util.function.Consumer;
 
 /**
- * The scan order of a table: by hash prefix, within a segment by home slot.
+ * Implements the scan of a {@link MemberTable}, in order of hash prefix and, within a segment, of
+ * home slot.
  *
- * <p>A cursor holds the prefix, the depth of the segment it was made in, how many slots that had,
- * and the next home slot. Homes come from hash bits that no split uses: when the segment has split
- * or grown since, everything not yet visited has a home at or behind that one; when it was merged
- * or has shrunk, the scan repeats it from its start. So nothing is left out.
+ * <p>A cursor holds the prefix, the depth and slot count of the segment at that time, and the next
+ * home slot. Home slots come from hash bits that splits do not use. If the segment has split or
+ * grown since, every unvisited entry has a home slot at or after the cursor's. If it has merged or
+ * shrunk, the scan repeats it from the start. No member is skipped.
  *
- * <p>Keys are scanned alike, with another cursor: proxies put a shard's number into it, and their
- * segments have one size.
+ * <p>Keys are scanned the same way but with a different cursor format, because proxies add a shard
+ * index to it and key segments have a fixed size.
  */
 final class MemberScan {
   private static final int HOME_BITS = 9;

@@ -3,8 +3,9 @@ package io.vedette.store.type.table;
 import io.vedette.store.keyspace.PackedEntry;
 
 /**
- * Slots with linear probing: the entries whose hashes start with one prefix. As the segments of the
- * key space, but of 4 slots while it is the only one, and up to {@link #MAX_SLOTS}.
+ * One segment of a {@link MemberTable}: slots with linear probing, for the entries whose hashes
+ * share a prefix. Unlike a keyspace segment, it varies in size: from 4 slots, while it is the only
+ * segment, up to {@link #MAX_SLOTS}.
  */
 final class MemberSegment {
   static final int MAX_SLOTS = 512;

@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A large collection's entries, found by their members: extendible hashing, as in the key space. A
- * full segment splits in two; never is the whole table rehashed.
+ * The hash table of a large collection, keyed by member. Like the keyspace, it uses extendible
+ * hashing: a full segment splits in two, and the table is never rehashed as a whole.
  *
- * <p>An entry is one array of bytes, kept and not copied, and never changed once it is in a table:
- * another array is put in its place. {@link #freeze} and {@link #copy} therefore share everything;
- * a segment, or the directory, of an older epoch than the table's is cloned before it changes.
+ * <p>An entry is one byte array, which is stored without copying and is replaced rather than
+ * modified. {@link #freeze} and {@link #copy} therefore share everything by copy-on-write: a
+ * segment or directory from an older epoch than the table's is cloned before it changes.
  *
- * <p>Confined to one thread; a frozen view may be read on the same thread at any later time.
+ * <p>Confined to one thread. A frozen view may be read on that thread at any later time.
  */
 public final class MemberTable {
   /** Buddies are merged when together they hold no more; far below the size that splits again. */

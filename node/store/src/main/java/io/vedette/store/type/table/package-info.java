@@ -1,5 +1,6 @@
 /**
- * The table of large hashes, sets and sorted sets: from a member to its entry, whatever the number,
- * without a pause when it grows, and with point-in-time views that share its structure.
+ * The hash table behind large hashes, sets and sorted sets. It maps a member to its entry, grows
+ * without a pause for rehashing, and offers copy-on-write point-in-time views. Start with {@code
+ * MemberTable}.
  */
 package io.vedette.store.type.table;

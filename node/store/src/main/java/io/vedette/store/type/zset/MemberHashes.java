@@ -3,10 +3,7 @@ package io.vedette.store.type.zset;
 import io.vedette.protocol.resp.Decimal;
 import java.util.Arrays;
 
-/**
- * Looks whether members that come one after the other may be there twice: then two of them have the
- * same hash.
- */
+/** Detects possible duplicates in a sequence of members by comparing their hashes. */
 final class MemberHashes {
   /** So few are compared each with each. */
   private static final int FEW = 16;

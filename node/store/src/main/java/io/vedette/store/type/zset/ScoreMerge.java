@@ -1,6 +1,6 @@
 package io.vedette.store.type.zset;
 
-/** What becomes of two scores of a member; never NaN if the first is not. */
+/** Combines two scores of the same member. The result is never NaN unless the first score is. */
 enum ScoreMerge {
   /** Opposite infinities add up to 0. */
   SUM {

@@ -4,11 +4,13 @@ import io.vedette.store.keyspace.PackedEntry;
 import java.util.Arrays;
 
 /**
- * A node of a {@link ScoreTree}: slots in order, each an element in a leaf, a child above.
+ * A node of a {@link ScoreTree}, with ordered slots. A slot holds an element in a leaf, and a child
+ * in an inner node.
  *
- * <p>Of a child's slot, score and element are a lower bound: whatever is in the child is not less,
- * whatever is in the child before is less. That of the first slot means nothing. Scores lie beside
- * the elements so that a search does not have to visit these, which are all over the heap.
+ * <p>The score and element in a child's slot are a lower bound: nothing in that child is smaller,
+ * and everything in the previous child is smaller. The bound in the first slot is unused. Scores
+ * are stored beside the element references, so that a search does not have to read the elements,
+ * which are scattered over the heap.
  */
 final class ScoreNode {
   static final int MAX_SLOTS = 64;

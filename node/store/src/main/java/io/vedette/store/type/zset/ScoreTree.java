@@ -1,11 +1,12 @@
 package io.vedette.store.type.zset;
 
 /**
- * Elements in the order of score and member, with their ranks: a B+ tree whose inner nodes count
- * what is below each child. Insertion, removal, rank and access by rank take logarithmic time.
+ * A B+ tree of elements ordered by score and member. Inner nodes count the elements below each
+ * child, so insertion, removal, rank lookup and access by rank all take logarithmic time.
  *
- * <p>Elements are kept and not copied. {@link #freeze} and {@link #copy} share all nodes; one of an
- * older epoch than the tree's is cloned before it changes. Confined to one thread.
+ * <p>Elements are stored without copying. {@link #freeze} and {@link #copy} share all nodes by
+ * copy-on-write: a node from an older epoch than the tree's is cloned before it changes. Confined
+ * to one thread.
  */
 final class ScoreTree {
   private static final int OBJECT_BYTES = 40;

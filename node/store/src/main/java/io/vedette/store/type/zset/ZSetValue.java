@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A sorted set. Packed: a listpack of members with their scores, in order. Large: a table that
- * finds the {@link ScoredMember} of a member, and a tree of the same arrays in order.
+ * A sorted set value. While packed, it is an ordered listpack of members and scores. When large, it
+ * is a table that maps each member to its {@link ScoredMember}, and a tree that orders the same
+ * arrays.
  *
- * <p>Ranks count from 0, the lowest score. A score is never NaN; that stands for no member.
+ * <p>Rank 0 has the lowest score. A score is never NaN; NaN is used to mean that a member does not
+ * exist.
  */
 public final class ZSetValue extends PackableValue {
   /** How entries become sorted sets. */

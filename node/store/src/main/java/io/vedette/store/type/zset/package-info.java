@@ -1,9 +1,10 @@
 /**
- * Sorted sets: members ordered by score, then by their bytes. A listpack while small; beyond {@code
- * zset-max-listpack-entries} and {@code zset-max-listpack-value} a table that finds the score of a
- * member and a tree that knows ranks, which share one array for each member.
+ * The sorted set type, whose members are ordered by score and then by their bytes. Start with
+ * {@code ZSetValue} and {@code ZSetCommands}. A small set is a listpack. Beyond {@code
+ * zset-max-listpack-entries} or {@code zset-max-listpack-value}, it is a hash table for score
+ * lookups and a {@code ScoreTree} for ranks, which share one array per member.
  *
- * <p>Every kind of range is first turned into ranks, {@link io.vedette.store.type.zset.RankRange};
- * what reads, counts, stores or removes a range knows ranks only.
+ * <p>Every kind of range is first converted to a {@link io.vedette.store.type.zset.RankRange}. The
+ * code that reads, counts, stores or removes a range works only with ranks.
  */
 package io.vedette.store.type.zset;
