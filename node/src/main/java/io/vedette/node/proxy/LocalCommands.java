@@ -23,7 +23,10 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ReplyMode;
 import java.util.concurrent.Executor;
 
-/** The commands about the connection and the proxy itself. One for an event loop. */
+/**
+ * Executes the commands that concern the client's connection or the proxy itself, such as PING,
+ * SELECT, AUTH and CLIENT. There is one instance per event loop.
+ */
 final class LocalCommands {
   private final ProxyCore core;
   private final ProxyUsers users;
@@ -78,7 +81,7 @@ final class LocalCommands {
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
-    // Behind these its commands may take other lanes, where they could overtake earlier ones.
+    // Behind these its commands may take other upstream connections, where they could overtake earlier ones.
     boolean needsQuiet =
         switch (spec.name()) {
           case "hello", "reset", "client|confirm" -> true;

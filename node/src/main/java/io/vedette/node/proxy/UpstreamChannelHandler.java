@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The socket under a lane of any kind: shakes hands, then cuts what it reads into replies for the
- * lane.
+ * The Netty handler of a socket to a shard copy. It performs the handshake, then splits the input
+ * into replies and passes them to its {@link SocketOwner}.
  */
 final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     implements UpstreamSocket, OutboundHandler {
@@ -50,7 +50,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   private int limit;
   private int handshakeReplies;
 
-  /** How many of them, at the end, are the lane's. */
+  /** How many of them, at the end, are the upstream connection's. */
   private int greetings;
 
   /** Whether hands were shaken before, and whether that is refused now. */

@@ -13,7 +13,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Begins the commands of an event loop that may wait for keys of several shards. */
+/**
+ * Starts blocking commands whose keys are on several shards. There is one instance per event loop.
+ */
 public final class MultiShardWaits {
   private final ProxyCore core;
   private final Set<ShardState> silent = new HashSet<>();
@@ -57,7 +59,7 @@ public final class MultiShardWaits {
   /**
    * Goes on with a command that waited at one shard, which has not all of its keys any more.
    *
-   * @param stray has the command's place; the lane keeps it no more then
+   * @param stray has the command's place; the upstream connection keeps it no more then
    * @return false if it is only a part of one
    */
   public boolean goOn(

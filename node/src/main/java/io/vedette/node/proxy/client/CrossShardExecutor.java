@@ -3,7 +3,7 @@ package io.vedette.node.proxy.client;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 
-/** Has commands executed atomically whose keys belong to several shards. */
+/** Executes commands atomically when their keys belong to several shards. */
 public interface CrossShardExecutor {
   /**
    * Starts commands. The client's next commands wait until they are answered.
@@ -18,7 +18,7 @@ public interface CrossShardExecutor {
   /**
    * Takes over commands that were sent to one shard and turned out to need several.
    *
-   * @param stray has their place; the lane releases it
+   * @param stray has their place; the upstream connection releases it
    * @return false if that is not possible
    */
   boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from);

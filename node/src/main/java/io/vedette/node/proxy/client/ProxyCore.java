@@ -19,17 +19,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One event loop's part of the proxy: the shards with their lanes, and what sessions and lanes
- * share. Pure: bytes, time and topology come in by calls, and go out through {@link Shell} and the
- * links.
+ * The proxy logic of one event loop. It holds the shards with their upstream connections, and the
+ * state that sessions and upstream connections share. It does no I/O: input, time and topologies
+ * arrive as method calls, and output goes through {@link Shell} and the socket interfaces.
  *
- * <p>Work is collected while the loop handles what it read; {@link #flush} at the end of the
- * iteration sends each lane's commands in one write, and lets sessions go on that had to pause.
+ * <p>Work is batched while the loop handles its reads. At the end of the iteration, {@link #flush}
+ * sends the commands of each upstream connection in one write and resumes paused sessions.
  */
 public final class ProxyCore implements UpstreamContext {
   /** What the core asks of the event loop around it. */
   public interface Shell extends SiblingLoop {
-    /** Begins to connect a lane to its shard's target; the outcome is reported to the lane. */
+    /** Opens a socket to the owner's target and reports the outcome to the owner. */
     UpstreamSocket connect(SocketOwner upstream);
 
     /** Wants {@link ProxyCore#flush} called at the end of this loop iteration. */
@@ -236,7 +236,7 @@ public final class ProxyCore implements UpstreamContext {
     return ++lastWaitId;
   }
 
-  /** A newer topology: lanes to masters that changed are redirected, and what waits for keys. */
+  /** A newer topology: upstream connections to masters that changed are redirected, and what waits for keys. */
   public void onTopology(Topology topology) {
     if (!topology.version().isNewerThan(routing().topology().version())) {
       return;
@@ -303,7 +303,7 @@ public final class ProxyCore implements UpstreamContext {
     shell.scheduleFlush();
   }
 
-  /** Ends a loop iteration: paused sessions go on, and every lane sends what it got. */
+  /** Ends a loop iteration: paused sessions go on, and every upstream connection sends what it got. */
   public void flush() {
     if (!paused.isEmpty()) {
       List<ProxySession> resuming = paused;
@@ -338,7 +338,7 @@ public final class ProxyCore implements UpstreamContext {
     return shards.probe();
   }
 
-  /** Time passed: lanes connect, and give up what waited too long. */
+  /** Time passed: upstream connections connect, and give up what waited too long. */
   public void tick() {
     if (subscribers.tick() | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
@@ -385,12 +385,12 @@ public final class ProxyCore implements UpstreamContext {
     policies++;
   }
 
-  /** Whether some users' commands take other lanes, or did. */
+  /** Whether some users' commands take other upstream connections, or did. */
   public boolean knowsPolicies() {
     return policies > 0;
   }
 
-  /** Another number than before: some users' commands may have to take other lanes. */
+  /** Another number than before: some users' commands may have to take other upstream connections. */
   int policies() {
     return policies;
   }

@@ -5,7 +5,7 @@ import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
 
-/** Where requests belong that were accepted before slots changed hands. */
+/** Finds the current shard of a request that was accepted before a slot migration. */
 public interface ShardResolver {
   /** All keys that the commands name, as often as they do. */
   List<byte[]> keysOf(CommandBatch request);
@@ -22,7 +22,7 @@ public interface ShardResolver {
   /**
    * Gives each shard its keys of a command that waited at one.
    *
-   * @param stray has the command's place; the lane keeps it no more then
+   * @param stray has the command's place; the upstream connection keeps it no more then
    * @return false if the command cannot be cut
    */
   boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from);

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Commands for more than one shard: cuts them into parts and chooses how the replies are put
- * together. A spread write is not atomic over shards.
+ * Splits a command into one request per shard and chooses the {@link Gather} that merges the
+ * replies. A write that is split this way is not atomic across shards.
  */
 public final class Scatter {
   private static final byte[] UNKNOWN =
@@ -58,7 +58,7 @@ public final class Scatter {
   }
 
   /**
-   * The same of one that waited at a lane, or of a part of one: it had all of its keys at one
+   * The same of one that waited at an upstream connection, or of a part of one: it had all of its keys at one
    * shard, and has not any more.
    *
    * @param preface what each shard must hear right before; null for nothing
@@ -74,9 +74,9 @@ public final class Scatter {
   }
 
   /**
-   * Either a client has just sent it, or it comes from a lane.
+   * Either a client has just sent it, or it comes from an upstream connection.
    *
-   * @param session null if it comes from a lane
+   * @param session null if it comes from an upstream connection
    * @param from null if it does not
    */
   private void spread(

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Commands that wait at a lane while their keys have gone to another shard, or turned out to be at
- * several, since scripts need more than they declare. They follow them as soon as nothing is in
- * flight: before that, one that is refused yet would come behind later ones. Meanwhile their
- * clients begin nothing new, which might overtake them on the way to the new owner.
+ * Reroutes the queued commands of an upstream connection whose keys have migrated to another shard,
+ * or whose scripts need undeclared keys on other shards.
+ *
+ * <p>Rerouting waits until nothing is in flight; otherwise a command that is refused later would
+ * end up behind its successors. Meanwhile the affected clients are paused, so that their new
+ * commands cannot reach the new shard first.
  */
 final class MisroutedCommands {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -22,7 +24,7 @@ final class MisroutedCommands {
   private boolean expected;
   private boolean left;
 
-  /** Whether commands were refused for their keys, so that the lane can go on at once. */
+  /** Whether commands were refused for their keys, so that the upstream connection can go on at once. */
   private boolean isMasterHealthy;
 
   MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
@@ -68,10 +70,10 @@ final class MisroutedCommands {
   }
 
   /**
-   * Takes all of a lane's commands, none of which is in flight, if there may be strays among them;
+   * Takes all of an upstream connection's commands, none of which is in flight, if there may be strays among them;
    * {@link #send} follows.
    *
-   * @return those that the lane has left
+   * @return those that the upstream connection has left
    */
   PendingQueue takeOut(PendingQueue queue) {
     isMasterHealthy = false;
@@ -94,7 +96,7 @@ final class MisroutedCommands {
   }
 
   /**
-   * Sends the strays on, and gives the others back to the lane. All go in their order, since a
+   * Sends the strays on, and gives the others back to the upstream connection. All go in their order, since a
    * command that is cut may leave a part here. Keys that are watched where they are no more make
    * their transaction void, and what clients keep of such keys would not be told of any more.
    */

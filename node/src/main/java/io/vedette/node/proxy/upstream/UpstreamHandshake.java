@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a proxy says first on a connection to a shard: password, RESP version, and that it speaks to
- * the master of that shard at that epoch. Every line must be answered without an error.
+ * Writes the handshake of a connection to a shard: the password, the RESP version, and the shard
+ * and epoch whose master the proxy expects. Every command of the handshake must succeed.
  */
 public final class UpstreamHandshake {
   private final String proxyName;
@@ -32,7 +32,7 @@ public final class UpstreamHandshake {
     return login(out, protocol) + introduce(out, target);
   }
 
-  /** What gives leave to ask for a trunk; empty where the shards know none. */
+  /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
   public Optional<byte[]> muxLogin() {
     String password = masterAuth.get();
     return toVedette
