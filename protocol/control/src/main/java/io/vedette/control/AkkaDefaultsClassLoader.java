@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.jar.JarFile;
 
 /**
- * Shows Akka the defaults of some libraries and nobody else's. It loads the serializers and
- * extensions of all whose defaults it finds, which would be most of its start; and an application
- * around a server may have an Akka of its own, with extensions that are not the server's.
+ * A class loader that exposes to Akka only the {@code reference.conf} files of selected libraries.
+ * Akka loads the serializers and extensions of every such file that it finds, which would dominate
+ * its startup time. The filter also keeps out the Akka extensions of an application that embeds a
+ * server.
  */
 final class AkkaDefaultsClassLoader extends ClassLoader {
   private static final String DEFAULTS = "reference.conf";

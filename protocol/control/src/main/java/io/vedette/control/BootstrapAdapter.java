@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Sets actor systems up with no more of Akka than they use. */
+/** Builds actor system setups that load only the Akka modules they need. */
 public final class BootstrapAdapter {
   /** Defaults are read once for a class loader, and tests start server after server. */
   private static final Map<List<Class<?>>, ClassLoader> CHOICES = new ConcurrentHashMap<>();

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Addresses and configuration of the control plane.
+ * Defines the actor paths and the Akka configuration of the control plane.
  *
- * <p>Messages go to control addresses ({@code host:port}) through the paths given here, never
- * through actor references learnt from gossip, so that delivery does not wait for membership to
+ * <p>Messages are sent to control addresses ({@code host:port}) through these paths, never through
+ * actor references learned from gossip. Delivery therefore does not wait for membership to
  * converge.
  */
 public final class ControlPlane {

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A data directory that belongs to one process: an identity file says whose it is, and a lock keeps
- * a second process out for as long as the first one lives.
+ * Gives one process exclusive use of a data directory. An identity file records the directory's
+ * owner, and a file lock keeps out a second process while the first one runs.
  *
- * <p>The lock is the kernel's, so that a killed process leaves none behind.
+ * <p>The kernel holds the lock, so a killed process leaves no stale lock behind.
  */
 public final class DataDirectoryLock implements AutoCloseable {
   private static final String IDENTITY_FILE = "vedette-identity";

@@ -1,9 +1,10 @@
 package io.vedette.control;
 
 /**
- * Finds the moment for seconds of computing that nobody waits for: when the machine has a processor
- * to spare. Right after a start it has none, with data to load, replicas to fill, clients that come
- * back, and other processes that start too. Pure; times are of one monotonic clock.
+ * Delays non-urgent work that takes seconds of CPU time until the machine has an idle CPU, for at
+ * most {@link #LATEST_MS} milliseconds. Right after startup the CPUs are busy loading data, syncing
+ * replicas, accepting clients and starting other processes. Does no I/O; all times come from one
+ * monotonic clock.
  */
 final class DeferredStart {
   /** A machine that is always busy is not waited for any longer. */

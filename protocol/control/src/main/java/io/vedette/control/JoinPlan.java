@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a process becomes a member, and stays one. All want to be where the first of the sentinels is
- * that is a member itself; so memberships that began apart, or that a long cut has parted, become
- * one again. Pure; times are of one monotonic clock, in milliseconds.
+ * Decides how a process joins the Akka cluster and when it must rejoin. Every process follows the
+ * first sentinel in the configured order that is itself a member. Clusters that formed separately,
+ * or that a long network partition has split, therefore merge again. Does no I/O; times are
+ * milliseconds on one monotonic clock.
  */
 final class JoinPlan {
   /** How long all sentinels are waited for before one of them begins a membership without. */

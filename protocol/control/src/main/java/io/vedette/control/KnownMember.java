@@ -3,11 +3,11 @@ package io.vedette.control;
 import java.util.Locale;
 
 /**
- * What the membership knows of the process at a control address.
+ * The membership state of the process at one control address.
  *
- * @param uid of its incarnation
- * @param release of the program that it runs
- * @param sinceMs from when on it has been in that state
+ * @param uid identifies the incarnation of the process
+ * @param release the release that the process runs
+ * @param sinceMs when the process entered this state
  */
 public record KnownMember(long uid, String name, String release, State state, long sinceMs) {
   /** Where it stands. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Remembers the members and those who were members, by control address, as far as this process has
- * seen them come and go. Times are given. Safe for all threads.
+ * Records the current and former cluster members that this process has observed, by control
+ * address. The caller supplies the time. Thread-safe.
  */
 final class MemberHistory {
   /** Of those who are gone, the ones whom it heard of first are forgotten. */

@@ -13,7 +13,7 @@ import akka.cluster.MemberStatus;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.concurrent.TimeUnit;
 
-/** Hears from Akka who comes and goes, and tells a {@link MemberHistory}. */
+/** Forwards Akka Cluster membership and reachability events to a {@link MemberHistory}. */
 final class MemberHistoryActor {
   private final MemberHistory history;
 

@@ -39,8 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One attempt of a process at being a member: an actor system with Akka's remoting and cluster,
- * which the control port leads to. Safe for all threads.
+ * The actor system for one attempt to join the cluster. It runs Akka remoting and Akka Cluster on a
+ * loopback address, to which the control port relays connections. Thread-safe.
  */
 final class MemberSystemAdapter {
   private static final Duration RETRY = Duration.ofSeconds(1);

@@ -7,7 +7,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import scala.Option;
 
-/** Has Akka's remoting speak to members alone. */
+/**
+ * Plugs {@link io.vedette.control.wire.MemberTls} into Akka remoting, so that only cluster members
+ * can connect.
+ */
 final class MemberTlsAdapter implements SSLEngineProvider {
   private final MemberTls tls;
 

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process's place in the membership of its cluster, which is Akka's. It has an actor system of
- * its own, so that the process serves before it is a member, and can become one anew, as one has to
- * whom the others took for gone, without its clients noticing.
+ * Manages this process's membership in the Akka cluster. Membership runs in a separate actor
+ * system. The process can therefore serve clients before it has joined, and can rejoin after the
+ * other members have removed it, without affecting its clients.
  */
 public final class MembershipAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("Membership");

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A process of the cluster, as a sentinel tells it to a host that is about to join.
+ * Describes one cluster process. A sentinel sends these to a host that is about to join.
  *
  * @param role {@code node}, {@code proxy} or {@code sentinel}
- * @param endpoint where clients find it
+ * @param endpoint the address that clients connect to
  */
 public record ProcessDescriptor(
     String role, String name, Endpoint control, Endpoint endpoint, boolean isAlive) {

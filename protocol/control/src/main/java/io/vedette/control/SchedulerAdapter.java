@@ -19,9 +19,9 @@ import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * The timers of an actor system, on a thread that sleeps until one is due: Akka's own wakes at
- * every tick. Times are still rounded up to ticks, so that timers of about the same time share a
- * wake-up. Created by Akka from {@code akka.scheduler.implementation}; safe for all threads.
+ * An Akka scheduler whose thread sleeps until a timer is due, whereas Akka's default scheduler
+ * wakes at every tick. Deadlines are still rounded up to ticks, so timers that are close together
+ * share a wake-up. Akka instantiates it from {@code akka.scheduler.implementation}. Thread-safe.
  */
 public final class SchedulerAdapter extends AbstractScheduler implements Closeable {
   private enum State {

@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a process that is not told of the sentinels finds them: any member knows them, and it
- * remembers them, so that it starts again without that member. Blocking.
+ * Finds the control addresses of the sentinels. If they are not configured, it asks a cluster
+ * member named by the {@code join} directive. It saves the result, so that the process can restart
+ * while that member is down. Blocking.
  */
 public final class SentinelDiscovery {
   /** What members are asked for: the control addresses of all sentinels, in their order. */

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A process's configuration file, as it is told to a host that is about to join: its process of the
- * same kind shall be like this one.
+ * The configuration file of a process, as sent to a host that is about to join. That host uses it
+ * as the template for its own process of the same role.
  *
- * @param host under which others reach the process
- * @param directory of the file
- * @param lines as they stand in it
+ * @param host the host name or address at which others reach the process
+ * @param directory the directory that contains the file
+ * @param lines the lines of the file, unchanged
  */
 public record SharedConfiguration(String host, Path directory, List<String> lines) {
   /** What members are asked for. */

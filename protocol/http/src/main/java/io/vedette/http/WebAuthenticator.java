@@ -11,14 +11,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Who asks. Whoever sits at this machine may read; others log in as a user with a password.
+ * Authenticates HTTP requests. Local clients have read access without logging in. Remote clients
+ * log in with HTTP Basic authentication as an ACL user that has a password.
  *
- * <p>A browser on this machine may have been sent here by a page from anywhere. Such a page can
- * make its own name mean this machine, but not have the browser leave that name out; so only
- * requests to addresses and to {@code localhost} count as coming from here. And it cannot post
- * without telling where it is from.
+ * <p>Any website can make a local browser send requests to this port. With DNS rebinding the site's
+ * name can resolve to this machine, but it still appears in the {@code Host} header. A request
+ * therefore counts as local only if that header is absent, an IP address or {@code localhost}.
+ * Cross-site POST requests (CSRF) are recognized by their {@code Origin} header.
  *
- * @param open whether everybody may read
+ * @param open whether all clients have read access
  */
 record WebAuthenticator(boolean open, WebUsers users) {
   private static final String BASIC = "basic ";

@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The connections of an HTTP port. Its thread only. */
+/** Manages the connections of an HTTP port. Confined to the port's thread. */
 final class WebClients {
   /** Of more the one that has asked nothing for longest is closed. */
   static final int MAX_CONNECTIONS = 64;

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client of the HTTP port: one request at a time, each step within a time limit. */
+/** Serves one HTTP connection, one request at a time, with a timeout for each step. */
 final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** For a request to come, and for its answer to be taken. */
   static final long STEP_MS = 30_000;

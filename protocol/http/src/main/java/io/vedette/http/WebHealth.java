@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Whether a process is well, for those who start it again if it is not. */
+/**
+ * The liveness ({@code /health}) and readiness ({@code /ready}) endpoints, for supervisors and load
+ * balancers.
+ */
 public final class WebHealth {
   /** Where every process answers. */
   public static final String PATH = "/health";

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP port of a process with its clients, on a thread of its own. */
+/** The HTTP server of a process. It listens and serves its clients on a dedicated thread. */
 public final class WebPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("Http");
 

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What somebody asks.
+ * An HTTP request and the permissions of its sender.
  *
- * @param path without its parameters
- * @param parameters of the query; the last of each name
- * @param body empty unless something was posted
- * @param isReader whether it may see more than whether the process is well
- * @param user whose rights it has: the one it logged in as, or from this machine the user {@code
- *     default} while that one needs no password
+ * @param path the path without the query string
+ * @param parameters the query parameters; the last value of a repeated name wins
+ * @param body the body of a POST request; otherwise empty
+ * @param isReader whether the sender may see more than the health status
+ * @param user the user whose permissions apply: the one that logged in or, for a local request,
+ *     {@code default} if that user needs no password
  */
 public record WebRequest(
     String path,

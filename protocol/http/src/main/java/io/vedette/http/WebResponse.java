@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * What is answered.
+ * An HTTP response.
  *
- * @param type with its character set
- * @param headers beyond those that every answer has
+ * @param type the content type, including the charset
+ * @param headers headers in addition to those that every response has
  */
 public record WebResponse(int status, String type, byte[] body, Map<String, String> headers) {
   private static final String TEXT = "text/plain; charset=utf-8";

@@ -2,7 +2,7 @@ package io.vedette.http;
 
 import java.util.concurrent.CompletionStage;
 
-/** Answers for one subject. */
+/** Handles the HTTP requests for one path. */
 @FunctionalInterface
 public interface WebRoute {
   /**

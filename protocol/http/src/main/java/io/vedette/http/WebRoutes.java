@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** What a process answers, by path. Subjects may join at any time, from any thread. */
+/** Maps HTTP paths to handlers. Routes may be added at any time, from any thread. */
 public final class WebRoutes {
   /** Whom a subject is for. */
   public enum Audience {

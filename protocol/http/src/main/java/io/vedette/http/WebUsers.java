@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The users of the database as the HTTP port knows them. Any thread. */
+/** The HTTP server's copy of the database's ACL users. Thread-safe. */
 public final class WebUsers {
   private final Users users;
   private final UserReplication shared;

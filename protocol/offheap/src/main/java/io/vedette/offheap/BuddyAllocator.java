@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * Hands out memory in pages, as buddies: a free block has 2^n pages, and two halves that are both
- * free become one again. Of a block that is larger than asked for the rest goes back at once, so
- * nothing is lost but a part of the last page. What was freed last is used first, since it may
- * still be in the processor's cache.
+ * Allocates off-heap memory in pages with the buddy algorithm. A free block has 2^n pages, and two
+ * free buddies merge into one block. The unneeded pages of a block are freed immediately, so an
+ * allocation wastes less than one page. The most recently freed block is reused first, because it
+ * may still be in the CPU cache.
  *
- * <p>Safe for all threads.
+ * <p>Thread-safe.
  */
 final class BuddyAllocator {
   static final int PAGE_BYTES = 8 * 1024;

@@ -2,5 +2,5 @@ package io.vedette.offheap;
 
 import java.nio.ByteBuffer;
 
-/** Neighbouring pages that belong to one value. */
+/** A run of contiguous memory pages that belongs to one value. */
 record Extent(int firstPage, int pages, ByteBuffer memory) {}

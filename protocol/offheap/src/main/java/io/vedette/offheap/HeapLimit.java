@@ -3,9 +3,9 @@ package io.vedette.offheap;
 import java.util.function.LongConsumer;
 
 /**
- * Heap and pages together take what the heap was allowed to take alone: whoever looks after the
- * process's heap hears what long values need, and leaves it. Nobody does in a process that only
- * hosts a server for its own ends.
+ * Reports off-heap memory use to the component that sizes the heap, so that heap and off-heap
+ * memory together stay within the original heap limit. There is no such listener when the server is
+ * embedded in an application.
  */
 public final class HeapLimit {
   private static volatile LongConsumer owner = bytes -> {};

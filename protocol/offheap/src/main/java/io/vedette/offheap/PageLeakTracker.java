@@ -5,8 +5,8 @@ import java.lang.ref.ReferenceQueue;
 import java.util.Arrays;
 
 /**
- * Which pages belong to which value: a value that is let go without a word, and that the garbage
- * collector therefore finds, gives its pages back all the same. Safe for all threads.
+ * Tracks the memory pages of each {@link PagedBytes}, and frees them if the value is garbage
+ * collected without having been released. Thread-safe.
  */
 final class PageLeakTracker {
   private static final Extent[] NOTHING = {};

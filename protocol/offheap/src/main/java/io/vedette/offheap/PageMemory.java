@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The process's memory for long values, and the thread that gives back to the system what was of no
- * use for a while.
+ * The process-wide off-heap pool for large values. A background thread returns memory to the
+ * operating system after it has been unused for a while.
  */
 public final class PageMemory {
   /** Kept for what comes next: taking memory from the system costs more than using it. */

@@ -7,13 +7,14 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * A long string of bytes outside of the heap. It is filled from its start to its end, and does not
- * change while several keep it.
+ * A large, reference-counted byte string stored off-heap. It is filled from start to end and does
+ * not change while it is shared.
  *
- * <p>Who makes one owns it, whoever else keeps it {@linkplain #retain retains} it first, and both
- * {@linkplain #release release} it when they are done: with the last release the memory is used
- * again at once. Who cannot know when he is done just forgets it, and the garbage collector does
- * the rest later. Whoever reads must have it retained, or know that its owner keeps it meanwhile.
+ * <p>The creator holds the first reference. Every other holder calls {@link #retain}, and each
+ * holder calls {@link #release} when it is done. The last release frees the memory immediately. A
+ * holder that cannot know when it is done may drop its reference instead; the memory is then freed
+ * after garbage collection. A reader must hold a reference, or know that another holder keeps one
+ * during the read.
  */
 public final class PagedBytes {
   /** Shorter values are better off on the heap. */

@@ -4,9 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A stretch of memory that is handed out in pages, and what its {@link BuddyAllocator} notes of
- * them: for the first page of every free block its size and its neighbours in the list of such
- * blocks.
+ * A region of off-heap memory that a {@link BuddyAllocator} divides into pages. For the first page
+ * of each free block, it stores the block's size and its links in the free list.
  */
 final class Slab {
   static final int PAGES = 8 * 1024;

@@ -8,9 +8,9 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 
 /**
- * Memory from the operating system that costs nothing before it is used and can be given back in
- * parts. Where there are no such calls, or the process may not make them, it comes from the JVM,
- * and stays.
+ * Maps memory from the operating system. Such memory costs nothing until it is used, and ranges of
+ * it can be returned. If the native calls are unavailable or not permitted, the memory comes from
+ * the JVM and is never returned.
  */
 @SuppressWarnings("restricted") // Calls into the C library.
 final class SystemMemory {

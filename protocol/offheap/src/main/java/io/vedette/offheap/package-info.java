@@ -1,5 +1,10 @@
 /**
- * Memory outside of the heap for long values: they are received into it, kept in it and sent from
- * it, without a copy between.
+ * Off-heap memory for large values, which are received, stored and sent without being copied
+ * (zero-copy).
+ *
+ * <p>Start with {@link io.vedette.offheap.PagedBytes}, a reference-counted value. {@link
+ * io.vedette.offheap.PageMemory} is the process-wide pool, {@link
+ * io.vedette.offheap.BuddyAllocator} allocates its pages, and {@link
+ * io.vedette.offheap.SystemMemory} obtains memory from the operating system.
  */
 package io.vedette.offheap;

@@ -1,6 +1,6 @@
 package io.vedette.runtime;
 
-/** What this copy tells clients about the Redis that it speaks like. */
+/** The Redis version that Vedette reports to clients and scripts. */
 public final class RedisVersion {
   /** Clients choose commands and options by it. */
   public static final String REPORTED = "7.2.4";

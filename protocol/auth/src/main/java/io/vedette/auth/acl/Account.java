@@ -1,8 +1,9 @@
 package io.vedette.auth.acl;
 
 /**
- * What a connection holds of its user: always the user as it is now. Gone for good once the user is
- * deleted, also if another of the same name is made later.
+ * A connection's reference to its ACL user, which always resolves to the user's current definition.
+ * Deleting the user invalidates the account permanently, even if a user with the same name is
+ * created later.
  */
 public final class Account {
   private User user;

@@ -3,7 +3,7 @@ package io.vedette.auth.acl;
 import io.vedette.protocol.resp.CommandBatch;
 import java.nio.charset.StandardCharsets;
 
-/** Reads a command's arguments. */
+/** Reads command arguments as text for ACL checks. */
 final class AclArguments {
   private AclArguments() {}
 

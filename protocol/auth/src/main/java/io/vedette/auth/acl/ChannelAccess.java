@@ -3,7 +3,7 @@ package io.vedette.auth.acl;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 
-/** Which commands name channels that a user must have leave for. */
+/** Identifies the arguments of a command that are Pub/Sub channels and need an ACL check. */
 enum ChannelAccess {
   NONE,
 

@@ -3,10 +3,10 @@ package io.vedette.auth.acl;
 import io.vedette.protocol.command.CommandSpec;
 
 /**
- * Why a user may not run a command.
+ * The reason why an ACL check rejected a command.
  *
- * @param object what it may not touch: the command's name, a key or a channel
- * @param argument where that stands
+ * @param object the command name, key or channel that the user may not access
+ * @param argument the index of that argument in the command
  */
 public record Denial(Reason reason, CommandSpec spec, String object, int argument) {
   /** What was refused, in the order in which one reason counts more than another. */

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was refused lately, the latest first; the same again within a minute counts up. Safe for any
- * thread: all event loops of a port share one.
+ * Stores recent ACL denials and failed logins for {@code ACL LOG}, newest first. An event that
+ * repeats within a minute increments the count of its existing entry. Thread-safe: all event loops
+ * of a port share one instance.
  */
 public final class DenialLog {
   private static final int COMPARED = 10;

@@ -8,7 +8,10 @@ import io.vedette.protocol.command.VariableKeyFlags;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
 
-/** What each command does to its keys, as bits that are read once from the command table. */
+/**
+ * Looks up whether a command reads or writes its keys, for ACL key permissions. The access bits are
+ * computed once from the command table.
+ */
 final class KeyAccess {
   static final int READ = 1;
   static final int WRITE = 2;

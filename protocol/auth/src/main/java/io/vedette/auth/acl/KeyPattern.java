@@ -5,10 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Keys that a user may read, write or both.
+ * An ACL key pattern and the access that it grants.
  *
  * @param access {@link KeyAccess#READ}, {@link KeyAccess#WRITE} or both
- * @param prefixLength of a pattern that is a text with a star behind it, as most are; else -1
+ * @param prefixLength the length of the prefix if the pattern is a literal prefix followed by a
+ *     star (the common case); otherwise -1
  */
 record KeyPattern(String pattern, byte[] bytes, int access, int prefixLength) {
   static KeyPattern of(String pattern, int access) {

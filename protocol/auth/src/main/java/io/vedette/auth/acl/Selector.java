@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Commands with the keys and channels that they may use. A user has one at least; a command is
- * allowed if one of them allows all of it.
+ * An ACL selector: a set of allowed commands with the keys and channels that they may access. Every
+ * user has at least one. A command is allowed if a single selector allows the command and all of
+ * its keys and channels.
  */
 public final class Selector {
   private final BitSet commands;

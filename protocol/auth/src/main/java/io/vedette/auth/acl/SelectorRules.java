@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A {@link Selector} while rules change it. */
+/** A mutable builder that applies ACL rules to a {@link Selector}. */
 final class SelectorRules {
   private static final CommandTable TABLE = CommandTable.standard();
   static final String UNKNOWN = "Unknown command or category name in ACL";

@@ -6,9 +6,10 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * A user as rules made it. Every change makes another one.
+ * An immutable ACL user. Applying rules creates a new instance.
  *
- * @param selectors what it may do; the first is the user's own, others stand in parentheses
+ * @param selectors the user's permissions; the first is the root selector, and the others are those
+ *     written in parentheses
  */
 public record User(
     String name,

@@ -7,7 +7,10 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** Keeps the users of a port and those of the whole database alike. The port's thread only. */
+/**
+ * Keeps the ACL users of one port in sync with those of the whole database. It publishes local
+ * changes and applies changes made in other processes. Confined to the port's thread.
+ */
 public final class UserReplication {
   /** In place of rules: there is no such user. */
   static final String DELETED = "deleted";

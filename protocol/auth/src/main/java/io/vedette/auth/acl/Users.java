@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** All users of a server, among them always {@link User#DEFAULT}. One thread's only. */
+/** The ACL users of a server, always including {@link User#DEFAULT}. Not thread-safe. */
 public final class Users {
   private final TreeMap<String, Account> byName = new TreeMap<>();
   private boolean allChannelsByDefault;

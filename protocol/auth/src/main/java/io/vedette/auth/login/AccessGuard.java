@@ -7,7 +7,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.function.LongSupplier;
 
-/** Asks a client's user whether a command may run, and keeps what was refused. */
+/** Checks commands against the ACL permissions of the client's user and logs denials. */
 public final class AccessGuard {
   private final DenialLog log;
   private final LongSupplier clientsMs;

@@ -24,7 +24,8 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * What ACL answers, at every port alike; those that keep users in an {@code aclfile} load and save.
+ * Implements the {@code ACL} subcommands for shard copies, proxies and sentinels. {@code ACL LOAD}
+ * and {@code ACL SAVE} return an error here; a server with an {@code aclfile} handles them itself.
  */
 public final class AclReplies {
   /** The subcommands that are answered here. */

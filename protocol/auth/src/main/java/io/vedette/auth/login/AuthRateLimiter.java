@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How often a source address may guess a password: {@link #PER_SECOND} wrong ones a second, then
- * none, not even a right one, until time has passed. Redis has no such limit, and a fast server
- * without one lets a whole dictionary be tried in seconds. Safe for any thread: all event loops of
- * a port share one.
+ * Limits failed logins per source address with a token bucket of {@link #PER_SECOND} failures per
+ * second. While the bucket is empty, every attempt is rejected, even with the correct password.
+ * Redis has no such limit, but without one a dictionary attack on a fast server takes seconds.
+ *
+ * <p>Thread-safe: all event loops of a port share one instance.
  */
 public final class AuthRateLimiter {
   /** Wrong guesses that an address has in one second, and how many it may save up. */

@@ -8,7 +8,10 @@ import io.vedette.auth.acl.Users;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Who a client is: one of the users, if it knows a password of theirs. One thread's only. */
+/**
+ * Verifies user names and passwords against the ACL users, and recognizes the passwords of other
+ * cluster members. Not thread-safe.
+ */
 public final class Authenticator {
   private final Users users;
   private final AuthRateLimiter guesses;

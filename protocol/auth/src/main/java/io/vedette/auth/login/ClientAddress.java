@@ -1,6 +1,6 @@
 package io.vedette.auth.login;
 
-/** A client's address as {@link Session#remoteAddress} writes it. */
+/** Parses client addresses of the form {@code host:port}, {@code [host]:port} or {@code path:0}. */
 public final class ClientAddress {
   private ClientAddress() {}
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which clients CLIENT LIST and CLIENT KILL mean. */
+/** Selects the clients that match the filters of {@code CLIENT LIST} and {@code CLIENT KILL}. */
 final class ClientFilter {
   private ClientFilter() {}
 

@@ -7,7 +7,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What CLIENT answers about connections, at every port alike. */
+/**
+ * Implements the {@code CLIENT} subcommands that shard copies, proxies and sentinels have in
+ * common, such as {@code LIST}, {@code KILL} and {@code SETNAME}.
+ */
 public final class ClientReplies {
   /** The subcommands that are answered here. */
   public static final List<String> NAMES =

@@ -6,8 +6,8 @@ import io.vedette.auth.acl.User;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 
 /**
- * One client as its port knows it: who it is and what it chose. Changed by the port's thread; where
- * others read it, they may see slightly older values.
+ * The state of one client connection: its identity, user and connection options. Only the port's
+ * thread modifies it; other threads may read slightly stale values.
  */
 public abstract class ClientState {
   /** What a client is that is no replica, master or subscriber. */

@@ -1,16 +1,17 @@
 package io.vedette.auth.login;
 
 /**
- * What {@code CLIENT LIST} tells of a client beyond who it is.
+ * The per-connection statistics that {@code CLIENT LIST} reports.
  *
- * @param queuedCommands of its transaction; -1 if there is none
- * @param inputBytes received and not executed, but for {@code argumentBytes}
- * @param spareBytes held for more input
- * @param argumentBytes of the arguments that are here of a command that is still arriving
- * @param queuedBytes of the transaction
- * @param outputBytes of replies that it has not taken
- * @param lastCommand with its subcommand; NULL before the first
- * @param redirect who is told of changes to what it read, as {@code CLIENT GETREDIR} says
+ * @param queuedCommands commands queued in the client's transaction; -1 outside a transaction
+ * @param inputBytes bytes received but not yet executed, excluding {@code argumentBytes}
+ * @param spareBytes unused capacity of the input buffer
+ * @param argumentBytes size of the arguments received so far for an incomplete command
+ * @param queuedBytes size of the commands queued in the transaction
+ * @param outputBytes size of the replies that the client has not read yet
+ * @param lastCommand the last command with its subcommand; NULL before the first command
+ * @param redirect the client that receives invalidation messages, as {@code CLIENT GETREDIR}
+ *     reports it
  */
 public record ClientStats(
     int fileDescriptor,

@@ -7,7 +7,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.RedisVersion;
 import java.util.function.Supplier;
 
-/** AUTH and HELLO: who the client is, and which version of the protocol it speaks. */
+/** Implements {@code AUTH} and {@code HELLO}: authentication and protocol version negotiation. */
 public final class Login {
   private static final ErrorReply WRONG_PASSWORD =
       new ErrorReply("WRONGPASS invalid username-password pair or user is disabled.");

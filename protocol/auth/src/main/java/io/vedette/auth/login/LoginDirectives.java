@@ -2,7 +2,7 @@ package io.vedette.auth.login;
 
 import io.vedette.runtime.config.Directive;
 
-/** The directives of every port that clients log in to: of shards, proxies and sentinels. */
+/** The authentication directives shared by shard copies, proxies and sentinels. */
 public final class LoginDirectives {
   /** Password of the user default; empty: none is asked for. */
   public static final Directive<String> REQUIREPASS = Directive.password("requirepass");

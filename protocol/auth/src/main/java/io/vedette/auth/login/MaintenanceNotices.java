@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tells those clients of a port that asked for it by CLIENT MAINT_NOTIFICATIONS when commands wait
- * for a master, and when that is over: their libraries allow longer for replies in between. Each
- * beginning has its end, and they do not nest. Pure; for one thread.
+ * Sends push notifications when commands start and stop waiting for a master during a failover or
+ * slot migration. Clients subscribe with {@code CLIENT MAINT_NOTIFICATIONS}, and their libraries
+ * relax timeouts between the two notifications. Every start has a matching end, and the pairs do
+ * not nest. Does no I/O; not thread-safe.
  *
- * @param <C> a client
+ * @param <C> the client type
  */
 public final class MaintenanceNotices<C extends ClientState> {
   /** How often {@link #tick} wants to be called while it says so. */

@@ -1,10 +1,11 @@
 /**
- * Who clients are and what they may do, told and asked in the same words at every port: {@code
- * AUTH}, {@code HELLO}, {@code CLIENT} and {@code ACL} as copies, proxies and sentinels answer
- * them. Pure: a port brings the command, the client and the time.
+ * Authentication, authorization and client management: {@code AUTH}, {@code HELLO}, {@code CLIENT}
+ * and {@code ACL}. Shard copies, proxies and sentinels share this code, so they reply identically.
+ * The package does no I/O; the caller supplies the command, the client and the time.
  *
- * <p>{@link io.vedette.auth.login.ClientState} is the client, {@link
- * io.vedette.auth.login.Authenticator} knows who may log in, and {@link
- * io.vedette.auth.login.AccessGuard} asks the client's user for each command.
+ * <p>Start with {@link io.vedette.auth.login.ClientState}, the state of one connection. {@link
+ * io.vedette.auth.login.Login} handles {@code AUTH} and {@code HELLO}, {@link
+ * io.vedette.auth.login.Authenticator} verifies passwords, and {@link
+ * io.vedette.auth.login.AccessGuard} checks each command against the user's permissions.
  */
 package io.vedette.auth.login;

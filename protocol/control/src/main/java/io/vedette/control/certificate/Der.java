@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Writes the parts of ASN.1 that certificates are made of. */
+/** Encodes the subset of ASN.1 DER that X.509 certificates need. */
 public final class Der {
   private static final int LONG_FORM = 0x80;
 

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers the sentinels for a copy whose thread is at work on something long, such as a command on
- * a large value: the copy is busy, not dead. What it answers is the copy's last report with the
- * time of now.
+ * Answers sentinel health checks on behalf of a shard copy whose thread is busy, for example with a
+ * command on a large value. This keeps a busy copy from being declared down. The answer is the
+ * copy's last report with the current time.
  *
- * <p>A lease stays as safe as it is without. A grant counts from the echoed clock, which was read
- * before the sentinel received the report, whoever read it and however late the copy gets round to
- * the grant. Seals and topologies are never answered here.
+ * <p>Lease safety is not affected. A grant counts from the echoed timestamp, which is taken before
+ * the sentinel receives the report, no matter which thread takes it or how late the copy processes
+ * the grant. Fence requests and topology updates are never answered here.
  *
- * <p>A thread that is stuck for good must not pass for a busy one, so the patience has an end.
- * Thread-safe.
+ * <p>The responder stops after {@link #LIMIT_MS} milliseconds, so that a hung thread is still
+ * detected. Thread-safe.
  */
 public final class HeartbeatResponder {
   /** A copy that has not answered for so long is busy. */

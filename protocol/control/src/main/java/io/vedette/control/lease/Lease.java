@@ -6,18 +6,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A master's right to acknowledge writes, kept by the copy itself on its own monotonic clock.
+ * Tracks a master's lease: its time-limited right to acknowledge writes. The shard copy measures
+ * the lease on its own monotonic clock.
  *
- * <p>Each report to a sentinel carries the copy's clock; the sentinel's next check echoes it with a
- * duration. The grant counts from the echoed instant, which lies before the sentinel received the
- * report, and the sentinel counts its promise from the receipt: the copy's end of the lease always
- * comes first, whatever the network delays. Clocks need not agree, only run at nearly the same
- * rate; {@link #DRIFT_PERCENT} covers the difference.
+ * <p>Each health report carries the copy's timestamp, and the sentinel's next health check echoes
+ * it with a duration. The copy counts the grant from the echoed timestamp. The sentinel counts its
+ * promise from the later moment when it received the report. The lease therefore always expires
+ * first on the copy, whatever the network delay. Clocks need not be synchronized, but must run at
+ * nearly the same rate; {@link #DRIFT_PERCENT} is the margin for drift.
  *
- * <p>A replacement needs the acceptance of a majority of sentinels, each without a live promise.
- * Any two majorities share a sentinel, so that no two masters hold a lease at once.
+ * <p>Replacing a master requires a majority of sentinels, none of which has an unexpired promise.
+ * Any two majorities overlap, so two masters never hold the lease at the same time.
  *
- * <p>{@link #isHeld} is one comparison, fit for the command path. Not thread-safe.
+ * <p>{@link #isHeld} is a single comparison, cheap enough to call for every command. Not
+ * thread-safe.
  */
 public final class Lease {
   /** The copy gives up this share of every grant, against clocks that run at different rates. */

@@ -3,13 +3,14 @@ package io.vedette.control.lease;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that goes on while the machine sleeps. The system's stands still meanwhile, so
- * that a lease would outlive what sentinels promised; the wall clock does not, and is further ahead
- * of it afterwards than before. A wall clock that is put forward looks the same: then leases end
- * early, and the next health checks renew them. A virtual machine whose clocks both stand still
- * while it is stopped cannot tell.
+ * A monotonic clock that includes the time during which the machine was suspended. The system's
+ * monotonic clock stops during suspend, which would let a lease outlive the sentinels' promises.
+ * The wall clock keeps running, so this class detects a suspend as a jump in the difference between
+ * the two clocks.
  *
- * <p>Thread-safe.
+ * <p>Setting the wall clock forward has the same effect: leases expire early, and the next health
+ * checks renew them. Pausing a virtual machine cannot be detected if it stops both clocks.
+ * Thread-safe.
  */
 public final class SuspendAwareClock {
   /** A wall clock that gets ahead by less has been corrected, or was read late. */

@@ -1,4 +1,10 @@
 /**
- * The rule by which a master may acknowledge writes: a lease that a majority of sentinels renews.
+ * The master lease, which prevents split brain: a master may acknowledge writes only while a
+ * majority of sentinels keeps renewing its lease.
+ *
+ * <p>Start with {@link io.vedette.control.lease.Lease}. {@link
+ * io.vedette.control.lease.HeartbeatResponder} answers health checks while a shard copy is busy,
+ * and {@link io.vedette.control.lease.SuspendAwareClock} makes leases expire while the machine is
+ * suspended.
  */
 package io.vedette.control.lease;

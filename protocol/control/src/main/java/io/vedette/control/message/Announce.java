@@ -4,24 +4,25 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
 
 /**
- * Node or proxy to every sentinel, at start, every second, and when something in it changes. A
- * sentinel that knows a newer committed topology answers with {@link TopologyUpdate}.
+ * The heartbeat that a node or proxy sends to every sentinel: at startup, every second, and
+ * whenever a field changes. A sentinel that knows a newer committed topology replies with {@link
+ * TopologyUpdate}.
  *
- * @param database name of the database; sentinels of another one ignore the message
+ * @param database the database name; sentinels of other databases ignore the message
  * @param role {@link Role#NODE} or {@link Role#PROXY}
- * @param incarnation random, fixed for the life of the process
- * @param host under which clients reach its RESP ports
- * @param port a node's port-base (copy of the k-th shard on port + k), a proxy's client port
- * @param pid operating system process id, for status displays
- * @param known version of the newest topology it has received
- * @param leaving a node that is about to end: the sentinel that hears this shall have its masters
- *     handed over
- * @param trouble what keeps the process from serving, for people; empty if nothing does
- * @param movesSlots whether it knows how slots move from shard to shard; earlier releases do not
- * @param dropsCopies whether a node is rid of a copy when the topology does not name it any more;
- *     those of earlier releases go on with it
- * @param roomBytes what the copies of a node can hold together, as far as its heap and its machine
- *     go; 0: it does not say
+ * @param incarnation a random number, fixed for the life of the process
+ * @param host the host at which clients reach its RESP ports
+ * @param port a node's port-base (the copy of shard k listens on port + k), or a proxy's client
+ *     port
+ * @param pid the operating system process id, for status displays
+ * @param known the version of the newest topology that it has received
+ * @param leaving whether the node is about to stop and asks the receiver to hand over its masters
+ * @param trouble a human-readable reason why the process cannot serve; empty if it can
+ * @param movesSlots whether it supports slot migration; earlier releases do not
+ * @param dropsCopies whether the node removes a copy that the topology no longer lists; earlier
+ *     releases keep running it
+ * @param roomBytes the total capacity for the node's copies, limited by its heap and its machine; 0
+ *     if not reported
  */
 public record Announce(
     Endpoint from,

@@ -4,17 +4,18 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
 
 /**
- * Leader to the master that gets slots: answer {@link CaughtUp} as soon as everything of the former
- * owner's stream up to an offset is here, and with as many replicas as make a majority. The former
- * owner is sealed, so nothing comes after that.
+ * Asks the target master of a slot migration to catch up with the source. The sentinel leader sends
+ * it after fencing the source master, so no writes follow the given offset. The target replies with
+ * {@link CaughtUp} once it and enough replicas for a majority have the source's stream up to that
+ * offset.
  *
- * @param shard that gets the slots
- * @param move names them, see {@link io.vedette.protocol.topology.SlotMove#since}
- * @param epoch of the sender's leadership. Until a topology appoints the former owner's master in
- *     this epoch or a later one, the slots may become the receiver's at any moment: it must not
- *     give up any of their keys
- * @param replicationId of the former owner's stream
- * @param offset in it
+ * @param shard the target shard
+ * @param move identifies the migration; see {@link io.vedette.protocol.topology.SlotMove#since}
+ * @param epoch the leader's epoch. Until a topology appoints the source's master in this epoch or a
+ *     later one, the target may become the owner of the slots at any moment and must not drop any
+ *     of their keys
+ * @param replicationId the replication id of the source's stream
+ * @param offset the offset to reach in that stream
  */
 public record CatchUp(
     Endpoint from,

@@ -4,10 +4,10 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
 
 /**
- * Node to the leader, for the copy that gets slots: the answer to {@link CatchUp}.
+ * The reply to {@link CatchUp}, sent to the leader by the node that hosts the target master.
  *
- * @param node name of the node
- * @param incarnation of the node's process
+ * @param node the node's name
+ * @param incarnation the incarnation of the node's process
  */
 public record CaughtUp(
     Endpoint from,

@@ -1,6 +1,6 @@
 package io.vedette.control.message;
 
-/** What a copy takes itself for. */
+/** The replication role that a shard copy currently believes it has. */
 public enum CopyRole {
   /** It has not been told yet, or was a master before its restart: it serves nobody. */
   NONE,

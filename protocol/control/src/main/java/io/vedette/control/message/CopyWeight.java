@@ -3,13 +3,13 @@ package io.vedette.control.message;
 import java.util.List;
 
 /**
- * What a copy holds and, at a master, how that is spread over its slots. Changes slowly, so it is
- * told seldom.
+ * The memory use of a shard copy and, on a master, the distribution of data and load over its
+ * slots. It changes slowly, so few health reports include it.
  *
- * @param usedBytes that count towards {@code maxmemory}
- * @param maxBytes {@code maxmemory}, of which each copy of the node may have an equal part; 0:
- *     there is none; {@link #EVICTS}: keys go where there is no room
- * @param bands all of the shard's slots in their order; empty at a replica
+ * @param usedBytes the memory that counts toward {@code maxmemory}
+ * @param maxBytes {@code maxmemory}, which the node's copies share equally; 0 if there is no limit;
+ *     {@link #EVICTS} if keys are evicted when memory is full
+ * @param bands all of the shard's slots, in order; empty on a replica
  */
 public record CopyWeight(long usedBytes, long maxBytes, List<SlotBand> bands) {
   public static final long EVICTS = -1;

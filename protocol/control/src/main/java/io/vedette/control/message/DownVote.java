@@ -1,11 +1,10 @@
 package io.vedette.control.message;
 
 /**
- * One copy that the sender finds subjectively down.
+ * A sentinel's vote that one shard copy is subjectively down (SDOWN).
  *
- * @param epoch of the shard when the sender formed the opinion; an opinion on a former master does
- *     not count
- * @param dead its process is gone for certain: its port refuses connections, or it runs in another
- *     incarnation
+ * @param epoch the shard's epoch at the time of the vote; a vote about a former master is ignored
+ * @param dead whether the process is certainly gone: its port refuses connections, or it has
+ *     restarted with another incarnation
  */
 public record DownVote(String shard, String node, long epoch, boolean dead) {}

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sentinel to every other sentinel, at once on change and every 500 ms: its hello, and the complete
- * list of the copies it finds subjectively down.
+ * The heartbeat between sentinels, with the complete list of shard copies that the sender considers
+ * subjectively down. Sent to every other sentinel every 500 ms and on every change.
  *
- * @param api where it speaks the Sentinel API
- * @param id its id, 40 hex digits
- * @param epoch its current epoch
- * @param committed version of the newest topology it knows to be committed; whoever knows a newer
- *     one answers with {@link TopologyUpdate}
- * @param votedFor control address of the candidate it voted for last
- * @param votedEpoch the epoch of that vote; 0 before the first
- * @param movesSlots whether it knows how slots move from shard to shard; earlier releases do not
+ * @param api the address of the sender's Sentinel API
+ * @param id the sender's id, 40 hex digits
+ * @param epoch the sender's current epoch
+ * @param committed the newest topology version that the sender knows to be committed; a receiver
+ *     with a newer one replies with {@link TopologyUpdate}
+ * @param votedFor the control address of the candidate that the sender last voted for
+ * @param votedEpoch the epoch of that vote; 0 before the first vote
+ * @param movesSlots whether the sender supports slot migration; earlier releases do not
  */
 public record DownVotes(
     Endpoint from,

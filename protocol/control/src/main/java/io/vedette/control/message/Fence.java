@@ -3,16 +3,19 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * Leader of an epoch to a copy: fence everything older. The copy records the epoch unless it has
- * promised a later one, and answers {@link FenceAck} at once, also to a repeated seal, with its
- * progress of that moment. From then on it refuses streams of masters of older epochs; as a master
- * it accepts no write any more until a topology appoints it in this epoch or a later one. The
- * promise is released only by a topology whose shard epoch is at least this one.
+ * Tells a shard copy to fence off all epochs older than the sentinel leader's. The copy records the
+ * epoch unless it has promised a later one, and immediately replies with a {@link FenceAck} that
+ * contains its current replication progress. The request is idempotent; a repeated one is answered
+ * too.
  *
- * @param epoch of the sender's leadership
- * @param handover the master is alive and hands over: replicas keep their link until the topology
- *     changes, and the master goes on streaming what it has already accepted. Otherwise a replica
- *     cuts its link before it answers.
+ * <p>A fenced copy rejects replication streams from masters of older epochs. A fenced master
+ * accepts no writes until a topology appoints it in this epoch or a later one. Only a topology
+ * whose shard epoch is at least this epoch lifts the fence.
+ *
+ * @param epoch the leader's epoch
+ * @param handover true for a planned switch from a live master: replicas stay connected until the
+ *     topology changes, and the master keeps streaming the writes that it has accepted. If false, a
+ *     replica disconnects from its master before it replies.
  */
 public record Fence(Endpoint from, String shard, long epoch, boolean handover)
     implements ToMember {}

@@ -3,12 +3,12 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * Node to the leader, for one copy: the answer to {@link Fence}.
+ * A shard copy's reply to {@link Fence}, sent by its node to the sentinel leader.
  *
- * @param epoch highest epoch this copy has promised; the seal was refused when it is higher than
- *     asked
- * @param asked epoch of the seal that it answers
- * @param priority replica-priority; 0 is never promoted
+ * @param epoch the highest epoch that the copy has promised; if it is higher than {@code asked},
+ *     the fence was rejected
+ * @param asked the epoch of the fence request
+ * @param priority {@code replica-priority}; a copy with priority 0 is never promoted
  */
 public record FenceAck(
     Endpoint from,

@@ -4,15 +4,18 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
 /**
- * Sentinel to a node, for one copy: asks for a {@link HealthReport}, and renews the sender's part
- * of the master's lease.
+ * A sentinel's heartbeat to one shard copy. It requests a {@link HealthReport} and renews this
+ * sentinel's grant of the master's lease.
  *
- * @param seq grows by one with each check of this sentinel for this copy; the report repeats it
- * @param epoch epoch of the shard's master as the sender has accepted it; a grant counts only at a
- *     master appointed in exactly this epoch
- * @param leaseEchoMs {@link HealthReport#clockMs} of the last report received, or -1 for no grant
+ * @param seq a sequence number per sentinel and copy, incremented for each check and echoed in the
+ *     report
+ * @param epoch the epoch of the shard's master as accepted by the sender; the grant is valid only
+ *     for a master appointed in exactly this epoch
+ * @param leaseEchoMs the {@link HealthReport#clockMs} of the last report received, or -1 for no
+ *     grant
  * @param leaseMs the grant lasts until leaseEchoMs + leaseMs on the copy's own clock
- * @param down which copies of the whole database the sender finds down, for clients that ask
+ * @param down the copies in the whole database that the sender considers down, for reporting to
+ *     clients
  */
 public record HealthCheck(
     Endpoint from,

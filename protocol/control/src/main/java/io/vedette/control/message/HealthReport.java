@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Node to a sentinel, for one copy: the answer to {@link HealthCheck}.
+ * A shard copy's reply to {@link HealthCheck}, with its role and replication state.
  *
- * @param from control address of the node
- * @param node name of the node
- * @param incarnation of the node's process
- * @param runId of the copy, 40 hex digits as in INFO
- * @param seq of the check that it answers
- * @param clockMs the copy's own monotonic clock, taken when the report was made
- * @param epoch highest epoch the copy has promised to obey: of its role, or of a later {@link
- *     Fence}
- * @param known version of the newest topology the node has received
- * @param linkUp a replica's link to its master is streaming; true at a master
- * @param linkDownMs for how long the link has been down; 0 while it is up
- * @param master the master's RESP endpoint as this replica knows it
- * @param priority replica-priority; 0 is never promoted
- * @param leaseHeld a master that may acknowledge writes right now; false elsewhere
- * @param replicas connected replicas, at a master
- * @param more what later releases tell as well
+ * @param from the node's control address
+ * @param node the node's name
+ * @param incarnation the incarnation of the node's process
+ * @param runId the copy's run id, 40 hex digits as in INFO
+ * @param seq the sequence number of the health check
+ * @param clockMs the copy's monotonic clock when the report was created
+ * @param epoch the highest epoch that the copy has promised to obey: that of its role, or of a
+ *     later {@link Fence}
+ * @param known the version of the newest topology that the node has received
+ * @param linkUp whether a replica is streaming from its master; true on a master
+ * @param linkDownMs how long the replication link has been down; 0 while it is up
+ * @param master the master's RESP endpoint as known to this replica
+ * @param priority {@code replica-priority}; a copy with priority 0 is never promoted
+ * @param leaseHeld whether the copy is a master that may acknowledge writes right now
+ * @param replicas the connected replicas, on a master
+ * @param more fields added after the first release
  */
 public record HealthReport(
     Endpoint from,

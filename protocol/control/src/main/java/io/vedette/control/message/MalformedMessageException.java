@@ -1,6 +1,6 @@
 package io.vedette.control.message;
 
-/** Bytes that are no message of a known version and type, or one that was cut or damaged. */
+/** Thrown when a control message is truncated, corrupt, or of an unknown version or type. */
 public final class MalformedMessageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Control messages as bytes and back: one byte version, one byte type, then the record's fields in
- * their order.
+ * Encodes and decodes control messages. The format is a version byte, a type byte, and then the
+ * record's fields in order.
  *
- * <p>Within a version, later releases add fields at the end only, and readers pass over those that
- * they do not know. The first release refuses them; it hears through Akka's remoting, for which
- * {@link #encode} leaves them out. A change that older readers would misread takes another version,
- * which they refuse by name.
+ * <p>Within a version, later releases may only append fields, and readers ignore trailing fields
+ * that they do not know. The first release rejects such fields. It receives messages through Akka
+ * remoting, for which {@link #encode} omits them. A change that older readers would misread
+ * requires a new version, which they reject explicitly.
  */
 public final class MessageCodec {
   /** First byte of every message. */

@@ -3,8 +3,8 @@ package io.vedette.control.message;
 import akka.serialization.SerializerWithStringManifest;
 
 /**
- * Akka's door to {@link MessageCodec}: every {@link WireMessage} that leaves the process goes
- * through here, bound in {@code reference.conf}. Thread-safe, since it holds no state.
+ * The Akka serializer for {@link WireMessage}, bound in {@code reference.conf}. It delegates to
+ * {@link MessageCodec}. Stateless and thread-safe.
  */
 public final class MessageSerializer extends SerializerWithStringManifest {
   /** Identifies this serializer among processes; never change or reuse it. */

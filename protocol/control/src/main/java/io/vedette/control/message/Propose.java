@@ -5,10 +5,11 @@ import io.vedette.protocol.topology.Topology;
 import java.util.List;
 
 /**
- * Leader to every other sentinel: accept this topology. Its version's epoch is the leader's epoch.
+ * Asks a sentinel to accept a new topology. The leader sends it to every other sentinel; the epoch
+ * of the topology's version is the leader's epoch.
  *
- * @param released shards whose former master has sealed itself in this epoch, so that a lease
- *     promised to it does not stand in the way
+ * @param released the shards whose former master has acknowledged a fence in this epoch, so that a
+ *     lease promised to that master does not block the proposal
  */
 public record Propose(Endpoint from, Topology topology, List<String> released)
     implements ToSentinel {

@@ -5,11 +5,13 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Node to node: a message that clients of all copies are to hear, as in Redis Cluster. Those of the
- * same shard hear of it by the stream.
+ * A Pub/Sub message forwarded between nodes, so that subscribers on all shard copies receive it, as
+ * in Redis Cluster. Replicas of the publishing master receive it through the replication stream
+ * instead.
  *
- * @param shard whose copy was told to publish it
- * @param node name of the only node whose copy of that shard has delivered it; empty if all do
+ * @param shard the shard on which the message was published
+ * @param node the only node whose copy of that shard has delivered the message; empty if all of its
+ *     copies deliver it
  */
 public record Published(Endpoint from, String shard, String node, byte[] channel, byte[] payload)
     implements ToMember {

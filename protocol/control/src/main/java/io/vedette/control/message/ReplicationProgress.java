@@ -1,16 +1,17 @@
 package io.vedette.control.message;
 
 /**
- * How much of a shard's history a copy holds. Offsets compare only between copies of the same
- * {@link #dataEpoch}; a later data epoch always holds more, as with the term and index of a log.
+ * How much of a shard's replication history a copy has. Offsets are comparable only between copies
+ * with the same {@link #dataEpoch}, and a later data epoch is always more up to date. The pair
+ * corresponds to the term and index of a Raft log.
  *
- * @param replId replication id of its history, 40 hex digits
- * @param dataEpoch epoch of the master that wrote or sent the newest data here: its own when it
- *     became the master, the master's once a resync with it has completed; 0 before that
- * @param appliedOffset replication offset applied, in bytes
- * @param fsyncedOffset replication offset known to be on disk, in bytes; 0 without persistence
- * @param intact nothing that it acknowledged at dataEpoch was forgotten through a restart; false
- *     from the start of a process until it is appointed the master or completes a resync
+ * @param replId the replication id, 40 hex digits
+ * @param dataEpoch the epoch of the master that produced the copy's newest data: its own epoch once
+ *     it becomes master, or its master's once a resync completes; 0 before that
+ * @param appliedOffset the applied replication offset, in bytes
+ * @param fsyncedOffset the replication offset known to be on disk, in bytes; 0 without persistence
+ * @param intact whether the copy still has everything that it acknowledged in dataEpoch; false from
+ *     process start until it is appointed master or completes a resync
  */
 public record ReplicationProgress(
     String replId, long dataEpoch, long appliedOffset, long fsyncedOffset, boolean intact) {

@@ -1,6 +1,6 @@
 package io.vedette.control.message;
 
-/** What a process is; each kind has one well-known actor that receives control messages. */
+/** The kind of a process. Each kind has one well-known actor that receives control messages. */
 public enum Role {
   SENTINEL("sentinel"),
   NODE("node"),

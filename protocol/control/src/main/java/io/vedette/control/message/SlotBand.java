@@ -1,12 +1,12 @@
 package io.vedette.control.message;
 
 /**
- * What neighbouring slots of a shard weigh together: those of its own that lie behind the band
- * before, up to the last one of this.
+ * The combined size and load of a run of adjacent slots. A band covers the shard's slots after the
+ * previous band, up to and including {@code last}.
  *
- * @param last number of a slot
- * @param bytes that keys and values take
- * @param commandsPerMinute that name a key of these slots
+ * @param last the last slot of the band
+ * @param bytes the memory used by keys and values
+ * @param commandsPerMinute the rate of commands that access keys in these slots
  */
 public record SlotBand(int last, long bytes, long commandsPerMinute) {
   static void write(WireWriter out, SlotBand band) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 
-/** Puts slots together that are neighbours, so that few figures tell what a whole shard weighs. */
+/** Groups a shard's adjacent slots into bands of similar size and load, to keep reports small. */
 public final class SlotBands {
   /** A band is closed when it has so much of all data and load. */
   private static final double FULL = 1.0 / 48;

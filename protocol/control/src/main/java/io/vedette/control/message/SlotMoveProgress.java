@@ -3,13 +3,14 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.TopologyVersion;
 
 /**
- * How far a master is with slots that move to it or away from it.
+ * A master's progress in one incoming or outgoing slot migration.
  *
- * @param move names it, see {@link io.vedette.protocol.topology.SlotMove#since}
- * @param keys that have been copied, or are still to be deleted
- * @param expectedKeys that are to be copied in all, as far as known
- * @param reachedOffset up to where in the other master's stream all is here; -1 before there is any
- * @param trouble why it does not go on, for people; empty if it does
+ * @param move identifies the migration; see {@link io.vedette.protocol.topology.SlotMove#since}
+ * @param keys the number of keys copied so far, or still to be deleted
+ * @param expectedKeys the total number of keys to copy, as far as known
+ * @param reachedOffset the offset in the other master's stream up to which everything has been
+ *     received; -1 if there is none yet
+ * @param trouble a human-readable reason why the migration is stalled; empty if it is not
  */
 public record SlotMoveProgress(
     TopologyVersion move,

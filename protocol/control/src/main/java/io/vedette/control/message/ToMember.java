@@ -1,8 +1,8 @@
 package io.vedette.control.message;
 
 /**
- * A message to a process that obeys: to {@code /user/node}, or (topologies only) to {@code
- * /user/proxy}. Sentinels send all but {@link Published}.
+ * A control message for a node ({@code /user/node}) or, for topology updates only, a proxy ({@code
+ * /user/proxy}). Sentinels send all of these except {@link Published}.
  */
 public sealed interface ToMember extends ControlMessage
     permits HealthCheck, Fence, CatchUp, TopologyUpdate, Published {}

@@ -10,7 +10,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 
-/** Topologies and their parts as bytes, inside messages and journal records. */
+/** Encodes and decodes topologies for control messages and journal records. */
 public final class TopologyCodec {
   /** Begins a topology whose slots move, or have moved. */
   private static final long EXTENDED = -1;

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a connection between two processes carries: the preface, then frames of a length in four
- * bytes, a kind in one, and the kind's fields.
+ * Defines the wire format of control connections. A connection starts with a preface, followed by
+ * frames. Each frame has a four-byte length, a one-byte kind, and the fields of that kind.
  *
- * <p>Whoever dials greets, and the other end greets back, each with the highest version that it
- * speaks; both then keep to the lower one. Greetings that name a secret begin a {@link
- * EncryptedSession}, in which each end sends {@link #PROOF} first. Kinds that a reader does not
- * know, and bytes behind the fields that it knows, are passed over, so that a later version may add
- * both.
+ * <p>In the handshake, the connecting side sends a greeting and the accepting side replies with its
+ * own. Each greeting states the highest supported version, and both sides use the lower one.
+ * Greetings that identify a secret start an {@link EncryptedSession}, in which each side first
+ * sends {@link #PROOF}. Readers ignore unknown frame kinds and trailing bytes, so later versions
+ * can add both.
  */
 final class ControlFrames {
   /** The first bytes of a connection. */

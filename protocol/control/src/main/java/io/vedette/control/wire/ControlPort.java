@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A process's control port: tells by the first bytes of a connection whose it is. */
+/**
+ * Listens on the control port and dispatches each connection, by its first bytes, to the control
+ * protocol or to Akka remoting.
+ */
 final class ControlPort {
   /** What arrives at the port. Called on the event loop. */
   interface Listener {

@@ -24,12 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A process's end of the control plane: its control port, and a connection to each process that it
- * has something to say to. Delivery is at most once, in order; what a peer cannot be told at once
- * waits for a second and is then dropped, since all that matters is repeated.
+ * Sends and receives the control messages of a process. It owns the control port and one outgoing
+ * connection for each peer that the process sends to. Delivery is at most once and in order. A
+ * message that cannot be sent within a second is dropped, because senders repeat all important
+ * messages.
  *
- * <p>Safe for all threads. Has one of its own, so that nothing else that the process does keeps its
- * peers waiting.
+ * <p>Thread-safe. It runs on its own thread, so other work in the process does not delay its peers.
  */
 public final class ControlTransport implements AutoCloseable {
   private static final int QUIET_MS = 0;

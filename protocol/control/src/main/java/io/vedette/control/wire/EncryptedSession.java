@@ -7,12 +7,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Keeps the frames of one connection to the two processes that greeted each other on it: nobody
- * else can read, make, change, repeat, reorder or leave out one without the reader's noticing.
+ * Encrypts and authenticates the frames of one control connection with AES-GCM. A third party
+ * cannot read frames, and the receiver detects forged, modified, replayed, reordered and omitted
+ * frames.
  *
- * <p>Each direction has a key of its own, from the shared secret and both greetings, in each of
- * which is a random number; AES-GCM seals frame <i>n</i> under the number <i>n</i>. Belongs to the
- * event loop.
+ * <p>Each direction has its own key, derived from the shared secret and both greetings, each of
+ * which contains a random nonce. Frame <i>n</i> is encrypted with <i>n</i> as the GCM nonce.
+ * Confined to the event loop.
  */
 final class EncryptedSession {
   private static final String CIPHER = "AES/GCM/NoPadding";

@@ -6,7 +6,8 @@ import io.netty.handler.codec.TooLongFrameException;
 import java.nio.ByteOrder;
 
 /**
- * Cuts a connection's bytes into frames. Nobody may send long ones before it is known who it is.
+ * Splits a control connection's bytes into frames. Until the peer is admitted, frames are limited
+ * to {@link ControlFrames#MAX_GREETING_BYTES}.
  */
 final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   private boolean isKnown;

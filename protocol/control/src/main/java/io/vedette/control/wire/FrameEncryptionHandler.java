@@ -9,7 +9,10 @@ import java.security.GeneralSecurityException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Seals the frames that leave, and opens those that arrive; a false one ends the connection. */
+/**
+ * A Netty handler that encrypts outgoing frames and decrypts incoming ones. It closes the
+ * connection if a frame fails authentication.
+ */
 final class FrameEncryptionHandler extends ChannelDuplexHandler {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 

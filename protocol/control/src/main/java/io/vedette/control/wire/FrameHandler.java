@@ -10,7 +10,7 @@ import io.vedette.control.message.MalformedMessageException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the frames that arrive on a connection apart; one that cannot be read is passed over. */
+/** Decodes the frames that arrive on a control connection, skipping malformed ones. */
 abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 

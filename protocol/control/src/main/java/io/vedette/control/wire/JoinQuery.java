@@ -10,8 +10,8 @@ import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 
 /**
- * Asks a member what somebody needs to know who is none yet, whom nobody can call back: the answer
- * comes on the same connection. Blocking.
+ * Queries a cluster member on behalf of a process that has not joined yet. The member cannot
+ * connect back to such a process, so it replies on the same connection. Blocking.
  */
 public final class JoinQuery {
   /** The member does not take this process for one of its database; to ask again is of no use. */

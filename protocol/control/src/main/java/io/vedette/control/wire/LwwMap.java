@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The last word on each thing that was changed while the database ran, wherever that was. Processes
- * tell each other all that they know; of two words on a thing the later one counts, so that all
- * come to the same whatever the order in which they hear. Nothing is ever forgotten. One thread's
- * only.
+ * A last-writer-wins (LWW) map of the users or settings that were changed at runtime, in any
+ * process. Processes exchange their full maps. For each name the entry with the higher version
+ * wins, and ties are broken by comparing the values, so all processes converge regardless of
+ * message order (a state-based CRDT). Entries are never removed. Not thread-safe.
  */
 public final class LwwMap {
   private static final int FIELDS = 3;

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where a process keeps what was changed while the database ran. */
+/** Persists the entries of an {@link LwwMap}, so that runtime changes survive a restart. */
 public interface LwwStore {
   /** For processes without a folder: they ask the others. */
   LwwStore NONE =

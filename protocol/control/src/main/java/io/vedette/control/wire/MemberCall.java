@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 
-/** One connection to another process's control port, for one thing to say. Blocking. */
+/** A blocking, short-lived connection to another process's control port, for one request. */
 final class MemberCall implements AutoCloseable {
   /** The other end has refused the greeting, and says why, or not. */
   static final class RefusedException extends IOException {

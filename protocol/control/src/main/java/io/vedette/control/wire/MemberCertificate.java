@@ -16,9 +16,9 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * By which a process shows in TLS that it knows a secret of its database: the name in it is a MAC
- * of the public key, which only members can make, and the connection itself proves the private key.
- * Whoever has seen such a certificate can do nothing with it.
+ * Creates and verifies self-signed TLS certificates that prove knowledge of a cluster secret. The
+ * subject name is a MAC of the public key, which only members can compute, and the TLS handshake
+ * proves possession of the private key. A captured certificate is therefore useless to an attacker.
  */
 final class MemberCertificate {
   private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";

@@ -10,8 +10,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secrets by which the processes of one database know each other. A process proves that it has
- * the first one, and believes whoever has any, so that one can follow another while all run.
+ * The shared secrets with which the processes of one database authenticate each other. A process
+ * presents the first secret and accepts any of them, which allows secret rotation without downtime.
  */
 record MemberSecrets(List<Secret> all) {
   /** Shorter ones could be found by trying, from a single greeting that somebody has heard. */

@@ -23,9 +23,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * TLS between the processes of a database, for what does not speak in {@linkplain ControlFrames
- * frames}: each end shows a {@link MemberCertificate} made by the first of the secrets, and
- * believes those made by any. Safe for all threads.
+ * Mutual TLS between the processes of a database, for traffic that does not use {@link
+ * ControlFrames}. Each side presents a {@link MemberCertificate} made with the first secret and
+ * trusts certificates made with any of the secrets. Thread-safe.
  */
 public final class MemberTls {
   private static final String[] PROTOCOLS = {"TLSv1.3"};

@@ -16,9 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who takes part in the control plane. Processes that share a secret prove it to each other in
- * their greetings; whoever cannot is refused, unless the operator has said {@code control-open yes}
- * or there is no secret. Then everybody may take part, and the log warns where other machines can.
+ * Authenticates peers on the control plane. Processes that share a secret prove it to each other in
+ * the handshake, and peers that cannot are rejected.
+ *
+ * <p>With {@code control-open yes}, or without a secret, every peer is admitted. A warning is
+ * logged if there is no secret, other machines can reach the port, and {@code control-open yes} is
+ * not set.
  */
 public final class PeerAuthentication {
   private static final Logger LOG = LoggerFactory.getLogger("Control");

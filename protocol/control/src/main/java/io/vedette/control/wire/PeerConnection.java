@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this process has to say to one peer: the connection that {@link PeerState} wants, and the
- * messages that wait for it. Belongs to the event loop.
+ * The outgoing control connection to one peer, with the queue of messages that wait for it. It
+ * carries out the decisions of {@link PeerState}. Confined to the event loop.
  */
 final class PeerConnection {
   private static final Logger LOG = LoggerFactory.getLogger("Control");

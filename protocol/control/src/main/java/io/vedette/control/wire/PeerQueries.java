@@ -15,10 +15,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What processes ask each other on behalf of people who look at them. Nothing that the database
- * needs to work goes this way: a question is asked once, and may remain without an answer.
- *
- * <p>Safe for any thread.
+ * Request-response queries between processes, used for the dashboard, administration and joining.
+ * Delivery is best effort: a query is sent once and may time out, so serving data and failover must
+ * not depend on it. Thread-safe.
  */
 public final class PeerQueries {
   /** For an answer. Processes of earlier releases pass over questions. */

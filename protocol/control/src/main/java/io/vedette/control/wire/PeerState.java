@@ -1,21 +1,21 @@
 package io.vedette.control.wire;
 
 /**
- * The connection to one peer: when to dial, when to give up, which way a message takes. Pure; times
- * are of one monotonic clock, in milliseconds.
+ * The state machine of the control connection to one peer. It decides when to connect, when to time
+ * out, and how to route each message. Does no I/O; times are milliseconds on one monotonic clock.
  *
  * <pre>
- *   in        on                                             to
- *   APART     something to send, and the pause is over       DIALLING
- *   DIALLING  connected                                      GREETING
- *   GREETING  greeted back                                   OPEN
- *   GREETING  closed by the peer                             APART; it speaks Akka's remoting only,
- *                                                            where that is allowed
- *   any       no answer within the step's time, or closed    APART, after a pause that grows
+ *   state     event                                     next state
+ *   APART     message to send, and backoff has elapsed  DIALLING
+ *   DIALLING  connected                                 GREETING
+ *   GREETING  greeting received                         OPEN
+ *   GREETING  closed by the peer                        APART; use Akka remoting for this peer,
+ *                                                       if that is allowed
+ *   any       timeout, or connection closed             APART, with increasing backoff
  * </pre>
  *
- * <p>A process that was itself held up judges no peer by that time: {@link #tick} finds out by its
- * own lateness.
+ * <p>Time during which this process was itself paused does not count toward a timeout. {@link
+ * #tick} detects such a pause from how late it is called.
  */
 final class PeerState {
   /** How often {@link #tick} is to be called. */

@@ -3,9 +3,9 @@ package io.vedette.control.wire;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * Who this process is to its peers.
+ * Identifies this process to its peers.
  *
- * @param control under which they reach it
- * @param incarnation random, of this process
+ * @param control the control address at which peers reach it
+ * @param incarnation a random number that distinguishes this run of the process
  */
 record ProcessIdentity(Endpoint control, long incarnation) {}

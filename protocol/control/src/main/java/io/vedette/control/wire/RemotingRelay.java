@@ -7,8 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Copies what one connection brings to another, as fast as that one takes it. A pair of them joins
- * a caller that speaks Akka's remoting with the remoting of this process.
+ * Forwards bytes from one connection to another, with backpressure. A pair of relays connects a
+ * peer that uses Akka remoting to this process's remoting endpoint.
  */
 final class RemotingRelay extends ChannelInboundHandlerAdapter {
   private final Channel target;

@@ -11,7 +11,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file with a database's secrets. What is written to it counts from the next greeting on. */
+/**
+ * Reads the cluster secrets from {@code control-secret-file} and reloads them when the file
+ * changes. Changes take effect at the next handshake.
+ */
 final class SecretFile {
   private static final Logger LOG = LoggerFactory.getLogger("Control");
 

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Asks the sentinel that has answered last, and the next when it does not. Safe for any thread. */
+/**
+ * Sends a query to the sentinel that answered last, and tries the others in turn if it fails.
+ * Thread-safe.
+ */
 public final class SentinelClient {
   private final PeerQueries questions;
   private final List<Endpoint> sentinels;

@@ -15,11 +15,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Tells the other processes what was changed here, and hears of what was changed there: users, or
- * settings. Each process compares with every sentinel every other second, which finds whoever was
- * away; what is new is passed on at once.
+ * Replicates runtime changes of ACL users or settings between processes, as an {@link LwwMap}. New
+ * changes are forwarded immediately. In addition, each process compares a digest with every
+ * sentinel every two seconds (anti-entropy), which updates processes that missed a change.
  *
- * <p>Belongs to the control wire's thread, except for what says otherwise.
+ * <p>Confined to the {@link ControlTransport} thread, except where a method states otherwise.
  */
 public final class SettingsReplication {
   static final int COMPARE_MS = 2_000;

@@ -12,7 +12,10 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks a running process for its place; the other end is {@link TakeoverServer}. Blocking. */
+/**
+ * Asks a running process on this machine to release its control port and share its other ports, so
+ * that this process can replace it. The other side is {@link TakeoverServer}. Blocking.
+ */
 public final class TakeoverClient {
   private static final int TIMEOUT_MS = 3_000;
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a process leaves its control port to a new one that takes its place: {@link TakeoverClient}
- * asks for it. If the new one ends before this one does, the port is opened again.
+ * Releases the control port to a new process that replaces this one, at the request of its {@link
+ * TakeoverClient}. If the new process exits before this one does, the port is reopened.
  */
 final class TakeoverServer {
   private static final Logger LOG = LoggerFactory.getLogger("Control");

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connections at the control port of which is not known yet whose they are. They have little time,
- * and only so many places; members need milliseconds. Belongs to the event loop.
+ * Limits the number and lifetime of control port connections that have not completed the handshake.
+ * Cluster members complete it within milliseconds. Confined to the event loop.
  */
 final class UnauthenticatedConnections {
   private static final Logger LOG = LoggerFactory.getLogger("Control");

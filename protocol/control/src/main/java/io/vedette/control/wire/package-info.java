@@ -1,11 +1,17 @@
 /**
- * How control messages cross from process to process: over TCP connections of their own, which are
- * given up and made anew as soon as the other end stops answering. {@link
- * io.vedette.control.wire.ControlTransport} is the door; {@link io.vedette.control.wire.PeerState}
- * decides.
+ * The transport for control messages: dedicated TCP connections between processes, which are closed
+ * and reopened as soon as the peer stops responding.
  *
- * <p>The control port is shared with Akka's remoting, which carries the cluster's membership, and
- * the messages of processes that know no other way: connections that begin as Akka's are relayed to
- * it.
+ * <p>Start with {@link io.vedette.control.wire.ControlTransport}, the entry point. {@link
+ * io.vedette.control.wire.PeerState} is the state machine of a connection, {@link
+ * io.vedette.control.wire.ControlFrames} defines the wire format, and {@link
+ * io.vedette.control.wire.PeerAuthentication} performs the shared-secret handshake. The same
+ * connections carry the replication of users and settings ({@link
+ * io.vedette.control.wire.SettingsReplication}) and status queries ({@link
+ * io.vedette.control.wire.PeerQueries}).
+ *
+ * <p>The control port is shared with Akka remoting, which carries cluster membership and the
+ * messages of releases that predate this transport. {@link io.vedette.control.wire.ControlPort}
+ * recognizes Akka connections by their first bytes and relays them.
  */
 package io.vedette.control.wire;

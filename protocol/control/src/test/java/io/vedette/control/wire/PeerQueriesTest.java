@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Two processes that ask each other, without a network. */
+/** Tests queries between two simulated processes, without a network. */
 class PeerQueriesTest {
   private static final Endpoint HERE = new Endpoint("10.0.0.1", 7000);
   private static final Endpoint THERE = new Endpoint("10.0.0.2", 7000);

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Two sentinels, two nodes and a proxy, and a network that may lose everything. */
+/** Tests replication among two sentinels, two nodes and a proxy over a simulated lossy network. */
 class SettingsReplicationTest {
   private record Frame(int from, int to, byte[] bytes) {}
 

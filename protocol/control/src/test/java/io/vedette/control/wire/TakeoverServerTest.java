@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process leaves its control port to another one; that one is a program that does nothing. */
+/** Tests releasing the control port to a successor, which is played by an idle process. */
 class TakeoverServerTest {
   private static final List<String> BIND = List.of("127.0.0.1");
 

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The page's own files, what it asks for, and who may have that. */
+/**
+ * Registers the dashboard's HTTP routes (static files, JSON data and actions) and checks the ACL
+ * permissions that they require.
+ */
 public final class Dashboard {
   private static final CommandSpec FAILOVER = CommandTable.standard().find("sentinel|failover");
   private static final CommandSpec RESHARD = CommandTable.standard().find("sentinel|reshard");

@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** How the page gets from a sentinel to the other processes. */
+/**
+ * Forwards the dashboard requests of nodes and proxies to a sentinel over the control plane, and
+ * registers the handlers that answer them on the sentinel.
+ */
 public final class DashboardQueries implements DashboardSource {
   /** How a node is used; sentinels ask that. */
   public static final String NODE_USE = "node.use";

@@ -3,7 +3,10 @@ package io.vedette.http.dashboard;
 import io.vedette.http.WebResponse;
 import java.util.concurrent.CompletionStage;
 
-/** Where the page has from what it shows. Safe for any thread; must not block. */
+/**
+ * Supplies the dashboard's data and performs its actions. Implementations must be thread-safe and
+ * must not block.
+ */
 public interface DashboardSource {
   /** How the database is, as JSON. */
   CompletionStage<String> stats(DashboardViewer viewer);

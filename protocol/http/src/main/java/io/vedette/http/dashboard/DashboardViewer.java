@@ -3,12 +3,12 @@ package io.vedette.http.dashboard;
 import java.util.List;
 
 /**
- * Who looks at the page, and where.
+ * Describes the user who views the dashboard, and that user's permissions.
  *
- * @param at name of the process that serves it
- * @param user as whom somebody has logged in; empty if nobody has
- * @param mayHandOver whether that user may say SENTINEL FAILOVER
- * @param maySeeCommands whether it may say SLOWLOG GET, which shows keys and values
+ * @param at the name of the process that serves the dashboard
+ * @param user the name of the logged-in user; empty if there is none
+ * @param mayHandOver whether the user may run {@code SENTINEL FAILOVER}
+ * @param maySeeCommands whether the user may run {@code SLOWLOG GET}, which reveals keys and values
  */
 public record DashboardViewer(String at, String user, boolean mayHandOver, boolean maySeeCommands) {
   private static final String YES = "yes";

@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
 
-/** The Java machine of this process, by the names that Java programs have for its figures. */
+/** Reports the JVM metrics of this process under their conventional Prometheus names. */
 public final class JvmMetrics {
   private static final double NANOS = 1e9;
   private static final double MILLIS = 1e3;

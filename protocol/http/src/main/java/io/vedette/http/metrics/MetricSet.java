@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What Prometheus gets as one answer. Figures of one name may come in any order, from several
- * copies. One thread's only.
+ * Builds the response to one Prometheus scrape. Samples of the same metric may be added in any
+ * order, for example from several shard copies. Not thread-safe.
  *
- * <p>Labels are given as names and values in turn.
+ * <p>Labels are passed as alternating names and values.
  */
 public final class MetricSet {
   private static final PrometheusTextFormatWriter FORMAT = PrometheusTextFormatWriter.create();

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Who gets what of the page. */
+/** Tests the dashboard's routes and their access control. */
 class DashboardTest {
   /** Scripts, styles and the page itself, as they go over the line. */
   private static final int MAX_BYTES = 150_000;

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The values of a process's directives, from start-up on.
+ * Holds the current values of a process's configuration directives.
  *
- * <p>Any thread may read; changes are atomic and exclude each other. Listeners run on the thread
- * that makes the change, after all of its values are visible.
+ * <p>Any thread may read. Changes are atomic and mutually exclusive. Listeners run on the thread
+ * that makes the change, after all of the new values are visible.
  */
 public final class ConfigSet {
   /** Puts changed values into force. */

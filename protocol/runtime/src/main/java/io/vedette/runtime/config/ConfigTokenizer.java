@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The words of a configuration line. A word may be in double quotes, with the escapes {@code \n \r
- * \t \b \a \xHH} and {@code \} before any other character, or in single quotes, with {@code \'}
- * only. A closing quote must end its word.
+ * Splits a configuration line into arguments. In double quotes, an argument may contain the escapes
+ * {@code \n \r \t \b \a \xHH}, and a backslash escapes any other character. In single quotes, the
+ * only escape is {@code \'}. A closing quote must end the argument.
  */
 public final class ConfigTokenizer {
   private static final String NEED_QUOTES = " \t\n\r\"'\\#";

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One directive: its name, its type, its default, and whether CONFIG SET may change it. Immutable;
- * the object itself is the key by which {@link ConfigSet#get} is asked.
+ * Defines a configuration directive: its name, type and default, and whether {@code CONFIG SET} may
+ * change it. Immutable; the instance is the key for {@link ConfigSet#get}.
  *
- * @param <T> an immutable value
+ * @param <T> the value type, which must be immutable
  */
 public final class Directive<T> {
   private enum Trait {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The types whose values are words: yes and no, names out of a list, texts, lists of texts. */
+/** The non-numeric directive types: yes/no, enumerations, strings and lists of strings. */
 final class TextTypes {
   private TextTypes() {}
 

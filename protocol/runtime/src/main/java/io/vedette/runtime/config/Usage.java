@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a process prints instead of starting, when it is asked for its version or its use.
+ * The version and help text that a process prints on request instead of starting.
  *
  * @param role {@code server}, {@code node}, {@code proxy} or {@code sentinel}
- * @param program whose version is told
- * @param help how it is called
+ * @param program the program whose version is printed
+ * @param help the usage text
  */
 public record Usage(String role, Class<?> program, String help) {
   private static final Set<String> VERSION = Set.of("--version", "-v");

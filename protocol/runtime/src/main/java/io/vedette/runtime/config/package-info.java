@@ -1,11 +1,12 @@
 /**
- * Configuration in redis.conf syntax: reading files and command lines, typed directives, and the
- * set of values that CONFIG GET, CONFIG SET and CONFIG REWRITE work on.
+ * Configuration in redis.conf syntax: parsing of files and command lines, typed directives, and the
+ * values behind {@code CONFIG GET}, {@code CONFIG SET} and {@code CONFIG REWRITE}.
  *
- * <p>Each kind of process lists the {@link io.vedette.runtime.config.Directive}s that it honours in
- * {@link io.vedette.runtime.config.Directives}; any other name stops its start. Texts are kept as
- * they stand in the file, one char a byte (ISO 8859-1), until a directive's type decodes them.
+ * <p>Start with {@link io.vedette.runtime.config.Directive} and {@link
+ * io.vedette.runtime.config.ConfigSet}. Each kind of process lists its supported directives in
+ * {@link io.vedette.runtime.config.Directives} and fails to start on any other name. Text is kept
+ * as it appears in the file, one char per byte (ISO 8859-1), until the directive's type decodes it.
  *
- * <p>Format: redis.conf of Redis 7; error texts: Redis 7.2.
+ * <p>The syntax follows Redis 7, and the error messages follow Redis 7.2.
  */
 package io.vedette.runtime.config;

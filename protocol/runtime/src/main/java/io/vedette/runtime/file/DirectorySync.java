@@ -13,9 +13,10 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Tells file systems that cannot sync folders at all, such as those that virtual machines share
- * with their hosts, from disks that fail. The JDK has the same exception for both, with a text in
- * the machine's language, so this asks Linux's C library.
+ * Determines whether a failed directory fsync is unsupported by the file system or is a real I/O
+ * error. Some file systems never support it, such as those that virtual machines share with their
+ * hosts. The JDK throws the same exception with a localized message in both cases, so this class
+ * repeats the call through the Linux C library and checks {@code errno}.
  */
 @SuppressWarnings("restricted") // Calls into the C library.
 final class DirectorySync {

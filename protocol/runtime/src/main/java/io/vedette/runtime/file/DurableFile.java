@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files that outlast a power cut. Every method blocks, and what it did is on the disk when it
- * returns, unless it says otherwise.
+ * File operations that survive a power loss. Every method blocks, and its changes are on disk when
+ * it returns, unless the method states otherwise.
  */
 public final class DurableFile {
   private static final AtomicBoolean IS_TOLD = new AtomicBoolean();

@@ -10,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A small file that is the operator's as well: it may be a link, or be mounted by itself into a
- * container. Blocking, and durable when a method returns.
+ * Rewrites a small file that the operator also manages, and that may therefore be a symbolic link
+ * or a single-file mount in a container. Writes block until they are durable.
  */
 public final class SharedFile {
   public static final Set<PosixFilePermission> OWNER_ONLY =

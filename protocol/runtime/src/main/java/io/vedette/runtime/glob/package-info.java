@@ -1,2 +1,5 @@
-/** Glob-style patterns over bytes, as KEYS, SCAN MATCH and CONFIG GET take them. */
+/**
+ * Glob-style pattern matching on bytes, as used by {@code KEYS}, {@code SCAN MATCH} and {@code
+ * CONFIG GET}; see {@link io.vedette.runtime.glob.Glob}.
+ */
 package io.vedette.runtime.glob;

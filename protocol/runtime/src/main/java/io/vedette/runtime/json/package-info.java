@@ -1,2 +1,2 @@
-/** Texts that other programs read. */
+/** A minimal JSON writer for machine-readable output; see {@link io.vedette.runtime.json.Json}. */
 package io.vedette.runtime.json;

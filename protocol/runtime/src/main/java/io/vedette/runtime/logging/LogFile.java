@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * A file that is appended to, and may be taken away at any time, as logrotate does: what follows
- * goes to a new one of that name.
+ * Appends to a log file and supports log rotation: if the file is moved or deleted, later lines go
+ * to a new file with the same name.
  */
 final class LogFile extends OutputStream {
   private final Path path;

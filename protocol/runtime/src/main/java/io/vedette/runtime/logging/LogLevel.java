@@ -2,7 +2,7 @@ package io.vedette.runtime.logging;
 
 import org.slf4j.event.Level;
 
-/** Redis's {@code loglevel}: how much is told. */
+/** The values of Redis's {@code loglevel} directive. */
 public enum LogLevel {
   DEBUG(Level.DEBUG),
   VERBOSE(Level.INFO),

@@ -21,11 +21,11 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * The log of a server or of a sentinel of Redis masters, a line an event as redis-server writes it:
- * {@code 4711:M 22 Nov 2026 02:09:47.123 * Ready to accept connections}. Besides being what tools
- * for Redis read, it starts in a fraction of the time that a full logging library takes.
+ * Writes the log of a standalone server, or of a sentinel that monitors Redis masters, in the
+ * format of redis-server: {@code 4711:M 22 Nov 2026 02:09:47.123 * Ready to accept connections}.
+ * Redis tools can parse this format, and the class starts much faster than a full logging library.
  *
- * <p>Goes to standard output, or to a file that {@link #toFile} names. Any thread.
+ * <p>Output goes to standard output, or to the file set with {@link #toFile}. Thread-safe.
  */
 public final class ServerLog implements SLF4JServiceProvider {
   private static final String SLF4J_VERSION = "2.0.99";

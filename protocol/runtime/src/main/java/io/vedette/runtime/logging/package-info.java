@@ -1,2 +1,6 @@
-/** The log that people read, which is not the replication log. */
+/**
+ * The server log, in Redis's log format. Start with {@link io.vedette.runtime.logging.ServerLog},
+ * which writes to standard output or a {@link io.vedette.runtime.logging.LogFile}, and optionally
+ * to syslog ({@link io.vedette.runtime.logging.SystemLog}).
+ */
 package io.vedette.runtime.logging;

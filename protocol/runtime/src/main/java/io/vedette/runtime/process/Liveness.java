@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Whether threads get on. */
+/** Checks that threads are responsive by running an empty task on each of them. */
 public final class Liveness {
   private Liveness() {}
 

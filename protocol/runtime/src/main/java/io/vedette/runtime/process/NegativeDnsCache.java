@@ -2,7 +2,10 @@ package io.vedette.runtime.process;
 
 import java.security.Security;
 
-/** For how long the JDK remembers that a host's name was missing. */
+/**
+ * Lets the system property {@code sun.net.inetaddr.negative.ttl} control how long the JDK caches
+ * failed DNS lookups. By default, the JDK's security configuration overrides that property.
+ */
 public final class NegativeDnsCache {
   /** In seconds, by the command line. */
   private static final String WANTED = "sun.net.inetaddr.negative.ttl";

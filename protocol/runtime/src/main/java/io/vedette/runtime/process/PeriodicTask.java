@@ -5,8 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Work that comes again and again for as long as the process lives. Whatever goes wrong ends one
- * turn of it: timers and threads drop for good, and without a word, what throws at them once.
+ * Wraps a recurring task so that a failure aborts only the current run, and logs failures at most
+ * once a minute. Without it, a scheduler or thread would silently stop running the task after its
+ * first exception.
  */
 public final class PeriodicTask implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger("Server");

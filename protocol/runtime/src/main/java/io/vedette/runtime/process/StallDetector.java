@@ -1,11 +1,12 @@
 package io.vedette.runtime.process;
 
 /**
- * Judges a thread that serves clients by a look at it every second: whether it takes new tasks, and
- * if not, whether it is at work. Pure; times are of one monotonic clock, in milliseconds.
+ * Classifies a client-serving thread as responsive, busy or hung. It is sampled every second with
+ * two facts: whether the thread has picked up a new task, and whether it is doing work. Does no
+ * I/O; times are milliseconds on one monotonic clock.
  *
- * <p>A long command is no fault, nor is a machine that was paused, suspended or overloaded: time in
- * which whoever looks did not get to run himself does not count.
+ * <p>A slow command is not a fault, and neither is a paused, suspended or overloaded machine. Time
+ * during which the sampling thread itself could not run is not counted.
  */
 final class StallDetector {
   static final int LOOK_MS = 1_000;

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Word to systemd, where it started this process as a service of {@code Type=notify}. */
+/** Sends status notifications to systemd if this process runs as a {@code Type=notify} service. */
 public final class Systemd {
   /** Where systemd listens; only its services have this variable. */
   public static final String SOCKET = "NOTIFY_SOCKET";

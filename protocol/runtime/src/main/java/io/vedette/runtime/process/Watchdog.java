@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches over the threads that serve clients. Of one that does not get on it tells the log what it
- * is doing, and whoever asks for {@link #trouble}; one that never will ends the process, where
- * somebody starts that again. {@link StallDetector} decides. Safe for all threads.
+ * Monitors the threads that serve clients. When a thread stalls, the watchdog logs what it is doing
+ * and reports the problem through {@link #trouble}. When {@link StallDetector} finds that the
+ * thread is hung, the watchdog exits the process, by default only if a supervisor will restart it
+ * ({@code exit-when-hung}). Thread-safe.
  */
 public final class Watchdog {
   /** Whether a process ends itself rather than hang. */

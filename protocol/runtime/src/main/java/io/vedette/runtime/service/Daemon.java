@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Redis's {@code daemonize}. A JVM cannot fork, so the process starts its own command line again,
- * in a session without a terminal, and stays until the other serves or has failed: who started it
- * then knows which.
+ * Implements Redis's {@code daemonize}. A JVM cannot fork, so the process launches its own command
+ * line again in a session without a terminal. The parent waits until the daemon is serving or has
+ * failed, and reports the outcome in its exit status.
  */
 final class Daemon {
   /** Set in the environment of the process that is the daemon. */

@@ -12,7 +12,10 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a process owes to its machine: a log, a pid file, and word to who manages it. */
+/**
+ * Integrates a process with the operating system: it sets up the log, daemonizes, writes the pid
+ * file and notifies the service manager.
+ */
 public final class Service {
   /** Of a daemon whose configuration names none. */
   private static final String PID_FILE = "/var/run/redis.pid";

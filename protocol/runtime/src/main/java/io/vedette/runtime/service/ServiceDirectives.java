@@ -5,7 +5,7 @@ import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.SystemLog;
 import java.util.List;
 
-/** What {@link Service} goes by. */
+/** The directives that configure {@link Service}. */
 public final class ServiceDirectives {
   public static final Directive<LogLevel> LOGLEVEL = Directive.choice("loglevel", LogLevel.NOTICE);
 

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/** Redis's {@code supervised}: which service manager hears that the process is ready. */
+/**
+ * The values of Redis's {@code supervised}: which service manager to notify when the process is
+ * ready.
+ */
 public enum Supervision {
   NO,
   SYSTEMD,
