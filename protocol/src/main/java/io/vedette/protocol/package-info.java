@@ -1,5 +1,9 @@
 /**
- * Everything that crosses a process or a restart: wire formats, the command table, slots, topology
- * and the messages of the control plane. It describes and converts; it decides nothing.
+ * The data formats that are exchanged between processes or stored on disk. This module describes
+ * and converts data; it makes no policy decisions.
+ *
+ * <p>Start with {@code resp} (the client protocol) and {@code command} (the command table). The
+ * other packages cover persistence ({@code aof}, {@code rdb}), replication ({@code psync}), write
+ * confirmation policies ({@code confirm}) and the cluster layout ({@code slot}, {@code topology}).
  */
 package io.vedette.protocol;

@@ -3,7 +3,7 @@ package io.vedette.http;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 
-/** The directives of the HTTP port, alike for all kinds of process. */
+/** The directives of the HTTP port, shared by all kinds of process. */
 public final class WebDirectives {
   /** 0: there is none. */
   public static final Directive<Integer> PORT =

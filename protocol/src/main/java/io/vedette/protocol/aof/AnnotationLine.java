@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-/** Finds the end of an annotation, before it is read. */
+/** Finds the end of an AOF annotation line before it is parsed. */
 final class AnnotationLine {
   /** Its end is not there yet. */
   static final int INCOMPLETE = 0;

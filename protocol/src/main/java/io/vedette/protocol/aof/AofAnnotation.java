@@ -4,10 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A line of an increment that is no part of the stream: {@code #...\r\n}, between two commands.
+ * An annotation line ({@code #...\r\n}) between two commands of an incremental AOF file.
+ * Annotations do not belong to the replication stream.
  *
- * <p>{@link History} and {@link Checksum} have a fixed width, so that a torn one is known by its
- * length. Numbers in them are lower-case hexadecimal with leading zeros.
+ * <p>{@link History} and {@link Checksum} lines have a fixed width, so a torn line can be
+ * recognized by its length. Their numbers are lowercase hexadecimal with leading zeros.
  */
 public sealed interface AofAnnotation {
   /** Bytes of a {@link History} line. */

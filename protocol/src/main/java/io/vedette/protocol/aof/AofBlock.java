@@ -3,12 +3,11 @@ package io.vedette.protocol.aof;
 import io.vedette.protocol.rdb.Crc64;
 
 /**
- * What the writer of an increment counts: where the stream and the file stand, and the checksum of
- * the block that is being written. One for each file; pass every byte that goes into the file
- * through {@link #annotation} and {@link #stream}, in order, and end each block with {@link
- * #close}.
+ * Tracks the replication offset, the file size and the checksum of the current block while an
+ * incremental AOF file is written. Use one instance per file. Pass every written byte through
+ * {@link #annotation} or {@link #stream}, in order, and end each block with {@link #close}.
  *
- * <p>Close the head of a fresh file as a block of its own, so that no later flip of a bit can hide
+ * <p>Close the header of a new file as a block of its own, so that a later bit flip cannot hide
  * that the file is checksummed. Confined to one thread at a time.
  */
 public final class AofBlock {

@@ -7,8 +7,9 @@ import io.vedette.protocol.resp.RespLimits;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Takes apart what an {@link AofScanner} hands out together, and knows the database of each
- * command. For those who look at commands; who executes them wants less done for each.
+ * Splits the runs of commands that an {@link AofScanner} delivers into single commands, and tracks
+ * the selected database. It is meant for code that inspects commands; code that executes them
+ * avoids this per-command overhead.
  */
 public final class AofCommandSplitter implements AofVisitor {
   private static final int KEPT_BYTES = 1024 * 1024;

@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-/** A manifest or an increment that cannot be used; the message says why. */
+/** Thrown when an AOF manifest or incremental file is invalid; the message gives the reason. */
 public final class AofException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,10 @@
 package io.vedette.protocol.aof;
 
 /**
- * One file that a manifest names.
+ * One file listed in an AOF manifest.
  *
- * @param name in the manifest's folder; never a path. One char a byte
- * @param sequence grows with every file of its kind
+ * @param name the file name within the manifest's directory, never a path; one char per byte
+ * @param sequence the sequence number, which increases with each file of the same type
  */
 public record AofFile(String name, long sequence, Kind kind) {
   /** What a file is for; the letter is the manifest's. */

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which files an AOF consists of: at most one base, the increments that follow it in their order,
- * and files that were replaced and may be deleted.
+ * The manifest of a multi-part AOF. It lists at most one base file, the incremental files that
+ * follow it, and replaced files that may be deleted.
  *
- * <p>The text is Redis 7's. Ours ends in a comment with the CRC-64 of what is before it; a manifest
- * without one is accepted, since Redis writes none.
+ * <p>The format is that of Redis 7. Vedette appends a comment with the CRC-64 of the preceding
+ * text. A manifest without this comment is accepted, because Redis does not write it.
  *
- * @param base absent until the first rewrite
- * @param history replaced files, oldest first
- * @param increments at least one where commands were ever written; the last one is appended to
- * @param lastBaseSequence number of the newest base there ever was; 0: none
- * @param lastIncrementSequence number of the newest increment; 0: none
+ * @param base the base file; absent until the first rewrite
+ * @param history the replaced files, oldest first
+ * @param increments the incremental files, at least one if commands were ever written; new commands
+ *     are appended to the last
+ * @param lastBaseSequence the highest sequence number ever used for a base file; 0 if none
+ * @param lastIncrementSequence the sequence number of the newest incremental file; 0 if none
  */
 public record AofManifest(
     Optional<AofFile> base,

@@ -4,15 +4,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Room that a writer fills in advance behind the end of its increment, so that an fsync after a
- * small block has neither a new file size nor new disk blocks to make durable: with ext4 that takes
- * a third of the time. Rules, by which a reader tells a crash from damage:
+ * Defines the space that is preallocated at the end of an incremental AOF file. An fsync after a
+ * small write into this space need not persist a new file size or new disk blocks, which cuts its
+ * time to about a third on ext4. The writer follows these rules, so that a reader can distinguish a
+ * crash from corruption:
  *
  * <ul>
- *   <li>a reserve is on the disk before anything is written over it;
- *   <li>only blocks of up to {@link #MAX_BLOCK_BYTES} go there, and at least one byte of the
- *       reserve stays behind them;
- *   <li>each of them is synced before the next is written.
+ *   <li>preallocated space is synced to disk before it is overwritten;
+ *   <li>only blocks of up to {@link #MAX_BLOCK_BYTES} are written there, and at least one
+ *       preallocated byte remains after them;
+ *   <li>each such block is synced before the next one is written.
  * </ul>
  */
 public final class AofPreallocation {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
-/** Feeds a file of commands to an {@link AofScanner} and says what the file is. Blocks. */
+/** Reads an incremental AOF file through an {@link AofScanner} and returns the result. Blocking. */
 public final class AofReader {
   private static final int PIECE_BYTES = 256 * 1024;
 

@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-/** What an increment turned out to be. */
+/** The result of scanning an incremental AOF file: complete, torn by a crash, or corrupt. */
 public sealed interface AofScanResult {
   /**
    * All of it was handed out.

@@ -7,17 +7,18 @@ import io.vedette.protocol.rdb.Crc64;
 import java.util.Locale;
 
 /**
- * Reads one increment as its bytes come in and hands the visitor what may be executed; at the end
- * of the file {@link #finish} says what kind of end it is.
+ * Parses and verifies one incremental AOF file as its bytes arrive, and passes the commands that
+ * are safe to execute to a visitor. At the end of the file, {@link #finish} reports whether it is
+ * complete, torn or corrupt.
  *
- * <p>A file that begins with a {@link History} is <em>checksummed</em>: only blocks whose checksum
- * is right are handed out. A tail without checksum is torn when a crash in the middle of a write
- * explains it, and damage otherwise. Any other file is read by Redis's rules: every complete
- * command counts, a tail that stops in the middle of a command is torn, anything else is damage. An
- * unfinished transaction at the end is torn at its MULTI in both.
+ * <p>A file that begins with a {@link History} annotation is <em>checksummed</em>, and only blocks
+ * with a valid checksum are delivered. A tail without a checksum is torn if a crash during a write
+ * explains it, and corrupt otherwise. Other files follow Redis's rules: every complete command
+ * counts, a tail that ends inside a command is torn, and anything else is corrupt. In both formats,
+ * an unfinished transaction at the end is torn at its MULTI.
  *
- * <p>Memory: the block or transaction that is not complete yet. Allocates nothing per command.
- * Confined to one thread at a time.
+ * <p>The scanner buffers only the incomplete block or transaction and allocates nothing per
+ * command. Confined to one thread at a time.
  */
 public final class AofScanner {
   /** Longest argument of a command. */

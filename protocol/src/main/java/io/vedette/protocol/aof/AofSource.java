@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A file of commands, as far as reading it goes.
+ * Read access to a file of AOF commands.
  *
- * @param bytes what is in it
- * @param sizeBytes how much that is
+ * @param bytes the file's content
+ * @param sizeBytes the size of the content
  */
 public record AofSource(Bytes bytes, long sizeBytes) {
 

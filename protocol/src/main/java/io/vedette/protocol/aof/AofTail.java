@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * What stands in an increment of ours behind the last byte that was written to it: what its writer
- * put there in advance (see {@link #FILL}), or zeros that a file system left of an unwritten tail.
+ * The padding after the last written byte of an incremental AOF file: preallocated space (see
+ * {@link #FILL}), or zeros that the file system left in place of unwritten data.
  *
- * @param contentBytes size of the file without its tail
- * @param kind what the tail consists of
+ * @param contentBytes the size of the file without the padding
+ * @param kind what the padding consists of
  */
 record AofTail(long contentBytes, Kind kind) {
   /** What a tail consists of. */

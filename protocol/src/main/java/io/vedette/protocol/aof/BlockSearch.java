@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-/** Looks for checksum lines inside of bytes whose structure is not to be trusted. */
+/** Searches for checksum lines in AOF data that may be corrupt. */
 final class BlockSearch {
   private BlockSearch() {}
 

@@ -1,6 +1,6 @@
 package io.vedette.protocol.aof;
 
-/** Text and numbers of fixed width in a line of bytes. */
+/** Reads and writes fixed-width text and hexadecimal fields in an AOF annotation. */
 final class HexField {
   private static final String DIGITS = "0123456789abcdef";
 

@@ -1,8 +1,8 @@
 package io.vedette.protocol.aof;
 
 /**
- * A place between two commands from where on nothing may be handed out yet, and where the file
- * would be cut: the start of an unfinished transaction.
+ * The start of an unfinished transaction in an AOF file. Commands after this point are held back,
+ * and the file is truncated here if the transaction never completes.
  */
 final class HoldPoint {
   private final long position;

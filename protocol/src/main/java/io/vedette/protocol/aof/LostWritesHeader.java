@@ -8,20 +8,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The head of a file with writes that a copy had and its new master had not. What follows are the
- * writes as an increment without checksums has them, with timestamps between, so that Redis loads
- * it too: to that the head's lines are annotations.
+ * The header of a lost-writes file, which saves the writes that a shard copy had but its new master
+ * did not. The writes follow in the format of an incremental AOF file, with timestamps and without
+ * checksums. Redis can load the file, because it treats the header lines as annotations.
  *
- * <p>Its length depends only on the texts in it, so that the counts can be put in when the writes
- * stand behind it.
+ * <p>The numbers have a fixed width, so the counts can be filled in after the writes have been
+ * appended.
  *
- * @param at when the new master's data took the place of the copy's
- * @param master that the copy follows since
- * @param history replication id under which the lost writes were made
- * @param sharedBytes replication offset up to which the master had the same
- * @param reachedBytes offset that the copy had reached
- * @param writes how many are in the file
- * @param missingBytes of the stream that were lost as well, and are not in the file
+ * @param at when the new master's data replaced the copy's data
+ * @param master the master that the copy has replicated since then
+ * @param history the replication id under which the lost writes were made
+ * @param sharedBytes the replication offset up to which the copy and the master had the same data
+ * @param reachedBytes the replication offset that the copy had reached
+ * @param writes the number of writes in the file
+ * @param missingBytes the number of stream bytes that were also lost but are not in the file
  */
 public record LostWritesHeader(
     Instant at,

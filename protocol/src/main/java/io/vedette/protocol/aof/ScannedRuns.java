@@ -3,8 +3,8 @@ package io.vedette.protocol.aof;
 import java.util.Arrays;
 
 /**
- * What was scanned and not handed out yet: runs of commands, and annotations between them, each
- * with its place in the file and the stream.
+ * Queues the runs of commands and the annotations that an {@link AofScanner} has parsed but not yet
+ * delivered, each with its file position and replication offset.
  */
 final class ScannedRuns {
   private long[] starts = new long[16];

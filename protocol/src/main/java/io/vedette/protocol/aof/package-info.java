@@ -1,10 +1,11 @@
 /**
- * The append only file on disk, without files: the manifest, the annotations, and a reader of one
- * increment that hands out only what can be trusted.
+ * The format of the append-only file (AOF), which is Redis 7's multi-part AOF. Start with {@link
+ * io.vedette.protocol.aof.AofManifest}, which lists the files, and {@link
+ * io.vedette.protocol.aof.AofScanner}, which reads and verifies an incremental file.
  *
- * <p>Format: Redis 7's multi-part AOF. An increment is the replication stream byte for byte, with
- * annotation lines between commands that Redis skips. Ours say which stream offset the bytes stand
- * at and carry a checksum of every block that was written, so that a bit that flipped on disk is
- * noticed, and so that a tail that a power cut tore is told apart from damage.
+ * <p>An incremental file contains the replication stream byte for byte, with annotation lines
+ * ({@link io.vedette.protocol.aof.AofAnnotation}) between commands. Redis skips these lines.
+ * Vedette uses them to record replication offsets and a checksum of each written block. The
+ * checksums detect corruption on disk and distinguish it from a torn write after a power loss.
  */
 package io.vedette.protocol.aof;

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Every command as data: name, arity, flags, key positions, ACL categories and tips.
+ * The metadata of all commands: name, arity, flags, key positions, ACL categories and tips.
  *
- * <p>Read by the router, by {@code COMMAND}, by the checks before execution and by replication.
- * Immutable; safe for any thread. The lines come from the resource {@code commands.table}, whose
- * head explains its columns.
+ * <p>It is used for routing, {@code COMMAND}, the checks before execution and replication. The data
+ * comes from the resource {@code commands.table}, whose header describes the columns. Immutable and
+ * thread-safe.
  */
 public final class CommandTable {
   private static final String RESOURCE = "commands.table";

@@ -5,7 +5,7 @@ import io.vedette.protocol.resp.Decimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Where some keys lie among a command's arguments; its name has index 0. */
+/** Locates keys among the arguments of a command. The command name has index 0. */
 public sealed interface KeyPosition {
   /** No keys: the arguments do not say where. */
   int[] NONE = {};

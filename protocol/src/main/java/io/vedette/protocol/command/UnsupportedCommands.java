@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Why this product does not do some commands of Redis: whoever asks shall read that, instead of
- * taking them for misspelt. They stand in the {@link CommandTable} as {@link CommandFlag#ABSENT}.
+ * Provides the error replies for Redis commands that Vedette does not support, so that clients get
+ * a reason instead of an unknown-command error. These commands have the flag {@link
+ * CommandFlag#ABSENT} in the {@link CommandTable}.
  */
 public final class UnsupportedCommands {
   /** Redis's own words where it is no member of a cluster. */

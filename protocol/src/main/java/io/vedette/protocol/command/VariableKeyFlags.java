@@ -4,8 +4,8 @@ import io.vedette.protocol.resp.CommandBatch;
 import java.util.List;
 
 /**
- * What SET and BITFIELD do to their key, which depends on their other arguments: their key
- * specification says {@code variable_flags}.
+ * Determines from the arguments whether {@code SET} or {@code BITFIELD} reads or writes its key.
+ * The key specifications of these commands have the flag {@code variable_flags}.
  */
 public enum VariableKeyFlags {
   READ("RO", "access"),

@@ -1,6 +1,6 @@
 package io.vedette.protocol.command;
 
-/** What is wrong with an argument of WAIT or WAITAOF, in Redis's words. */
+/** Redis's error messages for invalid arguments of {@code WAIT} and {@code WAITAOF}. */
 public final class WaitArguments {
   private static final int OF_WAITAOF = 3;
 

@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** {@code confirm-writes}: what must have a write before its client hears of it. */
+/**
+ * The values of {@code confirm-writes}: which replicas and disks must have a write before the
+ * client receives the reply.
+ */
 public enum ConfirmPolicy {
   /** Nothing but this process. */
   NO,

@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Policies by the names of users, {@code ledger=majority-disk cache=no}; perhaps none. */
+/**
+ * The directive type for per-user write confirmation policies, such as {@code ledger=majority-disk
+ * cache=no}. The list may be empty.
+ */
 public enum UserPoliciesType implements DirectiveType<Map<String, ConfirmPolicy>> {
   INSTANCE;
 

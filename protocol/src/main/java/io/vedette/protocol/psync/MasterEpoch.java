@@ -3,16 +3,16 @@ package io.vedette.protocol.psync;
 import java.util.Optional;
 
 /**
- * What a Vedette master answers to {@link Replconf.KnownEpoch}: {@code +EPOCH epoch since reached}.
+ * A Vedette master's reply to {@link Replconf.KnownEpoch}: {@code +EPOCH epoch since reached}.
  *
- * <p>A replica that continues may be far behind. Only once it has all that came before the epoch do
- * its data belong to that epoch: with less it must not be taken for newer than a copy that stayed
- * in the epoch before and holds more. And only once it has what the master had at the handshake is
- * everything there again that a former process of the replica may have acknowledged.
+ * <p>After a partial resync a replica may be far behind. Its data belongs to the master's epoch
+ * only once it has reached {@code since}. Before that, it must not rank above a copy that stayed in
+ * the previous epoch and has more data. Only at {@code reached} does it again have everything that
+ * it may have acknowledged before a restart.
  *
- * @param epoch in which the master was appointed; 0 if no sentinel appointed it
- * @param sinceBytes replication offset at which its writes in this epoch begin
- * @param reachedBytes its replication offset when it answered
+ * @param epoch the epoch in which the master was appointed; 0 if no sentinel appointed it
+ * @param sinceBytes the replication offset at which the master's writes in this epoch begin
+ * @param reachedBytes the master's replication offset at the time of the reply
  */
 public record MasterEpoch(long epoch, long sinceBytes, long reachedBytes) {
   /** Of a master that was not asked: whatever it sends is as good as anything. */

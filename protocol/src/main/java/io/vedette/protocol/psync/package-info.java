@@ -1,8 +1,11 @@
 /**
- * The lines that two copies exchange before and beside a replication stream: {@code PSYNC} and its
- * answers, {@code REPLCONF} and the head of the snapshot payload.
+ * The messages of the replication handshake: {@code PSYNC} and its replies ({@link
+ * io.vedette.protocol.psync.PsyncReply}), {@code REPLCONF} ({@link
+ * io.vedette.protocol.psync.Replconf}) and the header of the snapshot payload ({@link
+ * io.vedette.protocol.psync.PayloadHeader}).
  *
- * <p>Format: PSYNC version 2 as Redis 4 to 7 speak it, plus {@code REPLCONF vedette-epoch}, which
- * only Vedette copies answer and other servers refuse harmlessly.
+ * <p>The protocol is PSYNC version 2 as in Redis 4 to 7, plus {@code REPLCONF vedette-epoch}
+ * ({@link io.vedette.protocol.psync.MasterEpoch}). Only Vedette answers that option; other servers
+ * reject it harmlessly.
  */
 package io.vedette.protocol.psync;

@@ -1,12 +1,13 @@
 package io.vedette.protocol.rdb;
 
 /**
- * Reads the values of one type. Called again from the start of the value when its bytes had not all
- * arrived, so it must change nothing but the value that it builds.
+ * Decodes the RDB values of one type. If a value's bytes have not all arrived, the decoder is
+ * called again from the start of the value, so it must modify nothing except the value that it
+ * builds.
  *
- * <p>One whose values can be longer than a few reads sets {@linkplain RdbInput#mark marks} between
- * their parts and remembers how far it is: it is then asked to go on from the last mark, and
- * nothing is read twice or kept. The visitor gives a new one for each value.
+ * <p>A decoder for values that can span many reads sets {@linkplain RdbInput#mark marks} between
+ * elements and remembers its progress. It then resumes from the last mark, so no bytes are read
+ * twice or kept. The visitor supplies a new instance of such a decoder for each value.
  */
 @FunctionalInterface
 public interface RdbDecoder {

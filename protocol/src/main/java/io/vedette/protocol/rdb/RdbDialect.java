@@ -3,9 +3,9 @@ package io.vedette.protocol.rdb;
 import java.util.Locale;
 
 /**
- * Whose numbers an RDB has. Up to version 11 there is one format; since then Redis and Valkey give
- * the same numbers to different types. Files say it by their first bytes, payloads by their
- * version.
+ * Distinguishes the Redis and Valkey variants of the RDB format. They are identical up to version
+ * 11; later versions use the same type numbers for different types. A file's dialect follows from
+ * its magic bytes, and a DUMP payload's from its version.
  */
 public enum RdbDialect {
   REDIS,

@@ -1,6 +1,6 @@
 package io.vedette.protocol.rdb;
 
-/** Bytes that are no RDB, or one that holds what we cannot load; the message says which. */
+/** Thrown when RDB data is malformed or uses an unsupported feature. */
 public final class RdbException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,9 @@
 package io.vedette.protocol.rdb;
 
-/** Wants values as {@code RESTORE} takes them: their {@linkplain #decoder decoders} only check. */
+/**
+ * An {@link RdbVisitor} that receives values as serialized {@code RESTORE} payloads. Its
+ * {@linkplain #decoder decoders} only validate the values.
+ */
 public interface RdbPayloadVisitor extends RdbVisitor {
   /** An entry that is no string, in place of {@link #value}. */
   void payload(Slice key, byte[] payload, long expireAtMs) throws RdbException;

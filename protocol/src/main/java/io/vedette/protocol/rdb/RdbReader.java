@@ -4,13 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Reads an RDB as its bytes arrive: {@link #feed} takes what a socket or a file gave and hands
- * every complete entry to the visitor, so loading takes as long a turn as its caller chooses to
- * feed.
+ * Parses an RDB incrementally. {@link #feed} takes bytes from a socket or file and passes each
+ * complete entry to the visitor, so the caller controls how long each step of loading takes.
  *
- * <p>Verifies the checksum unless the writer left it out (a checksum of 0). Whatever cannot be
- * loaded is refused with its reason; the visitor may by then have seen entries, and its caller must
- * drop them. Confined to one thread at a time.
+ * <p>The reader verifies the checksum, unless it is 0 (omitted by the writer). Data that cannot be
+ * loaded is rejected with a reason. The visitor may have received entries by then, and the caller
+ * must discard them. Confined to one thread at a time.
  */
 public final class RdbReader {
   private final RdbInput in = new RdbInput();

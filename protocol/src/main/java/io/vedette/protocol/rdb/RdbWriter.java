@@ -3,13 +3,13 @@ package io.vedette.protocol.rdb;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes an RDB in the order of its format: {@link #header}, {@link #aux} fields, for each database
- * {@link #selectDatabase} and its entries, {@link #end}.
+ * Writes an RDB. Call {@link #header}, then {@link #aux} for each auxiliary field, then {@link
+ * #selectDatabase} and the entries for each database, and finally {@link #end}.
  *
- * <p>It fills {@linkplain RdbDraft drafts} and neither compresses nor sums up: {@link RdbFinisher}
- * does that, which may be on another thread. A draft that is full is handed over by itself, {@link
- * #flush} hands over earlier. All bytes are copied, so that they may change after a call. Confined
- * to one thread at a time.
+ * <p>The writer fills {@linkplain RdbDraft drafts}. Compression and the checksum are left to {@link
+ * RdbFinisher}, which may run on another thread. A full draft is passed on automatically, and
+ * {@link #flush} passes on a partial one. All input is copied, so the caller may modify it after
+ * the call. Confined to one thread at a time.
  */
 public final class RdbWriter {
   /** Shorter strings cannot win anything by compression. */

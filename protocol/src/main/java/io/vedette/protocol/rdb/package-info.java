@@ -1,9 +1,14 @@
 /**
- * The RDB file format without files: a writer that gives out chunks, a reader that takes them.
+ * A streaming reader and writer for the RDB snapshot format, independent of files and sockets.
+ * Start with {@link io.vedette.protocol.rdb.RdbReader} and {@link
+ * io.vedette.protocol.rdb.RdbWriter}.
  *
- * <p>Format: RDB versions 1 to 12 as Redis 2.x to 7.4 write them; we write version 10, which Redis
- * 7.0 and later load. The frame (header, auxiliary fields, databases, expiry, checksum) lives here;
- * each value type writes its own encoding with an {@link io.vedette.protocol.rdb.RdbWriter}, and an
- * {@link io.vedette.protocol.rdb.RdbVisitor} says how the values of a type are read.
+ * <p>This package handles the file structure: header, auxiliary fields, databases, expiry times and
+ * checksum. Each value type writes its own encoding through the writer, and an {@link
+ * io.vedette.protocol.rdb.RdbVisitor} supplies the decoder for each type.
+ *
+ * <p>Vedette normally writes version 10, which Redis 7.0 and later can load. {@link
+ * io.vedette.protocol.rdb.RdbFormat} defines the supported versions, and {@link
+ * io.vedette.protocol.rdb.RdbDialect} covers the differences between Redis and Valkey.
  */
 package io.vedette.protocol.rdb;

@@ -5,16 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The complete commands that one socket read held, as views into one byte array.
+ * Holds the complete commands from one socket read, as views into a single byte array.
  *
- * <p>Argument {@code j} of command {@code i} lies at {@link #offset(int, int)} with {@link
- * #length(int, int)} bytes; argument 0 is the command's name. The bytes are valid until the batch
- * is {@linkplain #clear cleared}: whoever keeps a key or a value copies it. Reusable and confined
- * to one thread at a time.
+ * <p>Argument {@code j} of command {@code i} starts at {@link #offset(int, int)} and has {@link
+ * #length(int, int)} bytes; argument 0 is the command name. The bytes are valid until the batch is
+ * {@linkplain #clear cleared}, so code that keeps a key or value must copy it. Reusable, and
+ * confined to one thread at a time.
  *
- * <p>Where it {@linkplain #sharesLongValues shares long values}, one that a command only keeps is
- * received outside of the heap and stands beside the bytes: {@link #pages} has it then, and {@link
- * #offset} is where it would begin between them.
+ * <p>If the batch {@linkplain #sharesLongValues shares large values}, a large value that its
+ * command stores unchanged is received off-heap instead of into the array. {@link #pages} then
+ * returns the value, and {@link #offset} is the position where it would have started.
  */
 public final class CommandBatch {
   private static final int INITIAL_BYTES = 1024;

@@ -1,8 +1,8 @@
 package io.vedette.protocol.resp;
 
 /**
- * Which arguments may come as {@link io.vedette.offheap.PagedBytes}: the values of commands that
- * keep them as they are, and never keys.
+ * Determines which arguments may be received off-heap as {@link io.vedette.offheap.PagedBytes}: the
+ * values of commands such as {@code SET} that store them unchanged. Keys never qualify.
  */
 final class LargeArguments {
   private static final int LONGEST_NAME = 6;

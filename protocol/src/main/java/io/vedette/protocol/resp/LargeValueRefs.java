@@ -4,8 +4,8 @@ import io.vedette.offheap.PagedBytes;
 import java.util.Arrays;
 
 /**
- * Long values that stand between the bytes of a buffer without being copied into it; kept until
- * they are removed.
+ * References to large off-heap values that are logically inserted into a byte buffer without being
+ * copied. Each value is retained until it is removed.
  */
 final class LargeValueRefs {
   private record Part(int at, PagedBytes pages, int from, int length) {}

@@ -1,88 +1,95 @@
 package io.vedette.protocol.resp;
 
 /**
- * What a proxy says to a shard master beyond the commands of its clients, over one multiplexed RESP
- * connection. Ours, not Redis's; only the two ends of that connection use it.
+ * Defines the internal {@code VEDETTE} commands that a proxy sends to a shard master. They travel
+ * on the upstream connection, a RESP connection that the proxy's clients share. They are specific
+ * to Vedette and used only by the two ends of that connection.
  *
- * <p>{@code VEDETTE PROXY <proxy name> <shard name> <epoch>} is the connection's handshake, sent
- * after {@code AUTH} and {@code HELLO}. The copy answers {@code +OK} when it is the master of that
- * shard at that epoch, else {@link #STALE_PROXY}{@code <reason>}. May be sent again on the same
- * connection, and must be when the master is appointed anew; what waits there goes on waiting. Any
- * other error means that the copy has forgotten what it knew of the connection.
+ * <p><b>Handshake.</b> The proxy sends {@code VEDETTE PROXY <proxy name> <shard name> <epoch>}
+ * after {@code AUTH} and {@code HELLO}. The shard copy replies {@code +OK} if it is the master of
+ * that shard in that epoch, and otherwise {@link #STALE_PROXY}{@code <reason>}. The handshake may
+ * be repeated on the same connection, and must be when the master is reappointed; blocked commands
+ * stay blocked. Any other error means that the copy has discarded its state for the connection.
  *
- * <p><b>Order.</b> Once the copy has refused one command of such a connection because it may not
- * execute it now ({@code -READONLY}, {@code -LOADING}, {@code -MASTERDOWN}, {@code -STALEPROXY}),
- * it answers {@code -STALEPROXY} to every later command of the connection until the next accepted
- * handshake. The proxy sends the refused commands again, in their order, after that handshake; so
- * commands that a client pipelined are never executed out of order. A copy that stops being master
- * may as well close the connection.
+ * <p><b>Ordering.</b> After the copy has rejected a command that it cannot execute now ({@code
+ * -READONLY}, {@code -LOADING}, {@code -MASTERDOWN}, {@code -STALEPROXY}), it replies {@code
+ * -STALEPROXY} to every later command on the connection until it accepts another handshake. The
+ * proxy then resends the rejected commands in order, so pipelined commands never execute out of
+ * order. A copy that stops being master may also close the connection.
  *
- * <p>{@code VEDETTE WAIT <id> <replicas> <timeout ms>} asks how many replicas have acknowledged the
- * shard's replication offset as it is when this command executes (which covers the writes of every
- * connection before it). Answered at once by {@code +OK} in the order of the connection's replies,
- * or by an error; later, when enough replicas acknowledged or the time is over, by the push frame
- * {@code >3 $4 wait :<id> :<count>}, sent between two replies, on RESP2 connections too. A timeout
- * of 0 means for ever.
+ * <p><b>Replication waits.</b> {@code VEDETTE WAIT <id> <replicas> <timeout ms>} waits for replicas
+ * to acknowledge the shard's current replication offset, which covers the earlier writes of all
+ * connections. The immediate, in-order reply is {@code +OK} or an error. When enough replicas have
+ * acknowledged or the timeout expires, the copy sends the push frame {@code >3 $4 wait :<id>
+ * :<count>} between two replies, even on RESP2 connections. A timeout of 0 waits forever.
  *
- * <p>{@code VEDETTE WAITAOF <id> <local> <replicas> <timeout ms>} asks in the same way until the
- * shard and that many replicas have fsynced that offset; its push frame carries {@code *2 :<local>
+ * <p>{@code VEDETTE WAITAOF <id> <local> <replicas> <timeout ms>} waits in the same way until the
+ * master and that many replicas have fsynced the offset. Its push frame carries {@code *2 :<local>
  * :<replicas>} instead of the count, or an error.
  *
- * <p>{@code VEDETTE BLOCK <id>}, answered {@code +OK}, comes right before a command that may wait
- * for keys. If it waits, it is answered {@link #WAITING} at once and the connection goes on; what
- * it replies in the end comes in the push frame {@code >3 $4 wait :<id> <reply>}. {@code VEDETTE
- * UNBLOCK <id>} ends the waiting of a client that is gone, and is answered {@code +OK}. With {@code
- * TIMEOUT} or {@code ERROR} behind the id the client is still there and waits for keys: if it still
- * does, its command ends as by {@code CLIENT UNBLOCK}, with its push frame. If that carries {@code
- * -STALEPROXY}, the keys have gone to another shard, and the proxy has the command wait on there.
+ * <p><b>Blocking commands.</b> {@code VEDETTE BLOCK <id>} (reply {@code +OK}) immediately precedes
+ * a command that may block on keys. If the command blocks, the copy replies {@link #WAITING} at
+ * once and continues with the connection's next commands. The final reply arrives in the push frame
+ * {@code >3 $4 wait :<id> <reply>}. If that reply is {@code -STALEPROXY}, the keys have moved to
+ * another shard, and the proxy resumes the wait there.
  *
- * <p>{@code VEDETTE AWAIT <id> <LIST|ZSET> <key>...} is for a client that waits at several shards.
- * It takes nothing, and is answered {@code :<n>} once the {@code n}th of these keys, from 1, has an
- * element for that client: at once, or after {@link #WAITING} by the push frame {@code >3 $4 wait
- * :<id> :<n>}. At once it also names a key that holds another type. The proxy then asks for the
- * element by a command that does not wait, or leaves it, and says {@code VEDETTE UNBLOCK <id>
- * TIMEOUT} in both cases; before that, nobody else who waits is told of the same element. {@code
- * :0} is never an answer: to the proxy it means a lost connection.
+ * <p>{@code VEDETTE UNBLOCK <id>} (reply {@code +OK}) cancels the wait of a client that has
+ * disconnected. With {@code TIMEOUT} or {@code ERROR} after the id, the client is still connected:
+ * if its command is still blocked, it ends as with {@code CLIENT UNBLOCK}, and its push frame is
+ * sent.
  *
- * <p>{@code VEDETTE AS <client> <reads> <noloop>}, answered {@code +OK}, comes right before a
- * command or transaction of a client that tracks keys ({@code CLIENT TRACKING}), named by its id at
- * the proxy. With {@code reads} 1 the client hears when a key changes that is read there, with
- * {@code noloop} 1 not of its own changes. It hears by the push frame {@code >3 $7 changed
- * :<client> *<n> <keys>}, which comes behind the replies that it concerns; without keys it is to
- * drop everything. {@code VEDETTE TRACK <client> <noloop> <again> <prefix>...} has a client hear of
- * all keys with these prefixes; with {@code again} 1 it is told to drop everything first, for it
- * may have missed something. {@code VEDETTE UNTRACK <client>} ends that.
+ * <p>{@code VEDETTE AWAIT <id> <LIST|ZSET> <key>...} serves a client that blocks on several shards.
+ * It pops nothing. The reply is {@code :<n>} once the {@code n}th key, counted from 1, has an
+ * element for that client: either immediately, or after {@link #WAITING} in the push frame {@code
+ * >3 $4 wait :<id> :<n>}. An immediate reply may also identify a key of the wrong type. The proxy
+ * then pops the element with a non-blocking command, or leaves it, and in both cases sends {@code
+ * VEDETTE UNBLOCK <id> TIMEOUT}. Until then, the element is not offered to any other blocked
+ * client. The copy never replies {@code :0}, which the proxy uses for a lost connection.
  *
- * <p>{@code VEDETTE FOR <user> <rights> <command> <argument>...} is a command that must be judged
- * where it runs, since it touches what it does not name: scripts, and {@code SORT} with patterns.
- * It is executed with these rights, which are the rules of {@code ACL SETUSER} for commands, keys
- * and channels, and answered as the command itself. Users who may do everything need none of it. A
- * copy that does not know the word executes nothing.
+ * <p><b>Client-side caching.</b> {@code VEDETTE AS <client> <reads> <noloop>} (reply {@code +OK})
+ * immediately precedes a command or transaction of a client that has enabled {@code CLIENT
+ * TRACKING}; {@code client} is its id on the proxy. If {@code reads} is 1, the keys that the
+ * command reads are tracked. If {@code noloop} is 1, the client is not notified of its own changes.
+ * Invalidations arrive in the push frame {@code >3 $7 changed :<client> *<n> <keys>}, after the
+ * replies that they affect. A frame without keys invalidates the whole cache.
  *
- * <p>{@code VEDETTE HEARERS <SUBSCRIBE|PSUBSCRIBE|SSUBSCRIBE> <clients> <name>}, answered {@code
- * +OK}, says how many clients of the proxy hear what this connection has subscribed to, so that
- * {@code PUBLISH} and {@code PUBSUB NUMSUB} count them; without it the connection counts as one.
+ * <p>{@code VEDETTE TRACK <client> <noloop> <again> <prefix>...} tracks all keys with these
+ * prefixes. If {@code again} is 1, the client's whole cache is invalidated first, because it may
+ * have missed changes. {@code VEDETTE UNTRACK <client>} stops tracking.
  *
- * <p>{@code VEDETTE CONFIRM} is answered by the directive {@code confirm-writes-users}, and from
- * then on the connection hears of each change by the push frame {@code >2 $7 confirm <policies>}.
- * The clients of a connection that has said {@code CLIENT CONFIRM <policy>} all have this policy.
+ * <p><b>ACL.</b> {@code VEDETTE FOR <user> <rights> <command> <argument>...} wraps a command whose
+ * permissions must be checked on the shard, because it accesses keys that it does not name: a
+ * script, or {@code SORT} with patterns. {@code rights} holds the {@code ACL SETUSER} rules for
+ * commands, keys and channels. The reply is that of the wrapped command. Unrestricted users do not
+ * need the wrapper. A copy that does not know this subcommand executes nothing.
  *
- * <p>{@code VEDETTE SCRIPT <source>} has the shard know a script as if EVAL had brought it.
+ * <p><b>Pub/Sub.</b> {@code VEDETTE HEARERS <SUBSCRIBE|PSUBSCRIBE|SSUBSCRIBE> <clients> <name>}
+ * (reply {@code +OK}) reports how many of the proxy's clients share a subscription of this
+ * connection, so that {@code PUBLISH} and {@code PUBSUB NUMSUB} count them. Without it, the
+ * connection counts as one subscriber.
  *
- * <p>{@code VEDETTE TRANSACT <id> <chunk>...} has the master coordinate the {@link
- * TransactionRequest} in the concatenated chunks. It is answered by an error or by {@link #WAITING}
- * and later by the push frame {@code >3 $4 wait :<id> <result>}. The result is an error, or {@code
- * *3 :<used undeclared keys> *<n> <shards> <reply>}. A connection that watches keys for the
- * transaction first sends {@code VEDETTE WATCHED <token>}.
+ * <p><b>Write confirmation.</b> {@code VEDETTE CONFIRM} returns the value of {@code
+ * confirm-writes-users}. Later changes arrive in the push frame {@code >2 $7 confirm <policies>}.
+ * After {@code CLIENT CONFIRM <policy>}, that policy applies to all clients of the connection.
  *
- * <p>After {@code VEDETTE LOCKS}, a command whose keys are locked is refused with {@link #LOCKED},
- * with the same effect on the connection as other refusals. The proxy then sends {@code VEDETTE
+ * <p><b>Scripts.</b> {@code VEDETTE SCRIPT <source>} adds a script to the shard's cache, as {@code
+ * EVAL} would.
+ *
+ * <p><b>Cross-shard transactions.</b> {@code VEDETTE TRANSACT <id> <chunk>...} makes the master the
+ * coordinator of the {@link TransactionRequest} in the concatenated chunks. The reply is an error,
+ * or {@link #WAITING} followed later by the push frame {@code >3 $4 wait :<id> <result>}. The
+ * result is an error or {@code *3 :<used undeclared keys> *<n> <shards> <reply>}. A connection that
+ * watches keys for the transaction first sends {@code VEDETTE WATCHED <token>}.
+ *
+ * <p>After {@code VEDETTE LOCKS}, a command whose keys are locked is rejected with {@link #LOCKED},
+ * which affects the connection like the other rejections. The proxy then sends {@code VEDETTE
  * RESERVE <id> <timeout ms> <key>...}, which is answered like {@code VEDETTE WAIT} when the keys
- * are free. It sends the command again, followed by {@code VEDETTE RELEASE <id>}.
+ * are free. The proxy resends the command, followed by {@code VEDETTE RELEASE <id>}.
  *
- * <p>{@code VEDETTE TRUNK} may be asked on a new connection, by replicas too, behind {@code AUTH}
- * at most. After {@code +TRUNK <loop> <door>} it carries frames instead of RESP, for any number of
- * connections to the copies of that event loop. After any other answer it is what it was.
+ * <p><b>Multiplexing.</b> A proxy or replica may send {@code VEDETTE TRUNK} on a new connection,
+ * preceded by nothing but {@code AUTH}. After the reply {@code +TRUNK <loop> <port>}, the
+ * connection carries frames instead of RESP, for any number of streams to the copies on that event
+ * loop. After any other reply, it remains a RESP connection.
  */
 public final class ProxyCommands {
   /** The command's name. */

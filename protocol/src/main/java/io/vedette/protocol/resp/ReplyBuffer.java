@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Replies as RESP bytes, in the version that the client chose: what has its own type in RESP3
- * (maps, sets, doubles, booleans, nulls, pushes) falls back to what RESP2 clients expect. Grows as
- * needed; confined to one thread.
+ * Encodes replies in the RESP version that the client has selected. For RESP2 clients, the RESP3
+ * types (maps, sets, doubles, booleans, nulls and pushes) fall back to their RESP2 equivalents. The
+ * buffer grows as needed. Confined to one thread.
  *
- * <p>A {@linkplain #limited limited} one takes what does not fit for lost and goes on, so that no
- * command fails half done because of its reply. It is {@linkplain #isOverfull overfull} then until
- * it is {@linkplain #truncate truncated} to what it held before, or cleared.
+ * <p>A {@linkplain #limited limited} buffer discards output that does not fit instead of throwing,
+ * so a large reply never aborts a command halfway. The buffer is then {@linkplain #isOverfull
+ * overfull} until it is cleared or {@linkplain #truncate truncated} to its earlier content.
  */
 public final class ReplyBuffer {
   /** Most bytes of a {@linkplain #limited limited} buffer. */

@@ -2,7 +2,7 @@ package io.vedette.protocol.resp;
 
 import io.vedette.offheap.PagedBytes;
 
-/** Is shown what a {@link ReplyBuffer} holds, in order. */
+/** Receives the contents of a {@link ReplyBuffer} in order. */
 public interface ReplyVisitor {
   void bytes(byte[] bytes, int offset, int length);
 

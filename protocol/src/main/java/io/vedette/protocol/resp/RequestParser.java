@@ -3,12 +3,12 @@ package io.vedette.protocol.resp;
 import io.vedette.offheap.PagedBytes;
 
 /**
- * Cuts the bytes of a {@link CommandBatch} into commands: RESP arrays of bulk strings and inline
- * commands. Sans-IO and without state of its own (the place inside a half-received command is kept
- * in the batch), so that one parser serves all connections of a thread.
+ * Parses the bytes of a {@link CommandBatch} into commands, in both RESP array and inline form. It
+ * does no I/O and is stateless: the position within an incomplete command is stored in the batch,
+ * so one parser can serve all connections of a thread.
  *
- * <p>Never reads a byte twice except for an unterminated line, allocates nothing, and believes no
- * announced length before the bytes arrive. Error texts are those of Redis 7.2.
+ * <p>The parser allocates nothing, reads no byte twice except in an unterminated line, and does not
+ * trust a declared length before the bytes arrive. Error messages match Redis 7.2.
  */
 public final class RequestParser {
   private static final int LONGEST_LENGTH_LINE = 21;

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Builds a flat RESP array of bulk strings, the encoding of transaction records and of messages
- * between shards. Text has one char per byte, so that it can hold any key.
+ * between shards. Strings have one char per byte, so they can hold any key.
  */
 public final class RespArrayBuilder {
   private final List<byte[]> words = new ArrayList<>();

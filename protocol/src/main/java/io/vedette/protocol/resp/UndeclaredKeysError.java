@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The error by which a shard tells a proxy that scripts need keys of other shards which they do not
- * declare: the code word, the keys in hexadecimal digits, and what a person may read. Nothing was
- * executed then.
+ * Encodes and parses the error that a shard returns to a proxy when a script accesses undeclared
+ * keys on other shards. It consists of the error prefix, the keys in hexadecimal and a
+ * human-readable message. The error means that nothing was executed.
  */
 public final class UndeclaredKeysError {
   private static final HexFormat HEX = HexFormat.of();

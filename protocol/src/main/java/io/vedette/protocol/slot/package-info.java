@@ -1,2 +1,5 @@
-/** Hash slots: which of the 16384 parts of the key space a key belongs to, as in Redis Cluster. */
+/**
+ * Maps keys to the 16384 hash slots, as Redis Cluster does; see {@link
+ * io.vedette.protocol.slot.Slots}.
+ */
 package io.vedette.protocol.slot;

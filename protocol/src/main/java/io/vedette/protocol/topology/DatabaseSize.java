@@ -3,8 +3,9 @@ package io.vedette.protocol.topology;
 import java.util.List;
 
 /**
- * How large a database is, as settings of it. Sentinels see to them; whoever else is asked, asks a
- * sentinel.
+ * Names the settings that determine the size of a database (nodes, replicas and shards) and the
+ * queries that read and change them. Sentinels manage these settings; other processes forward
+ * requests to a sentinel.
  */
 public final class DatabaseSize {
   /** How many replicas each shard shall have. */

@@ -3,10 +3,10 @@ package io.vedette.protocol.topology;
 import java.util.Objects;
 
 /**
- * A host and a TCP port: a RESP port, or the control address (Akka remoting) of a process.
+ * A host and TCP port: a RESP address, or the control address of a process.
  *
- * @param host a name or address as configured; never empty
- * @param port 1..65535, or 0 for an operator who wants nobody to be there
+ * @param host a host name or IP address as configured; never empty
+ * @param port 1 to 65535, or 0 if the operator configures an address where nothing listens
  */
 public record Endpoint(String host, int port) implements Comparable<Endpoint> {
   public Endpoint {

@@ -5,11 +5,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that shall leave the database, as the setting {@value #SETTING} tells all processes: {@code
- * NAME:INCARNATION ...}. It is about processes: one that is started anew stays, and has to be asked
- * again.
+ * The nodes that have been asked to leave the database. The setting {@value #SETTING} distributes
+ * them to all processes as {@code NAME:INCARNATION ...}. A request applies to one incarnation, so a
+ * restarted node stays until it is asked again.
  *
- * @param incarnations by name; {@link #ANY} where the process was not known any more
+ * @param incarnations the incarnation for each node name; {@link #ANY} if the process was no longer
+ *     known
  */
 public record LeavingNodes(Map<String, Long> incarnations) {
   public static final String SETTING = "leaving-nodes";

@@ -6,17 +6,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One shard: its slots, its copies, and which copy is the master.
+ * Describes one shard: its slots, its copies, and which copy is the master.
  *
- * <p>The master is appointed as a <em>process</em>: a node that finds its name here but another
- * incarnation has been restarted since. It has forgotten what it acknowledged, so it must not act
- * as the master, and waits until a newer epoch gives it a role.
+ * <p>The master is appointed as a specific <em>process</em> incarnation. A node that finds its name
+ * here with a different incarnation has restarted since the appointment and may have lost
+ * acknowledged writes. It must not act as master, and waits until a newer epoch assigns it a role.
  *
  * @param name {@code shard-0}, {@code shard-1}, ...
- * @param epoch the epoch in which the master was appointed; copies refuse streams of older epochs
- * @param master name of the node whose copy is the master
- * @param masterIncarnation incarnation of that node's process when it was appointed
- * @param copies all copies, the master's among them
+ * @param epoch the epoch in which the master was appointed; copies reject replication streams of
+ *     older epochs
+ * @param master the name of the node that hosts the master
+ * @param masterIncarnation the incarnation of that node's process at the time of the appointment
+ * @param copies all copies, including the master
  */
 public record Shard(
     String name,

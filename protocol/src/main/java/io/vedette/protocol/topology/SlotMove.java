@@ -3,18 +3,19 @@ package io.vedette.protocol.topology;
 import java.util.Objects;
 
 /**
- * Slots that go from one shard to another, or shall. A key belongs to the shard that the topology
- * gives its slot to, at every moment; what else is where of these slots is hidden.
+ * A planned or running migration of slots from one shard to another. At every moment, a key belongs
+ * to the shard to which the topology assigns its slot. The other shard's keys in these slots are
+ * hidden.
  *
  * <pre>
- * PLANNED --neither shard has another one under way--> COPYING
- * COPYING --the other shard has all: the slots change hands--> CLEANING --the keys are gone--> (over)
- * COPYING --given up--> DROPPING --the copied keys are gone--> (over)
+ * PLANNED --neither shard has another migration running--> COPYING
+ * COPYING --target has all keys, owner changes--> CLEANING --source keys deleted--> (done)
+ * COPYING --aborted--> DROPPING --copied keys deleted--> (done)
  * </pre>
  *
- * @param since the version in which it was planned; names it for ever
- * @param from name of the shard that had them
- * @param to name of the shard that gets them
+ * @param since the topology version in which the migration was planned; its permanent identifier
+ * @param from the name of the source shard
+ * @param to the name of the target shard
  */
 public record SlotMove(TopologyVersion since, SlotSet slots, String from, String to, Phase phase) {
   /** How far it is. */

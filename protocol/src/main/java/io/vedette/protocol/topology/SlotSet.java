@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 
-/** Some of a database's slots: those of a shard, or on their way to another. Immutable. */
+/** An immutable set of hash slots, such as the slots of a shard or of a slot migration. */
 public final class SlotSet {
   public static final SlotSet NONE = new SlotSet(new BitSet());
 

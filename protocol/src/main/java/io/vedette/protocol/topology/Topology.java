@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The whole database at one version: every slot belongs to exactly one shard, or there is no shard
- * at all ({@link #none}).
+ * One version of the cluster layout: the shards and the slot migrations between them. Every slot
+ * belongs to exactly one shard, unless there are no shards at all ({@link #none}).
  *
- * @param shards in the order of their numbers; the copy of the k-th shard listens on its node's
- *     port-base + k
- * @param moves of slots between shards, in the order in which they shall take place
- * @param handovers how often slots have changed hands: since the first time a copy refuses keys
- *     that are not its own, whoever asks
+ * @param shards the shards in numeric order; the copy of shard k listens on its node's port-base +
+ *     k
+ * @param moves the slot migrations, in the order in which they are to run
+ * @param handovers how often slots have changed owner. After the first change, a copy rejects keys
+ *     that it does not own, whichever client sends them
  */
 public record Topology(
     TopologyVersion version, List<Shard> shards, List<SlotMove> moves, int handovers) {

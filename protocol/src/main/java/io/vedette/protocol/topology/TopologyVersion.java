@@ -1,8 +1,9 @@
 package io.vedette.protocol.topology;
 
 /**
- * Orders topologies: by the epoch of the leader that proposed it, then by its count within that
- * epoch. An epoch has at most one leader, so a version names one topology.
+ * The version of a topology, ordered by the epoch of the leader that proposed it and then by the
+ * revision within that epoch. An epoch has at most one leader, so a version identifies exactly one
+ * topology.
  *
  * @param epoch at least 0; 0 only in {@link #NONE}
  * @param revision at least 0

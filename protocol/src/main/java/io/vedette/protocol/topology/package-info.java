@@ -1,5 +1,9 @@
 /**
- * Which copy of which shard is where and who is its master, as of a version. Immutable values, made
- * by sentinels, obeyed by nodes and proxies.
+ * The versioned cluster layout: which shard owns each slot, where the shard's copies run, and which
+ * copy is the master. Sentinels create these immutable values, and nodes and proxies follow them.
+ *
+ * <p>Start with {@link io.vedette.protocol.topology.Topology} and {@link
+ * io.vedette.protocol.topology.Shard}. {@link io.vedette.protocol.topology.SlotMove} describes a
+ * slot migration.
  */
 package io.vedette.protocol.topology;

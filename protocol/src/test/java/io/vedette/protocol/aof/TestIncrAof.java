@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Builds the bytes of an increment, and remembers where it may be cut. */
+/** Builds an incremental AOF file for tests and records where it can be truncated cleanly. */
 final class TestIncrAof {
   static final String ID = "8371b4fb1155b71f4a04d3e1bc3e18c4a990aeeb";
 

@@ -7,10 +7,10 @@ import java.net.ServerSocket;
 import java.util.List;
 
 /**
- * One word of {@code bind}.
+ * One address of the {@code bind} directive.
  *
- * @param host an address or name of this machine; {@code 0.0.0.0} or {@code ::} for all
- * @param optional whether to do without it where the machine has no such address
+ * @param host an address or name of this machine; {@code 0.0.0.0} or {@code ::} for all interfaces
+ * @param optional whether to skip the address if the machine does not have it
  */
 public record BindAddress(String host, boolean optional) {
   static final String ANY_IPV4 = "0.0.0.0";

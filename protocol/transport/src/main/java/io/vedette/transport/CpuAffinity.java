@@ -5,8 +5,8 @@ import java.lang.foreign.ValueLayout;
 import java.util.BitSet;
 
 /**
- * On which processors one thread may run, by Linux's {@code sched_setaffinity(2)}. Made by the
- * thread itself, used by one other thread.
+ * Sets the CPU affinity of a thread with Linux's {@code sched_setaffinity(2)}. The target thread
+ * creates the instance, and one other thread uses it.
  */
 public final class CpuAffinity {
   private static final int ANYWHERE = -1;

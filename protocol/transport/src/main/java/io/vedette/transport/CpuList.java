@@ -7,11 +7,11 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * On which processors threads may run, as Redis's {@code server_cpulist} writes it: numbers and
- * ranges with an optional step, {@code 0,4-7,8-15:2}. Empty: on any.
+ * A set of CPUs in the syntax of Redis's {@code server_cpulist}: numbers and ranges with an
+ * optional step, such as {@code 0,4-7,8-15:2}. An empty list allows any CPU.
  *
- * @param text as it was written
- * @param numbers those named; not to be changed
+ * @param text the list as configured
+ * @param numbers the CPU numbers; must not be modified
  */
 public record CpuList(String text, BitSet numbers) {
   /** More than that cannot be named, as with glibc's {@code cpu_set_t}. */

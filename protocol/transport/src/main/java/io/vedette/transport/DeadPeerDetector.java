@@ -11,8 +11,9 @@ import io.vedette.runtime.process.PeriodicTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes a connection whose path is cut, so that its owner makes a new one. Without it TCP goes on
- * trying at ever longer intervals, and uses a path that is whole again up to two minutes late.
+ * Closes a connection whose peer has stopped acknowledging TCP segments, so that its owner
+ * reconnects. Otherwise TCP retransmits with exponential backoff and can take up to two minutes to
+ * notice that a network partition has healed.
  */
 final class DeadPeerDetector implements Runnable {
   private static final int LOOK_MS = 500;

@@ -4,10 +4,10 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /**
- * What this process knows of a host's name: when to ask for its address again, and how long to wait
- * for the answer. Once there was an address it serves on for as long as no newer one comes: a name
- * server is often lost together with a host, and the others must go on finding each other. Pure;
- * times are of one monotonic clock, in milliseconds.
+ * The cached DNS result for one host name. It decides when to refresh the address and how long to
+ * wait for a lookup. The last known address stays in use until a lookup returns a new one, because
+ * a name server often fails together with a host, and the remaining hosts must still find each
+ * other. Does no I/O; times are milliseconds on one monotonic clock.
  */
 final class DnsCacheEntry {
   /** A host that comes back may have another address under its name. */

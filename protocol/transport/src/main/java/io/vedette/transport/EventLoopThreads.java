@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Event loops that wait for requests without a time limit. Netty's own always have one, if only a
- * second, for which io_uring sets and cancels a timer of the kernel at each wait.
+ * Event loops that wait for I/O without a timeout. Netty's own loops always use a timeout of at
+ * most a second, for which io_uring sets and cancels a kernel timer on every wait.
  */
 final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
   EventLoopThreads(int count, String name, CpuList processors, IoHandlerFactory handlers) {

@@ -9,9 +9,9 @@ import io.netty.channel.uring.IoUringIoEvent;
 import io.netty.channel.uring.IoUringIoHandle;
 
 /**
- * Keeps a flood of input from holding up the tasks of an io_uring loop. Netty's handler goes on
- * receiving for as long as more arrives, up to hundreds of megabytes, and meanwhile nobody executes
- * a command or answers a health check. Confined to the loop's thread.
+ * Prevents heavy input from starving the tasks of an io_uring event loop. Netty's handler keeps
+ * receiving as long as data arrives, up to hundreds of megabytes, and meanwhile the loop executes
+ * no commands and answers no health checks. Confined to the loop's thread.
  */
 final class FairIoHandler implements IoHandler {
   /** IORING_CQE_F_BUFFER and IORING_CQE_F_MORE: a buffer was filled, and the receive goes on. */

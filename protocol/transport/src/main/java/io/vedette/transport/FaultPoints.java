@@ -4,8 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 
 /**
- * Where a drill reaches into a process. Nothing happens there in a process that was not made ready
- * for drills.
+ * Fault injection hooks for the network, disk and clocks, used by drills. They have no effect
+ * unless the process has enabled drills.
  */
 public final class FaultPoints {
   /** What becomes of a process's connections. */

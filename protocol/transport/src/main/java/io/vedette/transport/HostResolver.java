@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the addresses of the hosts that this process connects to. The system's own way blocks, for
- * many seconds where no name server answers, so threads that do nothing else take it; {@link
- * DnsCacheEntry} says what event loops go by meanwhile. Safe for all threads.
+ * Resolves host names without blocking the event loops. The system resolver can block for many
+ * seconds if no name server responds, so lookups run on dedicated threads. Meanwhile, {@link
+ * DnsCacheEntry} determines which address the event loops use. Thread-safe.
  */
 final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
   private static final Logger LOG = LoggerFactory.getLogger("Control");

@@ -7,11 +7,11 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Wakes an event loop when something is due there, so that the loop itself may wait for requests
- * without a time limit. With a limit the kernel sets and cancels a timer at every wait, tens of
- * thousands of times a second, for tasks that are due ten times a second.
+ * Wakes an event loop when a scheduled task is due, so that the loop can wait for I/O without a
+ * timeout. With a timeout, the kernel sets and cancels a timer on every wait: tens of thousands of
+ * times per second, for tasks that run ten times per second.
  *
- * <p>Belongs to the loop's thread; all alarms share a thread that does nothing but wake loops.
+ * <p>Confined to the loop's thread. All instances share one timer thread that only wakes loops.
  */
 final class LoopTimer {
   /** What is due sooner is left to the kernel's timer, which is more exact. */

@@ -3,12 +3,12 @@ package io.vedette.transport;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory for the replies of clients that go on asking without reading. A client may write a long
- * pipeline before it reads the first reply; whoever stopped to read from it then would wait for the
- * client while the client waits for him. So further commands of such a client run as long as this
- * has room, which all connections of a process share.
+ * A process-wide memory budget for replies that clients have not read yet. A client may write a
+ * long pipeline before it reads the first reply, so applying backpressure immediately would
+ * deadlock the client and the server. The client's commands therefore keep running as long as its
+ * pending output fits into the budget.
  *
- * <p>Safe for all threads; a {@link Share} belongs to its connection's thread.
+ * <p>Thread-safe; each {@link Share} is confined to its connection's thread.
  */
 public final class OutputBackpressure {
   /** The most that one client gets. */

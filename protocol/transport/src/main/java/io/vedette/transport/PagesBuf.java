@@ -6,7 +6,10 @@ import io.netty.channel.Channel;
 import io.vedette.offheap.PagedBytes;
 import java.nio.ByteBuffer;
 
-/** Memory of a long value that a socket fills or sends; the value is kept until it has. */
+/**
+ * A Netty buffer over the off-heap memory of a large value. It retains the value until the socket
+ * has finished filling or sending the buffer.
+ */
 public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
   private final PagedBytes pages;
 

@@ -10,8 +10,9 @@ import io.vedette.protocol.resp.CommandBatch;
 import java.util.function.Supplier;
 
 /**
- * Has a socket read long values straight to where they stay. Before every read the connection is
- * asked whether a value is on its way; what comes besides is read as usual.
+ * A Netty receive buffer allocator that reads large values directly into their final off-heap
+ * memory. Before each read, it asks the connection whether such a value is incomplete. All other
+ * input uses ordinary buffers.
  */
 public final class ReceiveBuffers implements RecvByteBufAllocator {
   /**

@@ -12,8 +12,9 @@ import io.netty.channel.uring.IoUringIoHandlerConfig;
 import java.util.Map;
 
 /**
- * Buffers of an event loop that the kernel fills by itself for all of its sockets: what arrives
- * costs no poll and no receive of its own. Where a kernel has none, sockets are read as usual.
+ * An io_uring buffer ring that the kernel fills for all sockets of an event loop, so that incoming
+ * data needs no separate poll or receive call. If the kernel does not support buffer rings, sockets
+ * are read in the usual way.
  */
 final class ReceiveRing {
   private static final short GROUP = 0;

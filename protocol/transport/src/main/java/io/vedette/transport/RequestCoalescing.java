@@ -4,11 +4,12 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 
 /**
- * Decides for how long an event loop that has nothing to do lets requests gather, as a network card
- * holds back interrupts. To be woken for a request costs about as much as to answer it. It does so
- * only in a crowd, where several requests come in that time, and where that time is little beside
- * the one between two requests of a connection: a few clients that ask again as soon as they are
- * answered never wait. Pure; confined to the loop's thread.
+ * Decides how long an idle event loop pauses to let requests accumulate, like interrupt coalescing
+ * in a network card. Waking up for a request costs about as much as serving it.
+ *
+ * <p>The loop pauses only if several requests are expected during the pause, and if the pause is
+ * short compared with the interval between two requests on one connection. A few clients that send
+ * requests back to back are therefore never delayed. Does no I/O; confined to the loop's thread.
  */
 public final class RequestCoalescing {
   /** So many requests are judged together. */

@@ -15,9 +15,9 @@ import java.nio.ByteOrder;
 import org.slf4j.LoggerFactory;
 
 /**
- * A port on which two processes listen for a while, so that the newer one can take the place of the
- * older one without a moment in which nobody listens. A port is not shared before its owner {@link
- * #allow allows} it, so that two processes do not share one by mistake.
+ * Lets two processes listen on the same port temporarily ({@code SO_REUSEPORT}), so that a new
+ * process can replace an old one without refusing connections. The owner must {@linkplain #allow
+ * allow} sharing first, which prevents two processes from sharing a port by accident.
  */
 public final class SharedPort {
   private static final int SOL_SOCKET = 1;

@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A way between two processes of this machine over which open sockets go, each with some bytes that
- * tell of it. Blocking. One end for one thread at a time.
+ * Passes open sockets, each with metadata, to another process on this machine over a Unix domain
+ * socket. Blocking; each end is confined to one thread at a time. The message format is:
  *
  * <pre>
- *   4 bytes   length of what is told
- *   ...       that
- *   1 byte    with the socket
+ *   4 bytes   length of the metadata
+ *   ...       metadata
+ *   1 byte    carries the file descriptor
  * </pre>
  */
 public final class SocketHandoffChannel implements AutoCloseable {

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What connections are called: by their ends, and by numbers. Any thread. */
+/** Formats socket addresses and assigns process-wide unique connection ids. Thread-safe. */
 public final class SocketNames {
   /** Unique in the process, as clients of all copies show up in one log. */
   private static final AtomicLong IDS = new AtomicLong();

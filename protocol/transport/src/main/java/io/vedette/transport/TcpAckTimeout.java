@@ -1,9 +1,9 @@
 package io.vedette.transport;
 
 /**
- * For how long a peer's kernel has acknowledged nothing of what it should. Pure. A peer that is
- * busy, or stopped, acknowledges all the same; a path that is cut does not, and the kernel waits
- * twice as long before each further try.
+ * Measures how long sent TCP data has gone without any acknowledgment. The kernel of a busy or
+ * stopped peer still acknowledges data, so silence indicates a broken network path, on which the
+ * retransmission interval keeps doubling. Does no I/O.
  */
 final class TcpAckTimeout {
   private long lookedMs;

@@ -38,8 +38,9 @@ import java.util.function.Supplier;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * A kernel interface for sockets, best first. Channels of one transport work only on event loops of
- * the same transport, so a process asks {@link #best} once and makes everything from the answer.
+ * The kernel interfaces for socket I/O (io_uring, epoll and NIO), in order of preference. A channel
+ * works only on an event loop of the same transport, so a process calls {@link #best} once and
+ * creates everything from the result.
  */
 public enum Transport {
   IO_URING(

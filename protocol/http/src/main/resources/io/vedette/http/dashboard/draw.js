@@ -1,4 +1,4 @@
-// What the page is drawn with. Text from the database is set as text, never as markup.
+// Rendering helpers for the dashboard. Data from the database is inserted as text, never as markup.
 
 const SVG = 'http://www.w3.org/2000/svg';
 

@@ -8,7 +8,7 @@ const LONG_COMMAND = 140;
 const MEASURES = ['reads', 'writes', 'received', 'sent'];
 const at = id => document.getElementById(id);
 
-/** What all nodes did, a second; kept here, since a node that ends takes its own past with it. */
+/** Per-second rates of all nodes, kept in the browser because a node's history is lost when it stops. */
 const past = {interval: 0, everyMs: 2000};
 
 function remember(news) {

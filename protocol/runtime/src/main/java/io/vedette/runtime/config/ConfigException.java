@@ -3,7 +3,7 @@ package io.vedette.runtime.config;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A configuration that cannot be used: where, which line, and why. The message says all three. */
+/** Thrown for an invalid configuration. The message gives the location, the line and the reason. */
 public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -3,13 +3,14 @@ package io.vedette.runtime.config;
 import java.util.List;
 
 /**
- * One line that sets a directive, and where it stands.
+ * A configuration line that sets a directive, with its source location.
  *
- * @param source name of the file, {@code stdin} or {@code command line}
- * @param number of the line within its source, from 1
- * @param text the line without surrounding blanks
- * @param words the directive's name in lower case, then its arguments; empty if they cannot be told
- * @param problem why the line is wrong whatever its directive means; null if it is not
+ * @param source the file name, {@code stdin} or {@code command line}
+ * @param number the line number within the source, starting at 1
+ * @param text the line without surrounding whitespace
+ * @param words the directive's name in lowercase, then its arguments; empty if the line cannot be
+ *     split
+ * @param problem an error that does not depend on the directive; null if there is none
  */
 public record ConfigLine(
     String source, int number, String text, List<String> words, String problem) {

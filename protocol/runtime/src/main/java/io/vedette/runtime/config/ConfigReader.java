@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Reads configuration texts into lines that set directives. Comments and empty lines are dropped;
- * {@code include FILE} is replaced by the lines of that file, or of all files that match it if it
- * is a pattern. A line that is wrong whatever it sets is told with the others, by {@link
- * ConfigSet#load}.
+ * Parses configuration text into directive lines, dropping comments and empty lines. {@code include
+ * FILE} is replaced by the lines of that file or, for a pattern, of all matching files. Malformed
+ * lines are returned with the others and reported later by {@link ConfigSet#load}.
  */
 public final class ConfigReader {
   private static final int MAX_INCLUDE_DEPTH = 16;

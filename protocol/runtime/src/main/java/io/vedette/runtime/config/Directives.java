@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The directives that one kind of process honours. Immutable. */
+/** The immutable set of directives that one kind of process supports. */
 public final class Directives {
   private final List<Directive<?>> all;
   private final Map<String, Directive<?>> byName = new LinkedHashMap<>();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Processor time as the kernel counts it; 0 where there is no {@code /proc}.
+ * CPU time as reported by the kernel; 0 on systems without {@code /proc}.
  *
- * @param userSeconds in user mode
- * @param systemSeconds in the kernel
+ * @param userSeconds the time in user mode
+ * @param systemSeconds the time in kernel mode
  */
 public record CpuTimes(double userSeconds, double systemSeconds) {
   /** Linux shows times to user space in hundredths of a second on every architecture. */

@@ -9,8 +9,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Sends single messages to sockets in the file system, which is how the system log and service
- * managers are told. The JDK has no such sockets, so this calls Linux's C library. Any thread.
+ * Sends datagrams to Unix domain sockets, as syslog and service managers require. The JDK does not
+ * support such sockets, so this class calls the Linux C library. Thread-safe.
  */
 @SuppressWarnings("restricted") // Calls into the C library.
 public final class UnixDatagrams {

@@ -3,14 +3,14 @@ package io.vedette.protocol.command.docs;
 import java.util.List;
 
 /**
- * What is told of a command or subcommand.
+ * The documentation of one command or subcommand.
  *
- * @param name lower case; a subcommand's is {@code container|subcommand}
- * @param since the version of Redis that brought it
- * @param complexity null for the few of which nothing is said
+ * @param name the lowercase name; {@code container|subcommand} for a subcommand
+ * @param since the Redis version that introduced the command
+ * @param complexity the time complexity; null if it is not documented
  * @param flags {@code deprecated}, {@code syscmd}
- * @param deprecatedSince null if it is not deprecated
- * @param replacedBy what to use instead; null if it is not deprecated
+ * @param deprecatedSince null if the command is not deprecated
+ * @param replacedBy what to use instead; null if the command is not deprecated
  */
 public record CommandDoc(
     String name,

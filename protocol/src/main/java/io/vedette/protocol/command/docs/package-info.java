@@ -1,7 +1,9 @@
 /**
- * What COMMAND DOCS tells of each command: a sentence, since when there is such a command, what it
- * costs, its arguments. Nothing here is loaded before somebody asks for it.
+ * The data behind {@code COMMAND DOCS}: the summary, first version, complexity and arguments of
+ * each command. It is loaded on first use. Start with {@link
+ * io.vedette.protocol.command.docs.CommandDocs}; {@link io.vedette.protocol.command.docs.DocsReply}
+ * writes the reply.
  *
- * <p>Facts and the shape of the reply: {@code COMMAND DOCS} of Redis 7.0.
+ * <p>The facts and the reply format follow {@code COMMAND DOCS} of Redis 7.0.
  */
 package io.vedette.protocol.command.docs;

@@ -6,7 +6,7 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
 
-/** Takes everything that an RDB may hold and counts it; give it to an {@code RdbReader}. */
+/** A visitor for {@code RdbReader} that validates and counts everything in an RDB. */
 public final class RdbCheck implements RdbVisitor {
   /** What is told as it is found. */
   public interface Listener {

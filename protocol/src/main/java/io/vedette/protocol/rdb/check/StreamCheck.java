@@ -7,7 +7,10 @@ import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Keeps of a stream no more than what is pending in a group, to compare its consumers' with. */
+/**
+ * Validates a stream in an RDB. It keeps only the pending entries of a consumer group, to compare
+ * them with those of the group's consumers.
+ */
 final class StreamCheck implements StreamVisitor {
   private final Set<Id> pendingOfGroup = new HashSet<>();
 

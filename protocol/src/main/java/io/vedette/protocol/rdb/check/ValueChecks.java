@@ -12,7 +12,7 @@ import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.rdb.packed.Zipmap;
 
-/** The checks of all values but streams; each answers with the number of elements. */
+/** RDB decoders that validate all value types except streams. Each returns the element count. */
 final class ValueChecks {
   private static final int NODE_PLAIN = 1;
   private static final int NODE_PACKED = 2;

@@ -1,5 +1,6 @@
 /**
- * Reads an RDB for its structure alone: every value type that Redis up to 8.8 and Valkey up to 9
- * write, down to the entries of the flat forms, without building any value.
+ * Validates the structure of an RDB without building its values. It covers every value type written
+ * by Redis up to 8.8 and Valkey up to 9, including the entries of compact encodings. Start with
+ * {@link io.vedette.protocol.rdb.check.RdbCheck}.
  */
 package io.vedette.protocol.rdb.check;

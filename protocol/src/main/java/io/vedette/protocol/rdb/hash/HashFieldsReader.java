@@ -11,12 +11,13 @@ import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.resp.Decimal;
 
 /**
- * Reads a hash of which fields expire, in every form there is, and hands over field by field.
+ * Reads a hash with field expiration, in any of its RDB encodings, and delivers it field by field.
  *
- * <p>Format: Redis's tables have a count, and of each field its time, name and value; the time is 0
- * for none, else relative to the earliest, which comes first, or in the early type absolute. Its
- * listpacks hold name, value and absolute time in turn. Valkey has a count, and of each field name,
- * value and absolute time in eight bytes, -1 for none.
+ * <p>Redis's hash table encoding has a count, and then the expiry time, name and value of each
+ * field. The time is 0 for none. Otherwise it is relative to the earliest expiry time, which
+ * precedes the fields, or absolute in the older type. Redis's listpack encoding repeats name, value
+ * and absolute time. Valkey's encoding has a count, and then the name, value and eight-byte
+ * absolute time (-1 for none) of each field.
  */
 public final class HashFieldsReader implements RdbDecoder {
   /** The only one of Redis's types that we write. */

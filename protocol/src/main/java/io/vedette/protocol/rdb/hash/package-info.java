@@ -1,2 +1,5 @@
-/** Hashes of which fields expire, read field by field, whoever gets the fields. */
+/**
+ * Reads hashes with field expiration from an RDB, field by field; see {@link
+ * io.vedette.protocol.rdb.hash.HashFieldsReader}.
+ */
 package io.vedette.protocol.rdb.hash;

@@ -2,7 +2,7 @@ package io.vedette.protocol.rdb.packed;
 
 import io.vedette.protocol.rdb.RdbException;
 
-/** A range of bytes that is read with checks, in the parts that the packed forms share. */
+/** A bounds-checked reader for the fields that the compact encodings have in common. */
 final class PackedBytes {
   /** A count that no longer fitted its two bytes. */
   private static final int UNKNOWN_COUNT = 0xFFFF;

@@ -2,7 +2,7 @@ package io.vedette.protocol.rdb.packed;
 
 import io.vedette.protocol.rdb.RdbException;
 
-/** Receives the entries of a flat form, in their order. */
+/** Receives the entries of a compact encoding, such as a listpack, in order. */
 public interface PackedVisitor {
   /** Passes over everything. */
   PackedVisitor NONE =

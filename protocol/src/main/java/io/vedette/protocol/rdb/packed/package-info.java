@@ -1,8 +1,11 @@
 /**
- * The flat forms in which Redis keeps small lists, hashes, sets and sorted sets, and which an RDB
- * holds as strings: listpack, ziplist, intset and zipmap, and the listpacks of streams. Each is
- * walked entry by entry, and refused unless every length, back link and end mark fits.
+ * Readers for the compact encodings of small lists, hashes, sets and sorted sets, which an RDB
+ * stores as strings: {@link io.vedette.protocol.rdb.packed.Listpack}, {@link
+ * io.vedette.protocol.rdb.packed.Ziplist}, {@link io.vedette.protocol.rdb.packed.Intset} and {@link
+ * io.vedette.protocol.rdb.packed.Zipmap}. {@link io.vedette.protocol.rdb.packed.StreamListpack}
+ * reads the listpacks of streams. Each reader passes over the entries in order and rejects the data
+ * unless every length, back link and end marker is valid.
  *
- * <p>Format: as Redis 2.6 to 7.2 write them.
+ * <p>The formats are those of Redis 2.6 to 7.2.
  */
 package io.vedette.protocol.rdb.packed;

@@ -5,9 +5,9 @@ import io.vedette.protocol.rdb.Slice;
 import java.util.OptionalLong;
 
 /**
- * Receives the parts of one stream in their order: nodes, ids, then groups, each with all that is
- * pending and its consumers, each with what is pending for it. Slices are valid during the call
- * only. Every method may refuse its part.
+ * Receives the contents of one stream in RDB order: nodes, ids, and then each consumer group with
+ * its pending entries and its consumers, each followed by its own pending entries. Slices are valid
+ * only during the call. Any method may reject its input.
  */
 public interface StreamVisitor {
   /** The id of an entry; both numbers are unsigned. */

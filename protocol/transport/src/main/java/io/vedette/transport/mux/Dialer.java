@@ -17,12 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Connects an event loop to ports of servers and copies; encrypted where that is configured, and
- * closed when the path is cut. Confined to that loop.
+ * Opens outgoing connections from an event loop to servers and shard copies. Connections use TLS if
+ * it is configured, and are closed when the network path fails. Confined to that loop.
  *
- * <p>Each connection begins as a socket of its own, so a port that is closed, filtered or another
- * process's is found out as ever. If the copy there offers a trunk, the connection becomes a
- * branch: of the trunk that leads to that copy's loop already, or else of its own socket.
+ * <p>Every connection starts as its own socket, so a port that is closed, filtered or owned by
+ * another process is detected as usual. If the copy offers multiplexing, the connection becomes a
+ * {@link MuxStream}. It uses the existing multiplexed connection to that copy's event loop, or else
+ * turns its own socket into one.
  */
 public final class Dialer {
   /**

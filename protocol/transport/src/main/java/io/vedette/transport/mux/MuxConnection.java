@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One end of a socket that carries {@linkplain MuxStream branches} as {@linkplain MuxFrame frames}.
- * What they write in one turn of the loop leaves together, behind the tasks that were waiting when
- * the first of them wrote. The socket is always read: each branch has its own limit. Confined to
- * its event loop.
+ * One end of a multiplexed connection: a socket that carries {@linkplain MuxStream streams} as
+ * {@linkplain MuxFrame frames}. The streams' writes in one event loop iteration are flushed
+ * together, after the tasks that were queued at the time of the first write. The socket is always
+ * read, because each stream has its own flow control. Confined to its event loop.
  */
 abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(MuxConnection.class);

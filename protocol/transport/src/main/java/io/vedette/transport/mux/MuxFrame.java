@@ -2,7 +2,10 @@ package io.vedette.transport.mux;
 
 import io.netty.buffer.ByteBuf;
 
-/** What a trunk carries: a byte for the kind, then two numbers of 32 bits, the branch's first. */
+/**
+ * The frame types of a multiplexed connection. A frame header has one byte for the type, a 32-bit
+ * stream id, and a 32-bit argument whose meaning depends on the type.
+ */
 enum MuxFrame {
   /** From the side that dialled: a new branch, to the door with that number. */
   OPEN,

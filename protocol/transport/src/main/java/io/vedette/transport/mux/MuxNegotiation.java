@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks a copy whether a new connection is to be a trunk, and leaves the pipeline with the answer.
- * Whatever else it hears is a no, also from a release that does not know the question.
+ * Asks a shard copy to multiplex a new connection ({@code VEDETTE TRUNK}), and removes itself from
+ * the pipeline when the reply arrives. Any reply other than a {@link MuxOffer} is a refusal,
+ * including the error from a release that does not know the command.
  */
 final class MuxNegotiation extends ChannelInboundHandlerAdapter {
   private static final byte[] QUESTION = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.TRUNK);

@@ -6,10 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a copy answers when a connection has become a trunk.
+ * The reply with which a shard copy agrees to multiplex a connection.
  *
- * @param loop the same for all copies that one trunk can lead to
- * @param muxPort the number by which a branch leads to this one
+ * @param loop identifies the copy's event loop; one multiplexed connection reaches all copies with
+ *     the same value
+ * @param muxPort the port number with which a stream addresses this copy
  */
 record MuxOffer(long loop, int muxPort) {
   private static final Pattern REPLY = Pattern.compile("\\+TRUNK ([0-9a-f]{16}) (\\d{1,5})");

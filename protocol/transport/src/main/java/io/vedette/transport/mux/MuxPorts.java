@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The ports of one event loop that branches may lead to. Confined to that loop. */
+/**
+ * Accepts multiplexed connections for one event loop and routes each new stream to the port that it
+ * addresses. Confined to that loop.
+ */
 public final class MuxPorts {
   /** No loop with fewer copies takes trunks: next to nothing would leave together. */
   public static final int MIN_COPIES = 4;

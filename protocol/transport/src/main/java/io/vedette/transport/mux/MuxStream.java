@@ -14,8 +14,9 @@ import java.net.SocketAddress;
 import java.util.ArrayDeque;
 
 /**
- * One connection within a {@link MuxConnection}. It does as a socket of its own would: who does not
- * read holds up its peer and nobody else, and what was sent before the end is read before the end.
+ * One logical connection within a {@link MuxConnection}, with credit-based flow control. It behaves
+ * like a separate socket: a slow reader applies backpressure only to its own peer, and data sent
+ * before a close is delivered before the close.
  */
 final class MuxStream extends AbstractChannel {
   /** So much may be on its way or unread, in each direction. */

@@ -4,7 +4,8 @@ import io.netty.channel.ChannelHandler;
 import io.vedette.offheap.PagedBytes;
 
 /**
- * The handler of a connection that a {@link Dialer} makes; it is active as soon as there is one.
+ * The handler for a connection that a {@link Dialer} opens. It becomes active when the connection
+ * is established, or is notified if connecting fails.
  */
 public interface OutboundHandler extends ChannelHandler {
   /** There will be none. Told once, and never before {@link Dialer#dial} has returned. */

@@ -1,7 +1,11 @@
 /**
- * Connections between two event loops that share one socket, so that what many shards have to say
- * in one turn leaves in one packet. A {@link io.vedette.transport.mux.Dialer} makes them, {@link
- * io.vedette.transport.mux.MuxPorts} take them; each is a channel like any other to those who speak
- * over it.
+ * Multiplexes the connections between two event loops over one socket, so that the output of many
+ * shards in one loop iteration can leave in one packet. To its handlers, each stream is an ordinary
+ * Netty channel.
+ *
+ * <p>Start with {@link io.vedette.transport.mux.MuxConnection} and {@link
+ * io.vedette.transport.mux.MuxStream}. {@link io.vedette.transport.mux.Dialer} opens streams,
+ * {@link io.vedette.transport.mux.MuxPorts} accepts them, and {@link
+ * io.vedette.transport.mux.MuxFrame} defines the wire format.
  */
 package io.vedette.transport.mux;

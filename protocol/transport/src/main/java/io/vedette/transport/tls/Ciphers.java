@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * How connections may be encrypted.
+ * The TLS protocol versions and ciphers that connections may use.
  *
- * @param protocols versions of TLS
- * @param suites of TLS 1.3
- * @param older ciphers of TLS 1.2 by Java's names, best first; empty: the usual ones
+ * @param protocols the TLS versions
+ * @param suites the TLS 1.3 cipher suites
+ * @param older the TLS 1.2 ciphers by their Java names, in order of preference; empty for the
+ *     defaults
  */
 record Ciphers(List<String> protocols, List<String> suites, List<String> older) {
   private static final String NEWER = "TLSv1.3";

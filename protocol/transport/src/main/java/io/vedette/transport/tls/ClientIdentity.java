@@ -15,13 +15,13 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * What a program that speaks to servers over blocking sockets shows and believes, from files in
- * PEM. Names in certificates are not compared, as with Redis.
+ * The TLS settings of a client that uses blocking sockets: its certificate and trusted CAs, read
+ * from PEM files. As in Redis, host names in certificates are not verified.
  *
- * @param authorities whose certificates are believed; empty: those that the JVM knows
- * @param certificate shown to servers that ask for one
- * @param key of that certificate
- * @param keyPassword of an encrypted key; may be empty
+ * @param authorities the trusted CA certificates; empty for the JVM's default trust store
+ * @param certificate the client certificate, for servers that request one
+ * @param key the private key of that certificate
+ * @param keyPassword the password of an encrypted key; may be empty
  */
 public record ClientIdentity(
     Optional<Path> authorities,

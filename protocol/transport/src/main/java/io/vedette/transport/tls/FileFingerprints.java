@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * By what files are known to be others than before: not only younger ones, since a mounted folder
- * may be changed for another with older files. Immutable.
+ * Detects changes to files by their modification time, size and inode. Checking only for a newer
+ * time is not enough, because a mounted directory can be replaced by one with older files.
+ * Immutable.
  */
 record FileFingerprints(Map<Path, Stamp> files) {
   static final FileFingerprints NONE = new FileFingerprints(Map.of());

@@ -13,13 +13,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Stands before the encryption of a connection until its handshake is done, and makes it when the
- * first bytes come. That and each step of a handshake take the event loop some time, also without
- * the signature, and a thousand clients may come at once: so a turn of the loop spends little on
- * all of them together, and those who are connected are served between. Belongs to the connection's
- * event loop.
+ * Limits the time that an event loop spends on TLS handshakes in each iteration. Creating the TLS
+ * handler and each handshake step cost time on the loop, even though signing runs elsewhere.
+ * Without a limit, a burst of new clients would delay those that are already connected.
  *
- * @param <H> what encrypts
+ * <p>This handler creates the TLS handler when the first bytes arrive, and stays in front of it
+ * until the handshake completes. Confined to the connection's event loop.
+ *
+ * @param <H> the type of the TLS handler
  */
 final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHandler {
   /** How long a turn of an event loop may go on with handshakes. */

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypts the connections of this process. Certificates that are replaced, by CONFIG SET or in
- * their files, count for every connection from then on. Safe for all threads.
+ * Applies TLS to the incoming and outgoing connections of this process. Certificates that are
+ * replaced, with {@code CONFIG SET} or on disk, apply to all new connections. Thread-safe.
  */
 public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger("Server");

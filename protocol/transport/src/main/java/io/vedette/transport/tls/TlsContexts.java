@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the directives and their files say at one time.
+ * A snapshot of the TLS contexts built from the directives and certificate files.
  *
- * @param server for connections that come in
- * @param client for those that the process makes; null unless they are to be encrypted
- * @param files that were read, as they were right before
+ * @param server the context for incoming connections
+ * @param client the context for outgoing connections; null if they do not use TLS
+ * @param files the fingerprints of the files, taken just before they were read
  */
 record TlsContexts(SslContext server, SslContext client, FileFingerprints files) {
   /** Sessions are not kept longer where {@code tls-session-caching no} wants none. */

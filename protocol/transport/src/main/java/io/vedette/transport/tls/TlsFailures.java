@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends connections whose other end does not speak TLS, or does not trust this one or is not
- * trusted. One a minute is told, since anybody can cause it.
+ * Closes connections on a TLS error, such as a plaintext peer or an untrusted certificate on either
+ * side. It logs at most one failure per minute, because any client can cause them.
  */
 @Sharable
 final class TlsFailures extends ChannelInboundHandlerAdapter {

@@ -1,5 +1,6 @@
 /**
- * TLS of a process: by Redis's directives, for the ports where clients come and for the connections
- * that it makes itself. {@link io.vedette.transport.tls.Tls} is the door.
+ * TLS for client ports and outgoing connections, configured with Redis's {@code tls-*} directives.
+ * Start with {@link io.vedette.transport.tls.Tls}. {@link io.vedette.transport.tls.TlsContexts}
+ * holds the loaded certificates, and {@link io.vedette.transport.tls.PemFile} parses them.
  */
 package io.vedette.transport.tls;
