@@ -14,9 +14,11 @@ import io.vedette.sentinel.consensus.LedgerState;
 import java.util.List;
 
 /**
- * Writes a sentinel's promises to the journal, and waits for the disk in its place. It is given one
- * write at a time, so that it never has to set messages aside: Akka replays those one inside the
- * other, as deep as the queue is long.
+ * Persists a sentinel's votes and accepted topologies to the journal, so that the sentinel's own
+ * actor never waits for the disk.
+ *
+ * <p>It receives one write at a time and therefore never stashes messages. Akka replays stashed
+ * messages recursively, so the stack would grow with the length of the queue.
  */
 final class LedgerActor extends EventSourcedBehavior<LedgerActor.Write, LedgerEvent, LedgerState> {
   private static final int SNAPSHOT_EVERY = 100;

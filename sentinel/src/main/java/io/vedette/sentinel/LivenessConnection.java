@@ -6,9 +6,11 @@ import io.vedette.sentinel.socket.ReconnectingConnection;
 import io.vedette.transport.Transport;
 
 /**
- * A connection to a copy's RESP port that notices the death of its process: the kernel closes it at
- * that instant, and refuses the next one. Nothing but a greeting is ever sent, and what comes back
- * is thrown away. Listeners are called on the event loop.
+ * An idle connection to a shard copy's RESP port that detects a crash of its process immediately.
+ * When the process dies, the kernel closes the connection and refuses the next one.
+ *
+ * <p>Only the initial handshake is sent, and replies are discarded. Listeners run on the event
+ * loop.
  */
 final class LivenessConnection {
   /** What a tripwire notices. */

@@ -26,9 +26,11 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The sentinel of this process: carries messages, timers and connection events to {@link
- * SentinelCore}, and its effects into the world. It never waits for the disk: the {@link
- * LedgerActor} does, and the core knows what must not be said before.
+ * Runs {@link SentinelCore}: delivers messages, timer ticks and connection events to it and
+ * executes the effects that it returns.
+ *
+ * <p>This actor never waits for the disk. {@link LedgerActor} does the writing, and the core holds
+ * back the messages that depend on a pending write.
  */
 public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor.Command> {
   /** What the actor understands. */

@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Takes what the API and the tripwires have to say to the sentinel's actor. Safe for any thread.
+ * Forwards API requests and {@link LivenessConnection} events to {@link SentinelActor}.
+ * Thread-safe.
  */
 final class SentinelControlAdapter implements SentinelControl, LivenessConnection.Listener {
   private final ActorRef<SentinelActor.Command> sentinel;

@@ -48,10 +48,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * All decisions of one sentinel. Every input returns the effects it leads to, in order; {@code
- * nowMs} is a monotonic clock of the process. Each input goes through both halves: the {@link
- * HealthMonitor} observes and judges; then, unless this sentinel was itself away for long, the
- * acting half stands for election and, as a leader, works off what needs doing.
+ * The state machine that makes all decisions of one sentinel. Each input returns an ordered list of
+ * effects; {@code nowMs} is the process's monotonic clock.
+ *
+ * <p>Each input is processed in two stages. First, {@link HealthMonitor} updates its observations
+ * and detects failures. Then, unless the sentinel is in tilt mode, it runs for election if work is
+ * pending and, as leader, carries out that work.
  *
  * <p>Not thread-safe: one actor owns it.
  */

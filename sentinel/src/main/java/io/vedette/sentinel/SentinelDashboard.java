@@ -27,7 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** What the page for people shows and does, wherever it is served. */
+/**
+ * Provides the dashboard's data and executes its actions, whether this sentinel or another process
+ * serves the dashboard.
+ */
 final class SentinelDashboard implements DashboardSource {
   private final SentinelControl control;
   private final SentinelConfig config;

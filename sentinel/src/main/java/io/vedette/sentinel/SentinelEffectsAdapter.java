@@ -22,7 +22,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out a sentinel's effects: messages, connections, events. Used by the actor's thread. */
+/**
+ * Executes the effects of {@link SentinelCore}: sends messages, manages connections and publishes
+ * events. Confined to the actor's thread.
+ */
 final class SentinelEffectsAdapter implements SentinelActor.World {
   private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
 

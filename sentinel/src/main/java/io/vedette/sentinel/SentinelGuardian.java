@@ -33,7 +33,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
 
-/** Wires a sentinel process together: the actor, its port, its connections. */
+/**
+ * The root actor of a sentinel process. Creates and wires the sentinel actor, its port and its
+ * connections.
+ */
 final class SentinelGuardian {
   private static final String UNBIND_PHASE = CoordinatedShutdown.PhaseServiceUnbind();
 

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Configures Akka Persistence to keep a sentinel's promises in files of its data directory. */
+/** Configures Akka Persistence to store a sentinel's votes and topologies in its data directory. */
 public final class SentinelPersistence {
   private static final String JOURNAL = "vedette.journal";
   private static final String SNAPSHOTS = "vedette.snapshot-store";

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** What a sentinel answers over HTTP beyond whether it is alive. */
+/** A sentinel's HTTP endpoints for metrics and readiness. */
 final class SentinelRoutes {
   private SentinelRoutes() {}
 

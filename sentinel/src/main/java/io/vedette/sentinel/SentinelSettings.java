@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A sentinel's configuration as its file and command line give it. */
+/** A sentinel's configuration, parsed from its configuration file and command line. */
 public final class SentinelSettings {
   static final Directive<String> NAME = Directive.text("name", "");
   static final Directive<String> DATABASE = Directive.text("database", "vedette");

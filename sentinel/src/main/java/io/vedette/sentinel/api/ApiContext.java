@@ -3,9 +3,9 @@ package io.vedette.sentinel.api;
 import java.util.function.LongSupplier;
 
 /**
- * What the commands of one port share. Confined to the port's event loop.
+ * State shared by all commands of one sentinel port. Confined to the port's event loop.
  *
- * @param control null where a {@link RedisSentinelBackend} stands behind the port
+ * @param control null if a {@link RedisSentinelBackend} serves the port
  * @param clockMs monotonic clock in milliseconds
  * @param unixClockMs Unix time in milliseconds
  */

@@ -4,12 +4,12 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.Map;
 
 /**
- * Which sentinel an API speaks for, and what it was told at its start.
+ * The identity and startup settings that a sentinel reports through its API.
  *
  * @param id 40 hex digits
- * @param database name of the database; as a master's name it means a proxy
- * @param password of the API, one char a byte; empty if none is required
- * @param settings directives with their values, as SENTINEL CONFIG GET shows them
+ * @param database name of the database; used as a master name, it resolves to a proxy
+ * @param password the API password, one char per byte; empty if none is required
+ * @param settings directives and their values, as SENTINEL CONFIG GET shows them
  */
 public record ApiIdentity(
     String name,

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Asks a copy one thing, over a connection of its own, and hands on the reply as it comes; or an
- * error that says why there is none. Lives on the event loop.
+ * Sends one command to a shard copy over a dedicated connection and passes on the raw reply, or an
+ * error that explains why there is none. Confined to the event loop.
  */
 public final class CopyQuery extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int CONNECT_TIMEOUT_MS = 1_000;

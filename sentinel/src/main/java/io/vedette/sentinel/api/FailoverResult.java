@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-/** What a request for a planned failover leads to. */
+/** The result of a request for a handover (planned failover). */
 public enum FailoverResult {
   /** It begins now. */
   STARTED,

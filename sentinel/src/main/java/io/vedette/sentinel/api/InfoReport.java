@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The text of INFO on a sentinel's port. */
+/** Builds the reply to INFO on a sentinel's port. */
 final class InfoReport {
   static final String CRASH_FLAGS = "sentinel_simulate_failure_flags";
 

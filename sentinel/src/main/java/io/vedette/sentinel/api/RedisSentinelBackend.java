@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What watches plain Redis masters behind a port. Callable from any thread; consumers are called by
- * the watch's own. Texts hold one byte a char.
+ * The API's interface to a sentinel that monitors plain Redis masters.
+ *
+ * <p>Methods can be called from any thread; callbacks run on the sentinel's thread. Strings hold
+ * one byte per char.
  */
 public interface RedisSentinelBackend {
   /**

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What only the watch itself can answer: SENTINEL, INFO, ROLE, hellos and SHUTDOWN. */
+/**
+ * The commands that are delegated to a {@link RedisSentinelBackend}: SENTINEL, INFO, ROLE, PUBLISH
+ * (hello messages) and SHUTDOWN.
+ */
 final class RedisSentinelCommands {
   private static final List<String> SUBCOMMANDS =
       List.of(

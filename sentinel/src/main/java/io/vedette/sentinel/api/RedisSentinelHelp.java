@@ -3,7 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.protocol.resp.HelpReply;
 import io.vedette.protocol.resp.ReplyBuffer;
 
-/** SENTINEL HELP where plain Redis masters are watched. */
+/** The SENTINEL HELP text of a sentinel that monitors plain Redis masters. */
 final class RedisSentinelHelp {
   private RedisSentinelHelp() {}
 

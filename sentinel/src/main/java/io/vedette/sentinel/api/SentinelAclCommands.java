@@ -8,7 +8,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** ACL: the users of the database, who can be changed here as well. */
+/** Implements ACL, which shows and changes the database's users through a sentinel. */
 final class SentinelAclCommands {
   private static final ErrorReply OWN_USER =
       new ErrorReply(

@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds and runs the commands of the Sentinel API; knows what may be run when. */
+/**
+ * Looks up and runs the commands of the Sentinel API, and checks that the client's state allows
+ * them.
+ */
 final class SentinelCommands {
   /** What a RESP2 client may do while it is subscribed. */
   private static final Set<String> WHILE_SUBSCRIBED =

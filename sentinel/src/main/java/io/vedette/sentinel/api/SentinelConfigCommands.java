@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * CONFIG: the settings of the whole database, for clients that have no proxy to ask. A master knows
- * them, and what is possible; SENTINEL CONFIG has those of the sentinel itself.
+ * Implements CONFIG for database-wide settings, for clients that do not use a proxy. A master
+ * supplies and validates the values. The sentinel's own settings are under SENTINEL CONFIG.
  */
 final class SentinelConfigCommands {
   private static final byte[] NO_MASTER =

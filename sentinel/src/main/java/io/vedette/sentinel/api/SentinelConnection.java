@@ -21,8 +21,10 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * One client: bytes in, commands run in order, replies out. While a reply is outstanding nothing is
- * read, and what was read already waits in {@link #queued}.
+ * Handles one client connection: parses commands, runs them in order and writes the replies.
+ *
+ * <p>While a reply is pending, reading stops (backpressure) and input that was already read waits
+ * in {@link #queued}.
  */
 final class SentinelConnection extends ChannelInboundHandlerAdapter
     implements SentinelSession.Wire {

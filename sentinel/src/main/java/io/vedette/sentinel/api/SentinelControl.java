@@ -10,8 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the API asks of the sentinel behind it. Callable from any thread; consumers and functions
- * are called by the sentinel's own thread, and must not block it.
+ * The API's interface to the sentinel.
+ *
+ * <p>Methods can be called from any thread. Callbacks run on the sentinel's thread and must not
+ * block it.
  */
 public interface SentinelControl {
 

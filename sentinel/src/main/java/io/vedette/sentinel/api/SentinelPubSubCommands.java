@@ -3,7 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.List;
 
-/** Subscribing to events, and PUBLISH, which a Redis sentinel uses to say hello. */
+/** Implements event subscriptions and PUBLISH, which Redis sentinels use for hello messages. */
 final class SentinelPubSubCommands {
   static final String HELLO_CHANNEL = "__sentinel__:hello";
   private final ApiContext context;

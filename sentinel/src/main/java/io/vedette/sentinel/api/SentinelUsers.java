@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Who the clients of the Sentinel API are: the users of the database, but for {@code default}, who
- * is a sentinel's own and has the password of its configuration.
+ * The ACL users of the Sentinel API. They are the database's users, except for {@code default},
+ * which is local to each sentinel and has the password from its configuration.
  */
 final class SentinelUsers {
   /** Refusals that ACL LOG keeps. */

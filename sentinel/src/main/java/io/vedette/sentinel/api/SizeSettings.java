@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The settings that say how large the database is, see {@link DatabaseSize}. */
+/** Reads and changes the number of nodes, shards and replicas; see {@link DatabaseSize}. */
 public final class SizeSettings {
   static final String OK = "OK";
 

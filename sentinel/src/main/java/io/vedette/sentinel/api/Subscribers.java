@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The connected clients, and who hears which channel. Sentinel ports have few clients, so that a
- * message is matched against each. Confined to the port's event loop.
+ * Tracks connected clients and their subscriptions. A sentinel has few clients, so each message is
+ * matched against all of them. Confined to the port's event loop.
  */
 final class Subscribers {
   private final Map<Long, SentinelSession> sessions = new TreeMap<>();

@@ -15,17 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * SENTINEL TOPOLOGY, an extension: the committed topology and the known processes.
+ * Builds the reply to SENTINEL TOPOLOGY, a Vedette extension that returns the committed topology
+ * and the known processes.
  *
- * <p>Maps (flat arrays in RESP2) of {@code epoch}, {@code revision}, {@code shards}, {@code
- * processes}, {@code moves}, and {@code disk}, which says {@code ok} or why this sentinel does not
- * vote; a shard has {@code name slots epoch master replicas bytes commands-per-second}, where
- * copies are maps of {@code node ip port control} and the last two are -1 until the master tells; a
- * process has {@code role name pid ip port control alive silent-ms release membership
- * membership-ms}, where {@code alive} says that this sentinel hears it, {@code silent-ms} for how
- * long it has not answered what this sentinel says, and {@code membership} where it stands as a
- * {@linkplain KnownMember.State member}, and that since when; a move of slots has {@code slots from
- * to phase keys expected-keys trouble}.
+ * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
+ * {@code moves} and {@code disk}. The last is {@code ok} or the reason why this sentinel cannot
+ * vote. Maps are flat arrays in RESP2.
+ *
+ * <ul>
+ *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
+ *       two are -1 until the master reports them. Each copy is a map of {@code node ip port
+ *       control}.
+ *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
+ *       membership-ms}. {@code alive} means that this sentinel receives its messages, and
+ *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
+ *       {@linkplain KnownMember.State membership state}, and {@code membership-ms} tells how long
+ *       it has had that state.
+ *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
+ * </ul>
  */
 final class TopologyReply {
   private final Map<Endpoint, Long> silentPeers;

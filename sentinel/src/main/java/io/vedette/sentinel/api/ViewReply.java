@@ -5,7 +5,7 @@ import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
 
-/** Replies that are made of the sentinel's state, on the sentinel's thread. */
+/** Builds a reply from the sentinel's state, on the sentinel's thread. */
 final class ViewReply {
   static final String UNKNOWN_MASTER = "ERR No such master with that name";
 

@@ -5,28 +5,29 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A sentinel's settings. Every sentinel of a database must have the same ones, apart from its
- * identity.
+ * A sentinel's settings. Apart from the identity, they must be the same on all sentinels of a
+ * database.
  *
  * @param name {@code sentinel-1}, ...
  * @param database name of the database
- * @param id 40 hex digits, the same after every restart
- * @param incarnation random, of this process
+ * @param id 40 hex digits, stable across restarts
+ * @param incarnation random number that identifies this run of the process
  * @param pid operating system process id
- * @param control its own control address
- * @param api where it speaks the Sentinel API
- * @param sentinels control addresses of all sentinels, its own among them
- * @param quorum how many sentinels must find a master down before a failover, at least 1;
- *     appointing another always takes a majority as well
- * @param nodes how many nodes must have announced themselves before the first placement
- * @param shards into how many shards the slots are split at the first placement
- * @param replicas per shard, less than nodes
- * @param downAfterMs silence after which a copy is subjectively down; also the length of leases
- * @param failoverTimeoutMs how long a failover may take before it is given up and tried anew
- * @param spreadAfterMs how long all has to be well before masters are spread anew; 0: never
- * @param replaceAfterMs how long a copy has to be down before another node gets one in its place;
- *     0: never
- * @param balanceAfterMs how long shards have to be uneven before slots move unasked; 0: never
+ * @param control this sentinel's control address
+ * @param api address of its Sentinel API
+ * @param sentinels control addresses of all sentinels, including this one
+ * @param quorum sentinels that must consider a master down before a failover, at least 1;
+ *     appointing a new master always needs a majority as well
+ * @param nodes nodes that must announce themselves before the initial placement
+ * @param shards number of shards in the initial placement
+ * @param replicas replicas per shard, fewer than nodes
+ * @param downAfterMs silence after which a copy is subjectively down; also the lease duration
+ * @param failoverTimeoutMs time after which a failover is aborted and retried
+ * @param spreadAfterMs how long the cluster must be healthy before masters are rebalanced; 0: never
+ * @param replaceAfterMs how long a copy must be down before it is replaced on another node; 0:
+ *     never
+ * @param balanceAfterMs how long shards must be unbalanced before slots move automatically; 0:
+ *     never
  */
 public record SentinelConfig(
     String name,

@@ -1,2 +1,2 @@
-/** What a sentinel has been told before it starts. */
+/** The startup configuration of a sentinel: {@link io.vedette.sentinel.config.SentinelConfig}. */
 package io.vedette.sentinel.config;

@@ -3,7 +3,9 @@ package io.vedette.sentinel.consensus;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 
-/** A fact that must be on disk before the message that tells it leaves. */
+/**
+ * A change of the consensus state. It must be on disk before the message that reports it is sent.
+ */
 public sealed interface LedgerEvent {
   /**
    * @param candidate control address of the sentinel that got this sentinel's only vote in the

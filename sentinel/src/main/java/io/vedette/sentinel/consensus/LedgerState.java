@@ -8,12 +8,12 @@ import io.vedette.sentinel.consensus.LedgerEvent.VoteCast;
 import java.util.Optional;
 
 /**
- * Everything durable about a sentinel; the sum of its {@link LedgerEvent}s. Applying an event twice
- * changes nothing.
+ * A sentinel's durable state: the result of applying its {@link LedgerEvent}s. Applying an event is
+ * idempotent.
  *
  * @param votedEpoch epoch of the last vote, 0 before the first
- * @param votedFor who got it
- * @param accepted newest topology accepted; perhaps not committed yet
+ * @param votedFor the candidate that received that vote
+ * @param accepted newest accepted topology; may not be committed yet
  * @param committed newest topology known to be committed; never newer than accepted
  */
 public record LedgerState(

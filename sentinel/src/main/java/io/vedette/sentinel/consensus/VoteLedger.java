@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides on votes and proposals, and remembers the decisions. It is Raft reduced to one register:
- * the accepted topology stands for the log, its version for the last term and index.
+ * Decides whether to grant votes and accept proposals, and records the decisions.
  *
- * <p>Invariants:
+ * <p>The protocol is Raft reduced to a single register: the accepted topology takes the place of
+ * the log, and its version takes the place of the last term and index. Invariants:
  *
  * <ul>
- *   <li>one vote per epoch, also across restarts, since the returned event is persisted before the
- *       vote leaves;
- *   <li>no vote and no acceptance in an epoch below one in which this sentinel has taken part;
- *   <li>a candidate gets a vote only when its accepted topology is as new as the voter's, so that
- *       an elected leader holds every committed topology.
+ *   <li>A sentinel votes once per epoch, even across restarts, because the returned event is
+ *       persisted before the vote is sent.
+ *   <li>It neither votes nor accepts in an epoch lower than one in which it has participated.
+ *   <li>It votes only for a candidate whose accepted topology is at least as new as its own, so an
+ *       elected leader has every committed topology.
  * </ul>
  *
- * Not thread-safe.
+ * <p>Not thread-safe.
  */
 public final class VoteLedger {
   private LedgerState state;

@@ -1,6 +1,6 @@
 package io.vedette.sentinel.consensus;
 
-/** Why a sentinel gives no vote, or does not accept a proposal. */
+/** The reason why a sentinel rejects a vote request or a proposal. */
 public enum VoteRejection {
   TILTED("this sentinel is in TILT mode"),
   DISK_STALLED("this sentinel's disk is stalled"),

@@ -18,7 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** A database as its page reads it. To be made on the sentinel's thread. */
+/**
+ * Builds the JSON description of the cluster for the dashboard. Must run on the sentinel's thread.
+ */
 public final class ClusterStatsJson {
   private final SentinelViews views;
   private final List<String> troubles = new ArrayList<>();

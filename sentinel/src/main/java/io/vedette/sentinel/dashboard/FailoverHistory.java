@@ -7,7 +7,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
-/** The last changes of masters, step by step, as far as this sentinel took part. Any thread. */
+/**
+ * Records the steps of recent failovers and handovers, as far as this sentinel saw them.
+ * Thread-safe.
+ */
 public final class FailoverHistory {
   static final int MAX_ENTRIES = 20;
   static final int MAX_STEPS = 40;

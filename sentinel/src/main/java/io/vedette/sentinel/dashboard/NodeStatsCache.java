@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * What nodes tell of themselves when somebody looks. They are asked once for all who look at the
- * same time, and one that does not answer holds nobody up. Any thread.
+ * Fetches statistics from the nodes on demand and caches them briefly. Concurrent callers share one
+ * request per node, and an unresponsive node delays them by at most a short timeout. Thread-safe.
  */
 public final class NodeStatsCache {
   /** Whoever looks so soon after another gets the same. */

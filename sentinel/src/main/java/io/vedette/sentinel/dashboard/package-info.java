@@ -1,2 +1,8 @@
-/** What the page for people shows of a database. */
+/**
+ * The data that a sentinel collects for the dashboard. Start with
+ * {@link io.vedette.sentinel.dashboard.ClusterStatsJson};
+ * {@link io.vedette.sentinel.dashboard.NodeStatsCache} and
+ * {@link io.vedette.sentinel.dashboard.FailoverHistory} supply node statistics and recent
+ * failovers.
+ */
 package io.vedette.sentinel.dashboard;

@@ -7,7 +7,10 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import java.util.List;
 
-/** One thing to do in the world. A list of effects is carried out at once and in its order. */
+/**
+ * An action that the sentinel core asks its actor to execute. A list of effects is executed
+ * immediately and in order.
+ */
 public sealed interface Effect {
   /**
    * @param role which actor of the process to address, see {@link Role#actorName}

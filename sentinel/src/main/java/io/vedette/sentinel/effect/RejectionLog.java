@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.consensus.VoteRejection;
 import java.util.Optional;
 
-/** Logs why something was refused: once, however often it is asked for again. */
+/** Logs the reason for a rejection once, even if the request is repeated. */
 public final class RejectionLog {
   private String last = "";
 

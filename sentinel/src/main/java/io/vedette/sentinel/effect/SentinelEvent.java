@@ -1,8 +1,8 @@
 package io.vedette.sentinel.effect;
 
 /**
- * Something operators and clients may want to hear of; published under its name as Redis Sentinel
- * does.
+ * An event for operators and clients, published on the channel of the same name as in Redis
+ * Sentinel.
  *
  * @param name channel, such as {@code +switch-master}
  * @param payload the message, in Redis Sentinel's format for that event

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Persist, then speak: holds back the messages that give a promise until everything that was
- * promised before is on disk. All other effects pass at once, so that a slow disk delays votes and
- * nothing else.
+ * Enforces the write-ahead rule: holds back votes and acceptances until all earlier ledger events
+ * are on disk. Other effects pass through immediately, so a slow disk delays only voting.
  *
- * <p>One write is under way at a time. What comes meanwhile is merged into the next one, of which
- * the newest event of each kind is the whole truth: a later vote rules out an earlier epoch, a
- * newer topology replaces an older one. So the queue stays short however long the disk takes.
- * Messages that have waited too long are dropped: whoever asked has given up and asks again.
+ * <p>One write is in flight at a time. Events that arrive meanwhile are merged into the next write
+ * (group commit). Only the newest event of each kind is kept, because a later vote rules out
+ * earlier epochs and a newer topology replaces an older one. The queue therefore stays short
+ * however slow the disk is. Messages that have waited too long are dropped: the requester has timed
+ * out and retries.
  */
 public final class WriteAhead {
   /** How long a promise may wait for the disk; after that no new one is given either. */

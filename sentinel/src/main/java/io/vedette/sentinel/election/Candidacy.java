@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * One sentinel's attempt to be elected. Where two stand in the same epoch and nobody else is there
- * to decide, neither can win. Both notice by the other's request; then the first by address stands
- * again at once, and the other, who waits, votes for it.
+ * One attempt of this sentinel to be elected leader.
+ *
+ * <p>If two candidates run in the same epoch and no other sentinel can break the tie, the vote is
+ * split. Each detects this from the other's vote request. The one with the lower address
+ * immediately runs again, while the other waits and votes for it.
  */
 public final class Candidacy {
   /** How long votes that are under way may take when a rival has shown up. */

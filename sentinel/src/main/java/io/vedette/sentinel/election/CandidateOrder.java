@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * In which order sentinels stand: by address, but those beside a master that is to be replaced come
- * last. When a whole host fails its sentinel is still counted as present for a moment, and the
- * others would wait for it.
+ * The order in which sentinels run for election: by address, except that sentinels on the host of a
+ * failed master come last. After a host failure its sentinel still appears alive for a moment, and
+ * the others would otherwise wait for it.
  *
- * @param suspectHosts where the masters are that need to be replaced
+ * @param suspectHosts hosts of the masters that need to be replaced
  */
 record CandidateOrder(Set<String> suspectHosts) {
   /** How many of the others come before this one. */

@@ -26,26 +26,29 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when this sentinel stands for leader, and how it votes.
+ * The leader election state machine: decides when this sentinel becomes a candidate and how it
+ * votes.
  *
- * <p>Sentinels that are heard of are ranked ({@link CandidateOrder}). The first stands the moment
- * something needs doing, the next one 60 ms later, and so on: normally one candidate and no split
- * vote, without waiting. Who votes for another holds back for a while, so that the leader can
- * finish. Each candidacy that fails doubles the patience of the next one, so that sentinels on a
- * slow machine or network still elect a leader.
+ * <p>Reachable sentinels are ranked by {@link CandidateOrder}. The first runs as soon as work is
+ * pending, the second 60 ms later, and so on. Normally there is thus one candidate, no split vote
+ * and no delay. A sentinel that votes for another holds off for a while, so that the leader can
+ * finish. Each failed candidacy doubles the timeout of the next, so that an election also succeeds
+ * on a slow machine or network.
  *
  * <table>
  *   <caption>Transitions</caption>
- *   <tr><th>from</th><th>on</th><th>to</th></tr>
- *   <tr><td>Following</td><td>need, hold has passed</td><td>Waiting (by rank)</td></tr>
- *   <tr><td>Waiting</td><td>turn has come</td><td>Candidate: own vote, RequestVote to all</td></tr>
- *   <tr><td>Waiting</td><td>need has gone</td><td>Following</td></tr>
- *   <tr><td>Candidate</td><td>votes of a majority</td><td>Leading</td></tr>
- *   <tr><td>Candidate</td><td>votes are split, first by address</td><td>Candidate in the next
- *   epoch</td></tr>
- *   <tr><td>Candidate</td><td>deadline, need has gone</td><td>Following, short hold</td></tr>
- *   <tr><td>any</td><td>vote for another in a higher epoch</td><td>Following, long hold</td></tr>
- *   <tr><td>Leading</td><td>work done or failed, higher epoch</td><td>Following</td></tr>
+ *   <tr><th>From</th><th>Event</th><th>To</th></tr>
+ *   <tr><td>Following</td><td>work pending, hold-off over</td><td>Waiting (by rank)</td></tr>
+ *   <tr><td>Waiting</td><td>its turn comes</td><td>Candidate: own vote, RequestVote to
+ *     all</td></tr>
+ *   <tr><td>Waiting</td><td>no work pending</td><td>Following</td></tr>
+ *   <tr><td>Candidate</td><td>majority of votes</td><td>Leading</td></tr>
+ *   <tr><td>Candidate</td><td>split vote, lowest address</td><td>Candidate in the next
+ *     epoch</td></tr>
+ *   <tr><td>Candidate</td><td>timeout or no work pending</td><td>Following, short hold-off</td></tr>
+ *   <tr><td>any</td><td>vote for another in a higher epoch</td><td>Following, long
+ *     hold-off</td></tr>
+ *   <tr><td>Leading</td><td>work done or failed, or higher epoch</td><td>Following</td></tr>
  * </table>
  */
 public final class Election {

@@ -1,9 +1,11 @@
 package io.vedette.sentinel.election;
 
 /**
- * Spaces out elections that lead to nothing. Epochs since the last committed topology count as
- * tries, whoever stood in them, so that all sentinels wait alike. As soon as anything has changed
- * that could make the next one succeed, they count from there.
+ * Applies exponential backoff to elections that commit nothing.
+ *
+ * <p>Every epoch since the last committed topology counts as an attempt, whichever sentinel started
+ * it, so all sentinels wait equally long. The count restarts when anything changes that could let
+ * the next election succeed.
  */
 final class ElectionBackoff {
   /** Tries that follow one another at once: votes are split, messages get lost. */

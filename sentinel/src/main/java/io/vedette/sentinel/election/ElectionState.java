@@ -2,7 +2,7 @@ package io.vedette.sentinel.election;
 
 import java.util.List;
 
-/** Where a sentinel stands with regard to leadership; see {@link Election}. */
+/** A sentinel's state in the leader election; see {@link Election}. */
 public sealed interface ElectionState {
   /**
    * Votes for others, and stands itself once there is something to do.

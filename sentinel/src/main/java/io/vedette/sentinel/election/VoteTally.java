@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Counts each sentinel once. */
+/** Counts votes toward a majority, at most one per sentinel. */
 public final class VoteTally {
   private final int majority;
   private final Set<Endpoint> granted = new HashSet<>();

@@ -16,14 +16,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether this sentinel agrees to a proposed topology. This is where leases bind: a proposal that
- * replaces a master is accepted only when no promise to that master is alive, the master is
- * verifiably dead, or it has released itself. From the acceptance on the old master gets no more
- * grants.
+ * Decides whether this sentinel accepts a proposed topology, and thereby enforces master leases.
  *
- * <p>Nor does it get any for a while once a promise was in the way. A leader that takes over a
- * half-done handover does not know that the master had released itself; if those who have not
- * accepted it yet went on renewing their promises, no leader could ever finish it.
+ * <p>A proposal that replaces a master is accepted only if this sentinel's lease grants to that
+ * master have expired, the master is known to be dead, or the master has released its lease. After
+ * the acceptance, the old master gets no more grants.
+ *
+ * <p>Grants also pause for a while after a lease has blocked a proposal. A leader that takes over
+ * an unfinished handover does not know that the master released its lease. If the sentinels that
+ * have not yet accepted kept renewing the lease, no leader could finish that handover.
  */
 public final class Acceptor {
   /** Beyond the end of a promise that stands against a proposal: time to propose it again. */

@@ -16,22 +16,24 @@ import io.vedette.sentinel.placement.CopyPlacement;
 import java.util.Optional;
 
 /**
- * Takes a replica out of its shard, on behalf of an epoch's leader, without which no acknowledged
- * write may be lost: it may be one of the few that have a write, and count for the majority that
- * confirmed it. So it is sealed, which ends what it can confirm; then all others get what it has;
- * only then the topology goes on without it.
+ * Removes a replica from its shard without losing an acknowledged write. Run by the leader of an
+ * epoch.
  *
- * <p>One that is down confirms nothing as soon as its master has lost it as well. Then the others
- * are to have what the master had at that moment.
+ * <p>The replica may belong to the majority that confirmed a write. It is therefore fenced first,
+ * so that it confirms no further writes. Then all other copies catch up with it, and only then is
+ * it removed from the topology.
+ *
+ * <p>A replica that is down stops confirming writes once its master has also lost the connection to
+ * it. The other copies must then reach the master's offset at that moment.
  *
  * <pre>
- * SEALING --it is sealed, or its master is without it--> CATCHING_UP --all others have it--> READY
- * SEALING, CATCHING_UP --too late--> FAILED
+ * SEALING --fenced, or disconnected from its master--> CATCHING_UP --all caught up--> READY
+ * SEALING, CATCHING_UP --timeout--> FAILED
  * READY --committed--> DONE
  * </pre>
  *
- * <p>Where it fails, the copy is left sealed, and its master is appointed anew as after any leader
- * that did not finish.
+ * <p>After a failure the copy stays fenced, and its master is reappointed, as after any leader that
+ * did not finish.
  */
 final class CopyRemoval {
   enum State {

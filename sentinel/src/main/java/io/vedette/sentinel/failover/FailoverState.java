@@ -3,7 +3,7 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.FenceAck;
 import java.util.Map;
 
-/** Where the change of one shard's master stands; see {@link FailoverStateMachine}. */
+/** The state of one shard's failover or handover; see {@link FailoverStateMachine}. */
 public sealed interface FailoverState {
   /**
    * Copies are asked to obey only this epoch.

@@ -22,54 +22,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replaces the master of one shard in one epoch, on behalf of that epoch's leader.
+ * Replaces the master of one shard in one epoch. Run by the leader of that epoch.
  *
- * <p>Sealing comes before choosing: a sealed copy takes nothing more from the old master, so that
- * the chosen one cannot be overtaken. In a planned handover the old master seals itself first and
- * the successor catches up with it, so that nothing is lost at all.
+ * <p>Copies are fenced before the new master is selected. A fenced copy accepts nothing more from
+ * the old master, so no copy can overtake the selected one. In a handover (planned switch), the old
+ * master fences itself first and the successor catches up with it, so no write is lost.
  *
  * <table>
  *   <caption>Transitions</caption>
- *   <tr>
- *     <th>from</th>
- *     <th>on</th>
- *     <th>to</th>
- *   </tr>
- *   <tr>
- *     <td>Sealing</td>
- *     <td>answers suffice (see {@link FenceQuorum})</td>
- *     <td>Selected the copy with the most data</td>
- *   </tr>
- *   <tr>
- *     <td>Sealing (planned)</td>
- *     <td>master sealed, a replica has all it has</td>
- *     <td>Selected that replica, released</td>
- *   </tr>
- *   <tr>
- *     <td>Sealing</td>
- *     <td>timeout, the master lives</td>
- *     <td>Selected the master again: ends the seals</td>
- *   </tr>
- *   <tr>
- *     <td>Sealing</td>
- *     <td>timeout, or nobody to choose</td>
- *     <td>Aborted</td>
- *   </tr>
- *   <tr>
- *     <td>Selected</td>
- *     <td>the master is back, and has a lease</td>
- *     <td>Selected the master again</td>
- *   </tr>
- *   <tr>
- *     <td>Selected</td>
- *     <td>topology committed</td>
- *     <td>Promoted</td>
- *   </tr>
- *   <tr>
- *     <td>Selected</td>
- *     <td>leadership lost</td>
- *     <td>Aborted</td>
- *   </tr>
+ *   <tr><th>From</th><th>Event</th><th>To</th></tr>
+ *   <tr><td>Fencing</td><td>enough replies (see {@link FenceQuorum})</td><td>Selected: the copy
+ *     with the most data</td></tr>
+ *   <tr><td>Fencing (handover)</td><td>master fenced, a replica has caught up</td><td>Selected:
+ *     that replica, lease released</td></tr>
+ *   <tr><td>Fencing</td><td>timeout, master alive</td><td>Selected: the same master, which lifts
+ *     the fences</td></tr>
+ *   <tr><td>Fencing</td><td>timeout, or no eligible copy</td><td>Aborted</td></tr>
+ *   <tr><td>Selected</td><td>master is back and holds a lease</td><td>Selected: the same
+ *     master</td></tr>
+ *   <tr><td>Selected</td><td>topology committed</td><td>Promoted</td></tr>
+ *   <tr><td>Selected</td><td>leadership lost</td><td>Aborted</td></tr>
  * </table>
  */
 public final class FailoverStateMachine {

@@ -5,16 +5,18 @@ import io.vedette.control.message.ReplicationProgress;
 import java.util.Collection;
 
 /**
- * Whether enough copies have been sealed to choose among them. With half of the copies, rounded up,
- * whose memory reaches back (intact ones), every write that a majority acknowledged is among them.
+ * Decides whether enough shard copies are fenced to select a new master safely.
  *
- * <p>A restarted copy that read its files still holds all that it ever reported as fsynced: with
- * half of the copies of these two kinds, every write that a majority fsynced is among them. That is
- * less than what a majority only acknowledged, so it does only once half of the copies are known to
- * have lost their memory: before, an intact copy that is merely silent may be the last to hold an
- * acknowledged write, and is waited for. Where none is intact, the others are waited for as well,
- * since one of them may hold more than it had fsynced. A restarted copy without files holds
- * nothing.
+ * <p>A copy is intact if it has not lost its in-memory data. Half of the copies, rounded up,
+ * overlap with every majority. If that many fenced copies are intact, they hold every write that a
+ * majority acknowledged.
+ *
+ * <p>A restarted copy that loaded its files still holds everything that it reported as fsynced. If
+ * half of the copies are intact or reloaded, they hold every write that a majority fsynced. This
+ * guarantee is weaker, so it suffices only once half of the copies are known to have lost their
+ * memory. Until then the leader waits, because an unreachable intact copy may be the last holder of
+ * an acknowledged write. If no copy is intact, the leader also waits for the remaining copies,
+ * because one of them may hold more than it fsynced. A restarted copy without files holds nothing.
  */
 final class FenceQuorum {
   enum Answer {

@@ -24,10 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an elected sentinel does with its epoch: finishes a change that a predecessor left half
- * done, then works off the agenda, several shards at a time. Proposals go one after the other, each
- * on top of the last. A shard changes at most once in an epoch; its next change takes the next
- * epoch.
+ * Does the work of an elected sentinel during its epoch. It first completes any change that a
+ * previous leader left unfinished, then executes the {@link Plan} for several shards concurrently.
+ *
+ * <p>Proposals are sequential, each based on the previous one. A shard changes at most once per
+ * epoch; its next change needs a new epoch.
  */
 public final class Leader {
   private static final int GIVE_UP_MS = 1_000;

@@ -9,19 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What needs a leader at this moment.
+ * The work that currently needs a leader.
  *
  * @param failovers shards whose master is objectively down
- * @param handovers shards whose master shall hand over, as somebody asked of this sentinel
- * @param reappointments shards whose copies are sealed though their master lives: a leader died
- *     midway
- * @param placement there is no topology yet, and enough nodes for one
- * @param adoption a topology was accepted here but never became known as committed
- * @param reshaping shards or moves of slots are to be added or can go, see {@link
- *     io.vedette.sentinel.placement.Resharding}
- * @param ready slots that can change hands
- * @param placed copies that have new addresses, or that their shards shall have, by shard
- * @param dropped a copy that its shard shall be rid of
+ * @param handovers shards for which a handover is requested on this sentinel
+ * @param reappointments shards whose copies are fenced although their master is alive, because a
+ *     leader failed midway
+ * @param placement whether there is no topology yet and there are enough nodes to create one
+ * @param adoption whether a topology was accepted here but is not known to be committed
+ * @param reshaping whether shards or slot migrations must be added or removed; see
+ *     {@link io.vedette.sentinel.placement.Resharding}
+ * @param ready slot migrations that are ready for the ownership transfer
+ * @param placed copies to add or whose address has changed, by shard
+ * @param dropped a copy to remove from its shard
  */
 public record Plan(
     List<Shard> failovers,

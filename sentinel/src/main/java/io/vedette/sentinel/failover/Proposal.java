@@ -8,7 +8,7 @@ import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.election.VoteTally;
 import java.util.List;
 
-/** A topology on its way to a majority; sent again until it gets there. */
+/** A proposed topology, which is resent until a majority accepts it. */
 final class Proposal {
   private static final int RESEND_MS = 20;
 

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Works out the {@link Plan} from what is observed. */
+/**
+ * Compares the observed state of the cluster with the desired state and computes the {@link Plan}.
+ */
 public final class Reconciler {
   /** How long an unfinished change is left to the leader that began it. */
   private static final int UNFINISHED_MS = 1_000;

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * After a promotion: follows the replicas until they stream from the new master, and reports on it.
+ * Tracks the replicas after a promotion until they replicate from the new master, and emits
+ * progress events.
  */
 public final class ReplicaResyncTracker {
   private static final class Progress {

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Chooses the copy with the most data: the latest data epoch, then the highest offset, whether it
- * kept them in memory or read them from its files; replica-priority and then the name only break
- * ties. A copy of priority 0 is never chosen, but what it holds counts: when it has more than every
- * other, nobody is chosen, since that would lose writes.
+ * Selects the shard copy to promote: the one with the latest data epoch, then the highest offset,
+ * whether its data stayed in memory or was loaded from files. {@code replica-priority} and then the
+ * name only break ties.
+ *
+ * <p>A copy with priority 0 is never selected, but its data counts. If it is ahead of all other
+ * copies, none is selected, because that would lose writes.
  */
 public final class ReplicaSelector {
   private static final Comparator<ReplicationProgress> MAX_DATA =

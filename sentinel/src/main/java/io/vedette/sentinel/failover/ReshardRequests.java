@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What this sentinel was asked to make of the shards, and which slots it lets change hands: those
- * whose last try failed a moment ago wait, for each try holds writes up.
+ * Holds the resharding request that this sentinel received, and decides which slot migrations may
+ * transfer ownership now. A failed transfer is retried with exponential backoff, because each
+ * attempt pauses writes.
  */
 public final class ReshardRequests {
   /** How long a request is good for: a leader is elected long before. */

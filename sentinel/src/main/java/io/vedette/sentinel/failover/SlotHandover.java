@@ -12,18 +12,20 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
 
 /**
- * Gives slots that have been copied to their new owner, on behalf of an epoch's leader. The former
- * owner's master stops accepting writes, the new one tells when it has everything that was accepted
- * before, and only then the topology changes. Both masters stay masters, appointed anew: whoever
- * still has the old topology is refused by the old epoch.
+ * Transfers the ownership of copied slots to the target shard, the last step of a slot migration.
+ * Run by the leader of an epoch.
+ *
+ * <p>The source master is fenced and stops accepting writes. The target master reports when it has
+ * all earlier writes, and only then does the topology change. Both masters are reappointed in the
+ * new epoch, so requests based on the old topology are rejected for their stale epoch.
  *
  * <pre>
- * SEALING --the master is sealed--> CATCHING_UP --the other has all--> READY --committed--> DONE
- * SEALING, CATCHING_UP --too late--> RELEASING --committed--> DONE
+ * SEALING --source fenced--> CATCHING_UP --target caught up--> READY --committed--> DONE
+ * SEALING, CATCHING_UP --timeout--> RELEASING --committed--> DONE
  * </pre>
  *
- * <p>The sealed master takes writes again when a committed topology appoints it anew, with the
- * slots or without them: then no other outcome is possible any more.
+ * <p>The fenced master accepts writes again when a committed topology reappoints it, with or
+ * without the slots. At that point the outcome is final.
  */
 final class SlotHandover {
   enum State {

@@ -16,7 +16,10 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells the world of a committed topology. */
+/**
+ * Sends a committed topology to nodes, proxies and sentinels, and emits the resulting sentinel
+ * events.
+ */
 public final class TopologyPublisher {
   private final SentinelConfig config;
   private final HealthMonitor monitor;

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** A file holds bytes that no interrupted write explains; nothing in it may be trusted. */
+/**
+ * Thrown when a file has corruption that an interrupted write cannot explain. None of its content
+ * can be trusted.
+ */
 public final class DamagedFileException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A folder whose files appear whole or not at all, also after a power cut. */
+/** A directory whose files are replaced atomically and durably, even across a power loss. */
 public record DurableDirectory(Path path) {
 
   /** Creates the folder where it is missing, and makes that durable. */

@@ -31,12 +31,12 @@ import scala.runtime.AbstractPartialFunction;
 import scala.runtime.BoxedUnit;
 
 /**
- * Akka Persistence journal over {@link JournalFile}s in the folder {@code dir} of its
- * configuration.
+ * An Akka Persistence journal that keeps {@link JournalFile}s in the directory named by its
+ * {@code dir} setting.
  *
- * <p>All file work happens on the actor's own pinned thread. A write that the disk refuses does not
- * fail: it is tried again until the disk takes it, since a sentinel that cannot vote for a while is
- * still of use. Nobody may rely on it before it is confirmed.
+ * <p>All file I/O runs on the actor's pinned thread. A failed write is retried until it succeeds,
+ * because a sentinel that temporarily cannot vote is still useful. Callers must not rely on a write
+ * before it is confirmed.
  */
 public final class FileJournal extends AsyncWriteJournal {
   private static final Logger LOG = LoggerFactory.getLogger(FileJournal.class);

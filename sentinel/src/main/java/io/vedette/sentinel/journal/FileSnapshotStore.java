@@ -16,9 +16,11 @@ import java.util.function.Predicate;
 import scala.concurrent.Future;
 
 /**
- * Akka Persistence snapshot store: one file a snapshot in the folder {@code dir} of its
- * configuration. A damaged snapshot fails the load; older ones are not taken instead, since the
- * events between may be gone.
+ * An Akka Persistence snapshot store that keeps one file per snapshot in the directory named by its
+ * {@code dir} setting.
+ *
+ * <p>A corrupt snapshot fails the load. There is no fallback to an older snapshot, because the
+ * events in between may have been deleted.
  */
 public final class FileSnapshotStore extends SnapshotStore {
   private final DurableDirectory directory;

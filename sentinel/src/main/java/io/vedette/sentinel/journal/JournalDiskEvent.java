@@ -1,8 +1,8 @@
 package io.vedette.sentinel.journal;
 
 /**
- * Told on the actor system's event stream when the journal's disk fails, and when it works again.
+ * Published on the actor system's event stream when the journal's disk fails or recovers.
  *
- * @param reason what the disk says; empty when all is well again
+ * @param reason the I/O error; empty after recovery
  */
 public record JournalDiskEvent(String reason) {}

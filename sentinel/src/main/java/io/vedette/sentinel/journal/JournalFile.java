@@ -13,11 +13,11 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The events of one persistence id in one append-only file, in the bytes of {@link RecordFormat}.
+ * An append-only file with the events of one persistence id, encoded in {@link RecordFormat}.
  *
- * <p>An appended event is durable when {@link #force} has returned, or the next one is appended: at
- * most one event can be torn. After a failed write or force the file takes nothing more, since what
- * the disk holds is unknown, until {@link #repair} has written it anew. Confined to one thread.
+ * <p>An event is durable once {@link #force} returns or the next event is appended, so at most one
+ * event can be torn. After a failed write or force, the content on disk is unknown, and the file
+ * rejects writes until {@link #repair} has rewritten it. Confined to one thread.
  */
 public final class JournalFile implements Closeable {
   private final DurableDirectory directory;

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot in a file of its own: magic, version, sequence number, timestamp, length, CRC32C of
- * everything before and of the payload, payload. Files appear whole, so any mismatch is damage.
+ * Reads and writes a snapshot file: magic, version, sequence number, timestamp, length, CRC32C of
+ * the preceding fields and the payload, payload. Files are created atomically, so any mismatch
+ * means corruption.
  */
 final class JournalSnapshotFile {
   private static final byte[] MAGIC = {'V', 'D', 'S', 'N', 'A', 'P', 'S', 'H'};

@@ -5,7 +5,10 @@ import io.vedette.sentinel.consensus.LedgerCodec;
 import io.vedette.sentinel.consensus.LedgerEvent;
 import io.vedette.sentinel.consensus.LedgerState;
 
-/** Akka's door to {@link LedgerCodec}: what journal and snapshots hold. Thread-safe: no state. */
+/**
+ * The Akka serializer for journal events and snapshots; delegates to {@link LedgerCodec}. Stateless
+ * and thread-safe.
+ */
 public final class LedgerSerializer extends SerializerWithStringManifest {
   /** Stands in every record; never change or reuse it. */
   private static final int IDENTIFIER = 86_783_302;

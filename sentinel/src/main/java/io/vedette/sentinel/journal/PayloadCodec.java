@@ -5,7 +5,7 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import java.io.IOException;
 
-/** Between objects and {@link StoredPayload}s, by the serializers that Akka is configured with. */
+/** Converts between objects and {@link StoredPayload}s with Akka's configured serializers. */
 final class PayloadCodec {
   private PayloadCodec() {}
 

@@ -4,16 +4,16 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Bytes of a journal file: a header of 12 bytes (magic, version), then records.
+ * The binary format of a journal file: a 12-byte header (magic, version), followed by records.
  *
  * <pre>
  *   byte A7   int length of the body   int CRC32C of A7 and the length   int CRC32C of the body
  *   body: byte kind, long sequence number, payload, byte E5
  * </pre>
  *
- * The length has a checksum of its own, so that a record that ends beyond the file is known to be
- * an interrupted write and not a flipped bit in its length. The marks keep a record from beginning
- * or ending in zeros, so that zeros there are known to be a sector that was never written.
+ * <p>The length has its own checksum, so a record that extends beyond the end of the file is known
+ * to be a torn write and not a corrupt length. The marker bytes ensure that a record never starts
+ * or ends with zeros, so zeros there indicate a sector that was never written.
  */
 final class RecordFormat {
   static final int FILE_HEADER_BYTES = 12;

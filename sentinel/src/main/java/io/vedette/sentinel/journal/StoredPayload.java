@@ -7,14 +7,14 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * An event or snapshot as Akka's serializers leave it, with what is needed to read it back: one UTF
- * string or number after the other, then the bytes.
+ * A serialized event or snapshot with the metadata needed to deserialize it. Stored as a sequence
+ * of UTF strings and numbers, followed by the bytes.
  *
- * @param serializerId of the serializer that wrote the bytes
- * @param manifest what that serializer wants to be told about the type
+ * @param serializerId id of the serializer that wrote the bytes
+ * @param manifest the serializer's type hint
  * @param writer id of the incarnation that wrote it; empty in snapshots
- * @param timestampMs when it was written, Unix time
- * @param bytes its content
+ * @param timestampMs when it was written, in Unix time
+ * @param bytes the serialized content
  */
 record StoredPayload(
     int serializerId, String manifest, String writer, long timestampMs, byte[] bytes) {

@@ -3,7 +3,7 @@ package io.vedette.sentinel.metrics;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How often each event came since the start. Any thread. */
+/** Counts sentinel events by name since startup. Thread-safe. */
 public final class EventCount {
   private final Map<String, Long> byName = new ConcurrentHashMap<>();
 

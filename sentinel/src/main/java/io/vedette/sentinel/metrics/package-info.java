@@ -1,2 +1,5 @@
-/** What Prometheus and load balancers get of a sentinel. */
+/**
+ * A sentinel's Prometheus metrics and readiness check. Start with
+ * {@link io.vedette.sentinel.metrics.SentinelMetrics}.
+ */
 package io.vedette.sentinel.metrics;

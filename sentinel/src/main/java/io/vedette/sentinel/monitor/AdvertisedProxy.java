@@ -7,8 +7,9 @@ import io.vedette.sentinel.monitor.Members.Member;
 import java.util.Optional;
 
 /**
- * The proxy whose address clients get for the name of the database. It keeps its place as long as
- * it is alive, so that clients move only when they must, and are told when they do.
+ * Selects the proxy whose address clients receive for the database name. The selection stays the
+ * same while that proxy is alive, so clients reconnect only when necessary. A change is published
+ * as an event.
  */
 final class AdvertisedProxy {
   private final String database;

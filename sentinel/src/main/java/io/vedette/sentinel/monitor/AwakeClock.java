@@ -1,9 +1,11 @@
 package io.vedette.sentinel.monitor;
 
 /**
- * Measures the silence of others by the time for which this sentinel could have heard them. It runs
- * with the sentinel's own ticks: a tick that comes late, because the process was stopped or starved
- * or its messages waited in its own queue, counts for no more than a tick that is in time.
+ * A clock that advances only while this sentinel is able to receive messages; used to measure how
+ * long other processes have been silent.
+ *
+ * <p>It advances with the sentinel's ticks. A late tick, caused by a suspended process, CPU
+ * starvation or a long mailbox, counts no more than a punctual one.
  */
 public final class AwakeClock {
   /** A tick is in time if it comes no later than this. */

@@ -9,9 +9,9 @@ import io.vedette.protocol.topology.TopologyVersion;
 import java.util.Optional;
 
 /**
- * What this sentinel knows of one copy. A copy is subjectively down when it has been silent for
- * down-after, or when its process is dead: the port refuses connections, or, for a master, another
- * incarnation answers.
+ * This sentinel's view of one shard copy. The copy is subjectively down (SDOWN) if it has been
+ * silent for {@code down-after-milliseconds} or its process is dead. A process is dead if its port
+ * refuses connections or, for a master, if another incarnation answers.
  */
 public final class CopyObservation {
   /** Checks out of turn after a change of the master, until it holds its lease. */

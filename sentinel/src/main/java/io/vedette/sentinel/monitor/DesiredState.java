@@ -6,8 +6,8 @@ import io.vedette.sentinel.config.SentinelConfig;
 import java.util.Map;
 
 /**
- * What the settings of the database ask of its sentinels. As long as nobody has changed them, their
- * configuration holds.
+ * The replica count and the leaving nodes according to the database's runtime settings. The
+ * sentinel's configuration applies until these settings are changed.
  */
 public final class DesiredState {
   private final SentinelConfig config;

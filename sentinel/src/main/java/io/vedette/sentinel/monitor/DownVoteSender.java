@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells the other sentinels which copies are found down: at once on change, and regularly. */
+/**
+ * Tells the other sentinels which shard copies this sentinel considers down, both on every change
+ * and periodically.
+ */
 final class DownVoteSender {
   static final int INTERVAL_MS = 500;
 

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * From opinions to a verdict: a master is objectively down while this sentinel finds it down and a
- * quorum, this sentinel counted, agrees freshly. The verdict is on one appointment: a new epoch
- * starts afresh.
+ * Decides whether a master is objectively down (ODOWN): this sentinel considers it down, and a
+ * quorum, including this sentinel, has recently agreed. The decision applies to one appointment of
+ * the master and is reset by a new epoch.
  */
 public final class FailureDetector {
   private record Verdict(long epoch, long sinceMs) {}

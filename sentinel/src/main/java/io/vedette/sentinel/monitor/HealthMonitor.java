@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The monitoring half of a sentinel: checks every copy of the committed topology, renews leases,
- * exchanges opinions, and judges who is down. It only observes and tells; the acting half draws the
- * conclusions.
+ * Monitors the cluster: sends health checks (heartbeats) to every shard copy in the committed
+ * topology, renews leases, exchanges down votes with the other sentinels and detects failures. It
+ * only observes and reports; the election and failover code acts on the results.
  */
 public final class HealthMonitor {
   private static final int TELL_AGAIN_MS = 100;

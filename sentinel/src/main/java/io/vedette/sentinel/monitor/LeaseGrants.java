@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Until when this sentinel has promised masters not to help replacing them; the other end of {@link
- * io.vedette.control.lease.Lease}. A promise counts from the receipt of the report whose clock was
- * echoed, so that it outlives the copy's lease.
+ * Tracks the leases that this sentinel has granted to masters. A grant is a promise not to help
+ * replace the master before it expires. This is the sentinel's side of
+ * {@link io.vedette.control.lease.Lease}.
  *
- * <p>Promises are not written down. A restarted sentinel therefore behaves for one lease as if it
- * had just promised everything; only a process that is dead for certain frees it earlier.
+ * <p>A grant is timed from the receipt of the report whose timestamp it echoes, so it always
+ * outlasts the master's own view of the lease.
+ *
+ * <p>Grants are not persisted. For one lease duration after a restart, the sentinel therefore
+ * assumes that every master holds a grant, unless the master's process is known to be dead.
  */
 public final class LeaseGrants {
   private record Master(String shard, String node, long incarnation) {

@@ -6,8 +6,8 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 
 /**
- * How events name things: {@code type name ip port}, and for all but masters {@code @ master ip
- * port}.
+ * Formats instance names for sentinel events: {@code type name ip port}, followed by {@code @
+ * master ip port} for all instances except masters.
  */
 public final class MemberNames {
   private MemberNames() {}

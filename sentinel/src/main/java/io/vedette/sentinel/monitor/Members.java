@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Nodes and proxies that have announced themselves, by name. */
+/** The nodes and proxies that have announced themselves, by name. */
 public final class Members {
   /** Announcements come every second; after three missed ones a process counts as absent. */
   public static final int FRESH_MS = 3_000;

@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import java.util.Optional;
 
-/** What this sentinel knows of another one. */
+/** This sentinel's view of another sentinel. */
 public final class PeerObservation {
   /** Opinions older than this do not count: three hellos have been missed. */
   static final int FRESH_MS = 1_500;

@@ -1,9 +1,9 @@
 package io.vedette.sentinel.monitor;
 
 /**
- * When a sentinel lets time pass next. While all is well there is nothing to do between two rounds
- * of checks, and to wake for nothing costs as much as a check; as soon as anything else happens, it
- * looks often.
+ * Schedules the sentinel's next timer tick. A healthy cluster needs one tick per health check
+ * interval, and an idle wakeup costs as much CPU time as a check. After any other activity, ticks
+ * are frequent for a while.
  */
 public final class TickScheduler {
   /** Between two ticks while something goes on. */

@@ -1,9 +1,9 @@
 package io.vedette.sentinel.monitor;
 
 /**
- * Notices that this sentinel itself was away for long: stopped, or on a clock that jumped. Then it
- * does not act for a while, since what waits in its queue tells of another time. Short absences are
- * the {@link AwakeClock}'s.
+ * Implements tilt mode: detects that this sentinel was suspended for a long time or that its clock
+ * jumped. The sentinel then takes no action for a while, because its queued messages are stale.
+ * {@link AwakeClock} handles short pauses.
  */
 public final class Tilt {
   /** An absence after which the sentinel holds still. */

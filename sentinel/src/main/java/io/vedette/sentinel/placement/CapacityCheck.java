@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether the copies that get slots have memory for them. What they give away themselves counts as
- * still there: it is deleted only after the slots have changed hands.
+ * Checks that the shard copies that receive slots have enough memory for them. Slots that a copy
+ * gives away still count, because their keys are deleted only after the ownership transfer.
  */
 final class CapacityCheck {
   private final Topology topology;

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Where copies should be, and the next step there: shards get what they lack, nodes that leave or
- * are lost are rid of theirs, and nodes that joined take over from those that have many.
+ * Computes the next step toward the desired placement of shard copies. It adds missing copies,
+ * moves copies off leaving or lost nodes, and moves copies from the fullest nodes to new ones.
  *
- * <p>One copy after the other, each step when all others have their data. A shard first gets the
- * new copy and then loses the old one, so that it never has fewer than it should. A copy without
- * data does not count when a master is replaced, so nothing is lost by its being there.
+ * <p>Copies move one at a time, and each step waits until all other copies have their data. A shard
+ * gains the new copy before it loses the old one, so it never has too few. A copy without data does
+ * not count in a failover, so adding it cannot cause lost writes.
  */
 public final class CopyPlacement {
   /** What is to be done next. */

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first topology: slots split evenly, masters spread over the nodes in turn, each master's
- * replicas on the nodes after its own.
+ * Creates the first topology. Slots are split evenly, masters are assigned to nodes round-robin,
+ * and each master's replicas go on the following nodes.
  */
 public final class InitialPlacement {
   private InitialPlacement() {}

@@ -13,11 +13,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Which master should move next, so that in the end no host has two masters more than another.
- * Where all nodes are on one host, they are what is compared.
+ * Selects the next master to move, so that eventually the master counts of any two hosts differ by
+ * at most one. If all nodes are on one host, nodes are compared instead.
  *
- * <p>A host that has too many may have no copy on the one that has too few: then others in between
- * pass masters on, the last one first. Each step brings the two nearer, so that the steps end.
+ * <p>The fullest host may share no shard with the emptiest one. Masters then move along a chain of
+ * intermediate hosts, last link first. Each step shortens the chain, so the process terminates.
  */
 public final class MasterBalance {
   /** A master that moves, and the replica that takes over. */

@@ -11,11 +11,11 @@ import io.vedette.sentinel.placement.MasterBalance.Move;
 import java.util.Optional;
 
 /**
- * Spreads masters over the hosts again after failures have gathered them. Only while every copy is
- * in step and every sentinel is heard, and has been for a while; then one master at a time.
+ * Spreads masters across hosts again after failovers have concentrated them. It moves one master at
+ * a time, and only after all copies have been in sync and all sentinels reachable for a while.
  *
- * <p>The first of the sentinels by address does it: since all of them are there, all agree who that
- * is.
+ * <p>Only the sentinel with the lowest address acts. All sentinels are reachable, so they agree on
+ * which one that is.
  */
 public final class MasterRebalancer {
   /** How long everything has to be well after one handover before the next one. */

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Other numbers of shards for a running database. What shall be stands in the topology, as {@link
- * SlotMove}s: whoever leads takes it a step further. A shard takes part in one move at a time, so
- * that each has the whole attention of two masters.
+ * Changes the number of shards of a running database. The plan is stored in the topology as
+ * {@link SlotMove}s, so any leader can continue it. A shard participates in one slot migration at a
+ * time, so migrations do not compete for a master.
  */
 public final class Resharding {
   /** What a new owner may lack when slots change hands: writes wait until it has that as well. */

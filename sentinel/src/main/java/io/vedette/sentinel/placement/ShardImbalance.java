@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How far the shards of a database are from equal parts.
+ * Measures how unevenly data and commands are distributed across shards.
  *
- * @param isKnown whether every master has told
- * @param data shard with most of it
- * @param commands shard that gets most of them
+ * @param isKnown whether every master has reported its statistics
+ * @param data the shard with the most data
+ * @param commands the shard that receives the most commands
  */
 record ShardImbalance(boolean isKnown, Most data, Most commands) {
   /** Nobody is disturbed for less than that beyond a shard's part. */

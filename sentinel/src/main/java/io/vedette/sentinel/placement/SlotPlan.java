@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which slots have to go where so that each of the first so many shards gets its part of the bytes
- * and of the load, and the others nothing. Whoever has too much gives what is over, one shard after
- * the other is filled with it, and as few slots move as can be. A slot is never split: who has one
- * that is heavier than a whole part keeps it, and gives others away.
+ * Computes which slots must move so that each of the first N shards gets an equal share of data and
+ * load, and the remaining shards get nothing.
+ *
+ * <p>Overloaded shards give away their excess, which fills the other shards one after another,
+ * moving as few slots as possible. A slot is never split: a shard with a slot that is heavier than
+ * a whole share keeps that slot and gives away others.
  */
 final class SlotPlan {
   /** A giver and a taker, by their places in the topology. */

@@ -6,12 +6,12 @@ import io.vedette.sentinel.consensus.VoteLedger;
 import io.vedette.sentinel.monitor.HealthMonitor;
 
 /**
- * Notices that some shards have had much more than others for a good while, though all was well.
- * One look at which they had not, or at which anything was wrong, and the time begins anew; so it
- * does after each balancing.
+ * Triggers automatic slot rebalancing when a healthy cluster has been unbalanced for long enough.
+ * The timer restarts after each rebalancing, and whenever a check finds the cluster balanced or
+ * unhealthy.
  *
- * <p>It leaves databases alone whose slots have never moved: their clients may ask masters directly
- * for any key, and after the first move they would be refused.
+ * <p>It ignores databases whose slots have never moved. Their clients may send any key directly to
+ * any master, and the first migration would make masters reject such commands.
  */
 public final class SlotRebalancer {
   private final SentinelConfig config;

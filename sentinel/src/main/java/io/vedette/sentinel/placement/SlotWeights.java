@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the slots of a database weigh. There are several kinds of weight, and each is scaled so that
- * a slot has 1 on average: so a shard with a fourth of the load weighs as much as a fourth of all
- * slots, and kinds can be compared.
+ * The weight of each slot. Each kind of weight is normalized to an average of 1 per slot, which
+ * makes the kinds comparable: a shard with a quarter of the load weighs as much as a quarter of all
+ * slots.
  */
 final class SlotWeights {
   /** What is to be even. */

@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether a database is so well that somebody may change it unasked. */
+/**
+ * Checks whether the cluster is healthy enough for automatic rebalancing: all sentinels are
+ * reachable and all shard copies are in sync.
+ */
 final class StabilityCheck {
   /** From one look to the next; replicas in step have by then what their master had before. */
   static final int LOOK_MS = 1_000;

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the operator's programs, each in its turn: one that ends with status 1 is run again later,
- * one that does not end is killed. Confined to the thread of the watch, which calls {@link #tick}.
+ * Queues and runs the operator's notification and reconfiguration scripts. A script that exits with
+ * status 1 is retried later, and one that runs too long is killed. Confined to the sentinel's
+ * thread, which calls {@link #tick}.
  */
 final class NotificationScripts {
   private static final Logger LOG = LoggerFactory.getLogger("Sentinel");

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** Cuts what comes on one connection into replies. */
+/** Splits the byte stream of one connection into RESP2 replies. */
 final class RedisReplyParser implements ReconnectingConnection.Reader {
   /** The longest reply; INFO has some kilobytes. */
   private static final int MAX_REPLY_BYTES = 1024 * 1024;

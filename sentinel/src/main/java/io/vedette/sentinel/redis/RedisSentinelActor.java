@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread of a {@link RedisSentinelCore}: tells it what happens, and carries out its orders. */
+/** Runs a {@link RedisSentinelCore}: delivers its inputs and executes its effects. */
 final class RedisSentinelActor {
   /** Something for the watch to know or to answer, with the time that it is. */
   record Input(Task task) {}

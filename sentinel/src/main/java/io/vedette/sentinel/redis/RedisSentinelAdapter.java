@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Between the sockets and the watch's thread: hands over what clients, connections and name servers
- * bring. Clients that come before the watch runs wait for it.
+ * Forwards client requests, connection events and DNS results to {@link RedisSentinelActor}.
+ * Clients that connect before the actor has started wait for it.
  */
 final class RedisSentinelAdapter implements RedisSentinelBackend {
   final SentinelPort port;

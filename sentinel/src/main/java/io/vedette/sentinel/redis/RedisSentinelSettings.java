@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code sentinel.conf} as Redis's sentinels have it. */
+/** Parses a {@code sentinel.conf} in Redis Sentinel's format. */
 final class RedisSentinelSettings {
   static final Directive<Integer> PORT = Directive.integer("port", 26_379, 0, 65_535);
   static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");

@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What leads to one watched process: a connection for commands, and where there are hellos to be
- * heard, another one for these.
+ * The connections to one monitored process: one for commands and, for a server, one that subscribes
+ * to hello messages.
  */
 final class ServerLinkAdapter {
   /** Takes what the watch shall be told, and on which time. */

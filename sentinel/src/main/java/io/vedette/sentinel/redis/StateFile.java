@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The configuration file, in which a sentinel's state stands as well. Lines about other things and
- * comments stay as they are, and what has changed stays in its place.
+ * Saves a sentinel's state in its configuration file. Comments and unrelated lines are preserved,
+ * and changed lines keep their position.
  */
 final class StateFile {
   private static final String SENTINEL = "sentinel";

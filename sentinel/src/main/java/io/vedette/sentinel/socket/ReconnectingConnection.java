@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A connection that is made anew whenever it is lost, until it is closed, and so notices when
- * nobody listens any more. For any thread; listeners are called on the event loop.
+ * A connection that reconnects automatically until it is closed, and reports when the peer refuses
+ * connections. Thread-safe; listeners run on the event loop.
  */
 public final class ReconnectingConnection {
   /** Hears what becomes of it. */

@@ -1,2 +1,5 @@
-/** The connections that both kinds of sentinel keep to what they watch. */
+/**
+ * {@link io.vedette.sentinel.socket.ReconnectingConnection}, which both kinds of sentinel use to
+ * connect to the processes that they monitor.
+ */
 package io.vedette.sentinel.socket;

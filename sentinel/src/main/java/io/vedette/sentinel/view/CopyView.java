@@ -5,10 +5,10 @@ import io.vedette.control.message.HealthReport;
 import java.util.Optional;
 
 /**
- * A copy as this sentinel knows it.
+ * A shard copy as this sentinel sees it.
  *
- * @param report its last word
- * @param weight what it holds; empty as long as it has not said
+ * @param report its latest health report
+ * @param weight its size and load; empty until it reports them
  */
 public record CopyView(
     String node, boolean down, Optional<HealthReport> report, Optional<CopyWeight> weight) {}

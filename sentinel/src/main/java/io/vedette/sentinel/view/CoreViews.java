@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** {@link SentinelViews} over a core's parts; valid until the core's next input. */
+/**
+ * Implements {@link SentinelViews} on the live state of a sentinel core. Valid until the core's
+ * next input.
+ */
 public final class CoreViews implements SentinelViews {
   private final SentinelConfig config;
   private final VoteLedger ledger;

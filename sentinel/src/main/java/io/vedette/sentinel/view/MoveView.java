@@ -3,10 +3,10 @@ package io.vedette.sentinel.view;
 import io.vedette.protocol.topology.SlotMove;
 
 /**
- * Slots on their way, and how far they are by the masters' last word.
+ * A slot migration and its progress, as last reported by the masters.
  *
- * @param keys that have been copied, or are still to be deleted
- * @param expectedKeys that are to be copied in all, as far as known
- * @param trouble why it does not go on; empty if it does
+ * @param keys keys copied so far, or keys still to be deleted
+ * @param expectedKeys total number of keys to copy, as far as known
+ * @param trouble why the migration is stalled; empty if it is not
  */
 public record MoveView(SlotMove move, long keys, long expectedKeys, String trouble) {}

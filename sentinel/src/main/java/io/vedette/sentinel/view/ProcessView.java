@@ -4,11 +4,11 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.Endpoint;
 
 /**
- * A process of the database as this sentinel knows it.
+ * A process of the database as this sentinel sees it.
  *
- * @param endpoint a node's host and port-base, a proxy's client port, a sentinel's API
- * @param alive heard of within the last three seconds
- * @param trouble what keeps it from serving, by its own word; empty if nothing does
+ * @param endpoint a node's host and port-base, a proxy's client port, or a sentinel's API address
+ * @param alive whether a message arrived from it within the last three seconds
+ * @param trouble its reported reason for not serving; empty if there is none
  */
 public record ProcessView(
     Role role,

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Read-only answers for the Sentinel API, as of one instant. A master's name is its shard's; the
- * name of the database stands for the proxy, as a master without replicas. State maps hold field
- * and value in Redis's order and spelling.
+ * A consistent read-only view of a sentinel's state for the Sentinel API.
+ *
+ * <p>A master is named after its shard. The database name refers to the proxy, shown as a master
+ * without replicas. State maps use Redis's field names and order.
  */
 public interface SentinelViews {
   /** The newest topology known to be committed. */

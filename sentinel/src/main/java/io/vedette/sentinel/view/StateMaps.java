@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * State maps as Redis Sentinel shows them: its fields, in its order. A copy's health check stands
- * for Redis's PING and INFO alike.
+ * Builds instance state maps with the fields and field order of Redis Sentinel. A copy's health
+ * check takes the place of both PING and INFO.
  */
 final class StateMaps {
   private static final String NO_RUN_ID = "";

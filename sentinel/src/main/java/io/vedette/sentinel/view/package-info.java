@@ -1,2 +1,6 @@
-/** What a sentinel shows of itself: read models for the Sentinel API and for status displays. */
+/**
+ * Read-only views of a sentinel's state for the Sentinel API, metrics and the dashboard. Start with
+ * {@link io.vedette.sentinel.view.SentinelViews}; {@link io.vedette.sentinel.view.CoreViews}
+ * implements it.
+ */
 package io.vedette.sentinel.view;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** A whole simulated database with clients that write to whoever takes writes. */
+/** A simulated database, with clients that write to any copy that accepts writes. */
 final class Cluster {
   static final String DATABASE = "sim";
   static final int DOWN_AFTER_MS = 1_000;

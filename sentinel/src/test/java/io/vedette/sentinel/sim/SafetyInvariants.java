@@ -20,7 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold at every instant of every schedule. */
+/** The safety properties that must hold at every step of every simulation run. */
 final class SafetyInvariants {
   private record Ballot(Endpoint voter, long epoch) {}
 

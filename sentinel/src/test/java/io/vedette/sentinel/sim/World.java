@@ -11,7 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 
-/** Virtual time and the network between processes; everything random comes from one seed. */
+/** The simulation's virtual clock and network. All randomness comes from one seed. */
 final class World {
   private record Event(long atMs, long seq, Runnable action) implements Comparable<Event> {
     @Override

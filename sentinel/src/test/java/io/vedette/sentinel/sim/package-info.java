@@ -1,6 +1,8 @@
 /**
- * A deterministic simulation: real sentinel cores, model copies and clients, on a seeded network
- * with crashes, pauses and partitions, in one thread and on virtual time. Invariants are checked
- * after every event.
+ * A deterministic simulation of real sentinel cores with model shard copies and clients. It runs on
+ * one thread in virtual time, with crashes, pauses and network partitions chosen by a seed.
+ *
+ * <p>Start with {@link io.vedette.sentinel.sim.Cluster}.
+ * {@link io.vedette.sentinel.sim.SafetyInvariants} are checked after every event.
  */
 package io.vedette.sentinel.sim;

@@ -3,7 +3,7 @@ package io.vedette.sentinel.redis.core;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where in a failover SENTINEL SIMULATE-FAILURE can have the process end. */
+/** The points in a failover at which SENTINEL SIMULATE-FAILURE can make the process exit. */
 enum CrashPoint {
   AFTER_ELECTION("crash-after-election"),
   AFTER_PROMOTION("crash-after-promotion");

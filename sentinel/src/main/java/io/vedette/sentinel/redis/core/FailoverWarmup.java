@@ -10,9 +10,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * A failover among imagined servers, without sockets or files. Code that runs for the first time is
- * loaded and linked, which takes longer than all the rest; and most failovers are a process's
- * first.
+ * Warms up the JVM by running a simulated failover without sockets or files. Class loading and
+ * linking take longer than the failover code itself, and most failovers are the first one in their
+ * process.
  */
 public final class FailoverWarmup {
   private static final String NAME = "rehearsal";

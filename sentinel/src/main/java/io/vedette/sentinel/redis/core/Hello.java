@@ -4,10 +4,10 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.Optional;
 
 /**
- * What sentinels tell each other on {@value #CHANNEL} of each server.
+ * The hello message that sentinels exchange on the {@value #CHANNEL} channel of each server.
  *
- * @param epoch the newest that the sentinel knows
- * @param configEpoch in which the master was appointed
+ * @param epoch the highest epoch that the sender knows
+ * @param configEpoch the epoch in which the master was appointed
  */
 record Hello(
     Endpoint sentinel, String runId, long epoch, String name, Endpoint master, long configEpoch) {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The addresses of hosts that are known by name. Nothing waits for a name server: a question is
- * answered by what is known, and has the name looked up for the next time.
+ * A non-blocking DNS cache. A query returns the cached result and starts a lookup for later
+ * queries.
  */
 final class HostNameCache {
   private static final Pattern ADDRESS =

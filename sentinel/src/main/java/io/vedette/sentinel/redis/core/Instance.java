@@ -2,7 +2,7 @@ package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
 
-/** Another process that is watched: a server or a sentinel. */
+/** A monitored process: a server or another sentinel. */
 abstract class Instance {
   final Endpoint endpoint;
   InstanceLink link;

@@ -3,7 +3,10 @@ package io.vedette.sentinel.redis.core;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.function.Consumer;
 
-/** What is said to the servers of one master, by the names that their commands have there. */
+/**
+ * Sends commands to the instances of one monitored master, applying its {@code rename-command}
+ * settings.
+ */
 final class InstanceCommands {
   /** Hears what a server tells of itself. */
   interface Listener {

@@ -3,7 +3,7 @@ package io.vedette.sentinel.redis.core;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What SENTINEL MASTER, REPLICAS and SENTINELS show of one process. */
+/** The fields that SENTINEL MASTER, REPLICAS and SENTINELS show for one instance. */
 final class InstanceFields {
   private final MasterMonitor masterMonitor;
   private final MonitoredMaster master;

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** A connection to another process, and what its pings tell. */
+/** The state of a connection to a monitored process, including pending replies and ping times. */
 final class InstanceLink {
   /** Commands without a reply at which no more are sent. */
   static final int MAX_AWAITED = 100;

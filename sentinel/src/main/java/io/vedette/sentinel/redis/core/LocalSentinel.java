@@ -4,13 +4,13 @@ import io.vedette.runtime.logging.LogLevel;
 import java.util.function.Predicate;
 
 /**
- * What a watch is told of its own process.
+ * The identity and startup settings of this sentinel process.
  *
- * @param id 40 hex digits, the same after every restart
- * @param port where it speaks the Sentinel API
- * @param password that its clients need, and by default the other sentinels'; empty if none
- * @param logLevel at the start
- * @param isProgram whether a path leads to something that can be run
+ * @param id 40 hex digits, stable across restarts
+ * @param port port of the Sentinel API
+ * @param password required from clients, and by default sent to other sentinels; empty if none
+ * @param logLevel the initial log level
+ * @param isProgram tests whether a path is an executable file
  */
 public record LocalSentinel(
     String id, int port, String password, LogLevel logLevel, Predicate<String> isProgram) {}

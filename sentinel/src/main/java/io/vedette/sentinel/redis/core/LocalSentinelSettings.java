@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** How this sentinel presents itself, as {@code sentinel.conf} and SENTINEL CONFIG SET say it. */
+/** This sentinel's global settings, from {@code sentinel.conf} and SENTINEL CONFIG SET. */
 final class LocalSentinelSettings {
   static final String USER = "sentinel-user";
   static final String PASSWORD = "sentinel-pass";

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The watch over one master: looks after its connections, and judges by what they bring. */
+/**
+ * Monitors one master with its replicas and sentinels: maintains the connections and detects
+ * failures from the replies.
+ */
 final class MasterMonitor {
   private static final long BUSY_INFO_MS = 1_000;
   private static final long MIN_PING_MS = 20;

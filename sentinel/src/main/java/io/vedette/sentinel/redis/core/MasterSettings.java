@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** How one master is watched, as {@code sentinel.conf} and SENTINEL SET say it. */
+/** The settings of one monitored master, from {@code sentinel.conf} and SENTINEL SET. */
 final class MasterSettings {
   static final String NOTIFICATION_SCRIPT = "notification-script";
   static final String RECONFIG_SCRIPT = "client-reconfig-script";

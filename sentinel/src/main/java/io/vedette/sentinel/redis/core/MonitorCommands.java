@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What operators change through the API. Each method gives the reply's line, {@code OK} or why not.
+ * Implements SENTINEL MONITOR, REMOVE, FAILOVER and SET. Each command returns its reply line:
+ * {@code OK} or an error.
  */
 final class MonitorCommands {
   private static final String OK = "OK";

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A monitored master with its replicas and the other sentinels that watch it. */
+/** The state of a monitored master, its replicas and the other sentinels that monitor it. */
 final class MonitoredMaster {
   final String name;
   final MasterSettings settings;

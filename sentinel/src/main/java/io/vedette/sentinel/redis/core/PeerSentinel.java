@@ -2,7 +2,7 @@ package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
 
-/** Another sentinel of a master: Redis's or one like this. */
+/** Another sentinel that monitors the same master; either a Redis or a Vedette sentinel. */
 final class PeerSentinel extends Instance {
   private final String runId;
   long helloMs;

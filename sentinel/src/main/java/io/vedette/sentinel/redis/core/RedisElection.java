@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Asks the other sentinels what they think of a master and for their votes, and gives this one's.
- * One question of Redis's protocol serves both.
+ * Exchanges down reports and leader votes with the other sentinels. Both use SENTINEL
+ * IS-MASTER-DOWN-BY-ADDR.
  */
 final class RedisElection {
   /** How an election stands for this sentinel. */

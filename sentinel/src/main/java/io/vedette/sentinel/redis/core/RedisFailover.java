@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Replaces one master: an election, the choice of a replica, its promotion. What the others have to
- * follow then is {@link ReplicaReconfiguration}'s.
+ * The failover state machine for one Redis master: leader election, replica selection and
+ * promotion. {@link ReplicaReconfiguration} then points the other replicas to the new master.
  */
 final class RedisFailover {
   /** How far it is; the names are those that SENTINEL MASTER tells. */

@@ -2,7 +2,7 @@ package io.vedette.sentinel.redis.core;
 
 import io.vedette.protocol.topology.Endpoint;
 
-/** A Redis or Valkey server: a master or one of its replicas. */
+/** A monitored Redis or Valkey server: a master or one of its replicas. */
 final class RedisInstance extends Instance {
   /** How far a replica has got in following a new master. */
   enum Rewiring {

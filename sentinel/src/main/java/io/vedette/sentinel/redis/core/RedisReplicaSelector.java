@@ -4,9 +4,10 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Which replica takes over: by priority, then by how much it has, then by its id. One that a
- * sentinel has promoted before it ended itself may have taken writes already and comes first; a
- * former master that has just come back does not count.
+ * Selects the replica to promote: by priority, then replication offset, then run id.
+ *
+ * <p>A replica that was already promoted by a sentinel that then failed comes first, because it may
+ * have accepted writes. A former master that has just returned is not eligible.
  */
 final class RedisReplicaSelector {
   /** A replica may have been without its master for so many times what makes a server down. */

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A reply in RESP2, one char a byte.
+ * A RESP2 reply, with one char per byte.
  *
- * @param type the byte that it begins with
- * @param text of a line or bulk string; null for the null ones
- * @param items of an array; else empty
+ * @param type the first byte of the reply
+ * @param text content of a line or bulk string; null for a null reply
+ * @param items elements of an array; otherwise empty
  */
 public record RedisReply(char type, String text, List<RedisReply> items) {
   private static final int MAX_DEPTH = 8;

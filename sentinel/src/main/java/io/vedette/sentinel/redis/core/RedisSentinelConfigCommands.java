@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** SENTINEL CONFIG. */
+/** Implements SENTINEL CONFIG for a sentinel that monitors plain Redis masters. */
 final class RedisSentinelConfigCommands {
   private final RedisSentinelCore watch;
   private final LocalSentinelSettings settings;

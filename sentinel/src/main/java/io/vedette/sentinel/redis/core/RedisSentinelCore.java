@@ -13,8 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A sentinel of any number of masters. Whoever calls a method carries out what {@link #takeOrders}
- * gives afterwards, before the next one.
+ * The state machine of a sentinel that monitors any number of plain Redis masters. After each
+ * input, the caller must execute the effects from {@link #takeOrders} before it delivers the next
+ * input.
  */
 public final class RedisSentinelCore {
   private static final long SAVE_AGAIN_MS = 1_000;

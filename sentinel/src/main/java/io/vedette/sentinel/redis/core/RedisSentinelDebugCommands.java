@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is there for trying sentinels: SENTINEL DEBUG and SIMULATE-FAILURE. */
+/** Implements the testing commands SENTINEL DEBUG and SENTINEL SIMULATE-FAILURE. */
 final class RedisSentinelDebugCommands {
   private final SentinelContext context;
 

@@ -4,7 +4,10 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.logging.LogLevel;
 import java.util.List;
 
-/** What a sentinel wants done; to be carried out in order, each before the next begins. */
+/**
+ * An action requested by {@link RedisSentinelCore}. Effects must be executed in order, each one
+ * before the next starts.
+ */
 public sealed interface RedisSentinelEffect {
   /**
    * Opens a connection, and again whenever it is lost, until {@link Disconnect}.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** SENTINEL and its subcommands, with the shapes and texts of Redis's sentinels. */
+/** Answers the SENTINEL subcommands with the reply formats and texts of Redis Sentinel. */
 final class RedisSentinelReplies {
   private static final String UNKNOWN_MASTER = "ERR No such master with that name";
 

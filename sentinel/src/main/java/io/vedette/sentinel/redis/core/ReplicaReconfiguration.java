@@ -3,7 +3,7 @@ package io.vedette.sentinel.redis.core;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 
-/** Appoints a master's successor, and has all other servers follow it. */
+/** Records the switch to a new master and reconfigures all other servers to replicate from it. */
 final class ReplicaReconfiguration {
   /** For so many hellos a server may be astray, since a newer appointment may be on its way. */
   private static final int ASTRAY_HELLOS = 4;

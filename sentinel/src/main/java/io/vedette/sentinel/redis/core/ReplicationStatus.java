@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What INFO tells of a server's replication.
+ * A server's replication state, parsed from INFO.
  *
- * @param master whom it follows; null for a master, or if it is not said
- * @param linkDownMs for how long it has not heard its master; 0 while it does
- * @param replicas of a master, by the addresses that they announce
+ * @param master the server's master; null if it is a master itself or reports none
+ * @param linkDownMs how long its replication link has been down; 0 while the link is up
+ * @param replicas a master's replicas, by their announced addresses
  */
 record ReplicationStatus(
     String runId,

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** This sentinel itself, and by which ways it acts: what all that it watches has in common. */
+/**
+ * State shared by all {@link MasterMonitor}s: this sentinel's identity, settings, current epoch,
+ * time and pending effects.
+ */
 final class SentinelContext {
   private static final long MIN_VALID_MS = 5_000;
   private static final int VALID_PERIODS = 2;

@@ -3,7 +3,9 @@ package io.vedette.sentinel.redis.core;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The times that SENTINEL DEBUG shows, in its order, and changes until the process ends. */
+/**
+ * The intervals and timeouts that SENTINEL DEBUG lists, in its order. Changes are not persisted.
+ */
 public enum SentinelPeriod {
   INFO_PERIOD(2_000),
   PING_PERIOD(1_000),

@@ -7,8 +7,8 @@ import java.util.Set;
 /**
  * A line of {@code sentinel.conf} that begins with {@code sentinel}.
  *
- * @param words without that one
- * @param isStandard whether it may as well be left out
+ * @param words the arguments after {@code sentinel}
+ * @param isStandard whether the line has the default value and can be omitted
  */
 public record StateLine(List<String> words, boolean isStandard) {
   /** A master may have several of these. */

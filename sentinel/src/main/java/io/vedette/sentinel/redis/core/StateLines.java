@@ -4,7 +4,7 @@ import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes what a sentinel has to know after a restart as {@code sentinel.conf} has it. */
+/** Formats the state that must survive a restart as {@code sentinel.conf} lines. */
 final class StateLines {
   private final List<StateLine> lines = new ArrayList<>();
 

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Reads what {@link StateLines} writes, and what operators and Redis's own sentinels write. */
+/**
+ * Parses the {@code sentinel} lines of a configuration file, whether written by {@link StateLines},
+ * an operator or Redis Sentinel.
+ */
 final class StateReader {
   /** A line may stand before those that it rests on. */
   private enum Pass {

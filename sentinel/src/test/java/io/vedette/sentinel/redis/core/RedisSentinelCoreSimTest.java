@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Sentinels of plain Redis masters under everything that can happen to them. */
+/** Tests sentinels of plain Redis masters in a simulation with injected faults. */
 class RedisSentinelCoreSimTest {
   private static final int SEEDS = Integer.getInteger("redis.sim.seeds", 30);
   private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);

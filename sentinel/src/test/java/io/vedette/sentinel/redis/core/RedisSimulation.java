@@ -14,7 +14,10 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Model servers and real sentinels on one thread, with messages that take time, or never come. */
+/**
+ * A single-threaded simulation of real sentinel cores and model Redis servers, with message delay
+ * and loss.
+ */
 final class RedisSimulation {
   static final String MASTER = "mymaster";
   private static final int SERVER_PORT = 6000;
