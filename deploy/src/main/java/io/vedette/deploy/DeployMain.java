@@ -3,7 +3,7 @@ package io.vedette.deploy;
 import io.vedette.cli.command.VedetteCommand;
 import java.util.Locale;
 
-/** What {@code deploy/vedette} runs for everything but servers and tests. */
+/** The entry point for all {@code deploy/vedette} commands except servers and tests. */
 public final class DeployMain {
   private DeployMain() {}
 

@@ -18,9 +18,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The log of nodes, proxies, sentinels and tools: one line an event on standard output. It is code
- * since reading XML and patterns took a tenth of a start; a file that {@code
- * -Dlogback.configurationFile} names takes its place.
+ * Configures logging for nodes, proxies, sentinels and tools: one line per event on standard
+ * output.
+ *
+ * <p>The configuration is in code because parsing XML and patterns adds about a tenth to the
+ * startup time. A file given with {@code -Dlogback.configurationFile} overrides it.
  */
 public final class ProcessLog extends ContextAwareBase implements Configurator {
   private static final Map<String, Level> LIBRARIES =

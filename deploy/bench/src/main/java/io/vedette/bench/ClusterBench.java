@@ -22,8 +22,8 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * What clients on this machine get from a running cluster, wherever that is. It writes keys of its
- * own, deletes them at the end, and has them expire if it does not come so far.
+ * Benchmarks a running cluster, local or remote, with clients on this machine. It uses its own keys
+ * and deletes them at the end. The keys also have a TTL, in case the run is interrupted.
  */
 public final class ClusterBench {
   private static final int CLIENTS = 50;

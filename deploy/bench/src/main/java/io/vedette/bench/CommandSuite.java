@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Every test of the suite that {@code redis-benchmark} runs by itself, in its order and with its
- * arguments: server CPU per command of 50 connections, without and with a pipeline.
+ * Runs the default test suite of {@code redis-benchmark}, with the same order and arguments.
+ * Measures server CPU time per command with 50 connections, with and without pipelining.
  */
 final class CommandSuite {
   private static final int CONNECTIONS = 50;

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A table that gets one entry after the other. {@code redis-benchmark} adds them and is asked how
- * long one of its commands waited at most: a client on a virtual machine of its own, or one more
- * thread that probes, would stop for longer than the server does.
+ * Measures the latency spikes of a growing hash table. {@code redis-benchmark} adds the entries and
+ * reports the maximum latency. A client in a JVM, or an additional probing thread, would itself
+ * pause for longer than the server does.
  *
- * <p>It is asked after each of some steps, since a stall that growth causes comes at the same size
- * in every round, and one that the machine causes does not: the median of a step is free of those.
+ * <p>The table grows in steps, each measured separately. A stall caused by growth occurs at the
+ * same size in every round, while one caused by the machine does not, so the median per step
+ * filters out the latter.
  */
 enum GrowingTable {
   /** The table of all keys. */

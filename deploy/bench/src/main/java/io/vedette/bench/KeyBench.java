@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The benchmark of random access: few keys, which the processor's cache holds, and many, for which
- * it waits for memory. Vedette and the machine's {@code redis-server} take turns. Blocking; it ends
- * what it starts.
+ * Benchmarks random key access with a small data set that fits in the CPU cache and a large one
+ * that does not. Alternates between Vedette and {@code redis-server}. Blocking; stops the processes
+ * that it starts.
  */
 public final class KeyBench {
   private static final List<Integer> SIZES = List.of(100_000, 10_000_000);

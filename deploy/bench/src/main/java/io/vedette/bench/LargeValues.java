@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** What commands on values of a million elements take, from the client's side. */
+/** Measures the client-side latency of commands on values with a million elements. */
 final class LargeValues {
   private static final int SET_MEMBERS = 10_000;
 

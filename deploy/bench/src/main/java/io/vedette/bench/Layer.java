@@ -2,7 +2,7 @@ package io.vedette.bench;
 
 import java.util.List;
 
-/** What a server spends processor time on while it executes commands, from the socket inwards. */
+/** The server layers to which a command's CPU time is attributed, from the socket inward. */
 enum Layer {
   KERNEL("kernel"),
   TRANSPORT("Netty"),

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Shows where the processor time of a command goes, by {@link Layer}. Blocking. */
+/** Breaks down the CPU time per command by {@link Layer}. Blocking. */
 public final class LayerBench {
   private static final List<Integer> PIPELINES = List.of(1, 16, 64);
   private static final String LOOP = "loop-1-1";

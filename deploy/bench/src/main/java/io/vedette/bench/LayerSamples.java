@@ -17,7 +17,7 @@ import jdk.jfr.consumer.RecordedStackTrace;
 import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
 
-/** Where a thread of a server uses its processor time, by the profiler of the server's JVM. */
+/** Samples where a server thread spends CPU time, using the profiler of the server's JVM. */
 final class LayerSamples {
   /** Has the profiler name inlined methods too. */
   static final String JVM_OPTIONS = "-XX:+UnlockDiagnosticVMOptions -XX:+DebugNonSafepoints";

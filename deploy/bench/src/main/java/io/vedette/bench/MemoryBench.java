@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The benchmark of a full cache: what memory a limited server takes, what eviction costs, and how
- * well it chooses, beside the machine's {@code redis-server}. Blocking; it ends what it starts.
+ * Benchmarks a cache at its {@code maxmemory} limit against {@code redis-server}: memory use,
+ * eviction cost and hit ratio. Blocking; stops the processes that it starts.
  */
 public final class MemoryBench {
   private static final long MIB = 1 << 20;

@@ -28,8 +28,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * The benchmark of everything about the disk: Vedette and the machine's {@code redis-server} take
- * turns on the same folders, medians of several rounds. Blocking; it ends what it starts.
+ * Benchmarks persistence. Alternates between Vedette and {@code redis-server} in the same
+ * directories and reports medians of several rounds. Blocking; stops the processes that it starts.
  */
 public final class PersistenceBench {
   private static final Duration SYNC = Duration.ofSeconds(30);

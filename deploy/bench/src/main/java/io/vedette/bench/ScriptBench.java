@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The benchmark of scripts: what calls of short ones cost the server, and how long loops, JSON and
- * the first call of a new script take. Vedette and the machine's {@code redis-server} take turns.
- * Blocking; it ends what it starts.
+ * Benchmarks Lua scripts: the server cost of short scripts, and the duration of loops, JSON
+ * processing and a script's first call. Alternates between Vedette and {@code redis-server}.
+ * Blocking; stops the processes that it starts.
  */
 public final class ScriptBench {
   private static final int CONNECTIONS = 50;

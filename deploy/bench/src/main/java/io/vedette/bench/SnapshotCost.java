@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What a BGSAVE costs a server under random writes.
+ * The cost of a BGSAVE under random writes.
  *
- * @param addedShare memory that it needed, as a share of what the server had
- * @param stallMs the longest wait of a client during it, less the longest one before
- * @param tookMs how long it took
+ * @param addedShare additional memory, as a fraction of the server's memory before
+ * @param stallMs maximum client latency during the save, minus the maximum before it
+ * @param tookMs duration of the save
  */
 record SnapshotCost(double addedShare, double stallMs, double tookMs) {
   private static final int WRITERS = 8;

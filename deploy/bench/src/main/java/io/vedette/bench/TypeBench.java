@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The benchmark of the data types: the commands of redis-benchmark's suite, commands on large
- * values, memory, and how a table grows. Medians of several rounds. Where speed is compared,
- * Vedette and the machine's {@code redis-server} take turns; where a server is watched, it is
- * alone. Blocking; it ends what it starts.
+ * Benchmarks the data types: the {@code redis-benchmark} suite, commands on large values, memory
+ * use and hash table growth. Reports medians of several rounds.
+ *
+ * <p>Speed comparisons alternate between Vedette and {@code redis-server}; for the other
+ * measurements each server runs alone. Blocking; stops the processes that it starts.
  */
 public final class TypeBench {
   /** How often memory is measured: a heap is counted in parts of 2 MiB. */

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The benchmark of values from 10 kB to 10 MB: Vedette and the machine's {@code redis-server} take
- * turns, medians of several rounds. Blocking; it ends what it starts.
+ * Benchmarks values from 10 kB to 10 MB. Alternates between Vedette and {@code redis-server} and
+ * reports medians of several rounds. Blocking; stops the processes that it starts.
  */
 public final class ValueBench {
   private static final int CONNECTIONS = 20;

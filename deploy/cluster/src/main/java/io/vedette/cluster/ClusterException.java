@@ -1,6 +1,6 @@
 package io.vedette.cluster;
 
-/** A wish that cannot be granted, with the reason in words for the user; needs no stack trace. */
+/** A failed operation, with a message for the user. Reported without a stack trace. */
 public sealed class ClusterException extends RuntimeException permits NoSentinelReachableException {
   private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
-/** Whole folders. */
+/** Copies, measures and deletes directory trees. */
 public final class Directories {
   private Directories() {}
 

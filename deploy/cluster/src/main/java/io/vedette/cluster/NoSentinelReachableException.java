@@ -1,6 +1,6 @@
 package io.vedette.cluster;
 
-/** No sentinel could be spoken to; a moment later one may be there. */
+/** Thrown when no sentinel is reachable. A later retry may succeed. */
 public final class NoSentinelReachableException extends ClusterException {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Asks many at once. */
+/** Applies a function to all elements of a list concurrently, on virtual threads. */
 public final class Parallel {
   private Parallel() {}
 

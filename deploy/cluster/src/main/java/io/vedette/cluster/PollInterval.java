@@ -1,6 +1,6 @@
 package io.vedette.cluster;
 
-/** The time between two looks at other processes. */
+/** Sleeps between two polls of other processes. */
 public final class PollInterval {
   private PollInterval() {}
 

@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Files that only their owner may read, since there are secrets in them. */
+/** Writes files that contain secrets and that only their owner may read. */
 public final class PrivateFile {
   private static final int SECRET_BYTES = 32;
 

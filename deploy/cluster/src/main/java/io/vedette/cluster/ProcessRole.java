@@ -2,7 +2,7 @@ package io.vedette.cluster;
 
 import java.util.Locale;
 
-/** What a process is; the launcher takes the lower-case name as its command. */
+/** The role of a process. Its lower-case name is the launcher command that starts it. */
 public enum ProcessRole {
   NODE,
   SENTINEL,

@@ -2,7 +2,7 @@ package io.vedette.cluster;
 
 import java.time.Duration;
 
-/** How long somebody waits for processes. */
+/** Limits a wait for processes, either to a fixed duration or for as long as they make progress. */
 public final class Timeout {
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final Duration FOREVER = Duration.ofDays(365);

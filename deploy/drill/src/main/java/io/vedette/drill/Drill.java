@@ -37,7 +37,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs one drill on a running cluster: load, fault, recovery, read-back. Blocking; for one thread.
+ * Runs one drill on a running cluster: starts the load, injects the fault, waits for recovery and
+ * reads back the writes. Blocking and not thread-safe.
  */
 public final class Drill {
   private static final String CONFIRM_WRITES = "confirm-writes";

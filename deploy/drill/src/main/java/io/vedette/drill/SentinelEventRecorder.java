@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Subscribes to every event of every sentinel and stamps each with the time it arrived. */
+/** Subscribes to all events of all sentinels and records each with its arrival time. */
 final class SentinelEventRecorder implements Closeable {
   private static final int CONNECT_TIMEOUT_MS = 2000;
 

@@ -14,8 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * All sources stand as google-java-format leaves them. {@code mvn -N test -Dtest=FormatTest
- * -Dformat.write=true} rewrites them.
+ * Checks that all sources are formatted with google-java-format. To reformat them, run {@code mvn
+ * -N test -Dtest=FormatTest -Dformat.write=true}.
  */
 class FormatTest {
   private static final boolean WRITE = Boolean.getBoolean("format.write");

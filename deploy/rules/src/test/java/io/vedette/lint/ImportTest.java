@@ -8,7 +8,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Who may know Akka and Netty, and who nothing of the world outside. */
+/**
+ * Checks which classes may use Akka and Netty, and that pure packages use no I/O or concurrency
+ * APIs.
+ */
 class ImportTest {
   private static final String AKKA = "akka|scala";
   private static final String NETTY = "io\\.netty";

@@ -4,9 +4,9 @@ import io.vedette.lint.SourceTree.Source;
 import java.util.List;
 
 /**
- * The packages that decide and do not act: no Akka, no Netty, no clock, no randomness, no files, no
- * threads of their own. Classes named {@code *Actor, *Adapter, *Guardian, *Main} are the thin shell
- * around them and may stand beside them, and so are the two links: the ends of a replication
+ * Lists the packages that contain only logic: no Akka, Netty, clocks, randomness, files or threads.
+ * Classes named {@code *Actor, *Adapter, *Guardian, *Main} are the thin I/O shell around that logic
+ * and are exempt. So are {@code MasterLink} and {@code ReplicaLink}, the two ends of a replication
  * connection.
  */
 final class PurePackages {

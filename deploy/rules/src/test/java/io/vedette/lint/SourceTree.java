@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The Java sources of all modules, as the gate tests read them. */
+/** Loads the Java sources of all modules for the lint tests. */
 final class SourceTree {
   private static final Path TOP = Path.of("").toAbsolutePath();
 

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
-/** What the compiler and the formatter do not see. */
+/**
+ * Checks style rules that the compiler and the formatter do not enforce, such as class naming and
+ * the use of sleeps and timeouts in tests.
+ */
 class StyleTest {
   /** A file that is longer probably has two subjects. */
   private static final int LONG_FILE_LINES = 400;

@@ -1,2 +1,6 @@
-/** Rules for the sources of all modules, which hold before any of them is compiled. */
+/**
+ * Lint rules for the Java sources of all modules, checked before any module is compiled:
+ * {@link io.vedette.lint.FormatTest}, {@link io.vedette.lint.StyleTest} and
+ * {@link io.vedette.lint.ImportTest}.
+ */
 package io.vedette.lint;

@@ -1,2 +1,5 @@
-/** {@code vedette bench} and what is below it: options in, text or JSON out. */
+/**
+ * The {@code vedette bench} command and its subcommands, which parse options and print results as
+ * text or JSON. Start with {@link io.vedette.bench.command.BenchCommand}.
+ */
 package io.vedette.bench.command;

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Random;
 
 /**
- * A cache in front of something slow: what is not found is fetched and kept. Few keys are asked for
- * often and many seldom, by Zipf's law.
+ * Simulates a cache-aside client, which stores a value after each miss. Key popularity follows a
+ * Zipf distribution.
  */
 public final class CacheLoad {
   private static final int GROUP = 100;

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What a busy cache goes through in an hour, in a short time: values of all sizes come, are
- * replaced, expire and are evicted.
+ * Simulates an hour of a busy cache in a short time: values of all sizes are added, replaced,
+ * expired and evicted.
  */
 public final class Churn {
   private static final Duration SAMPLE_EVERY = Duration.ofMillis(250);

@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Clients that load a server, each on a thread of its own. What fails on one of them fails the
- * measurement.
- */
+/** Runs load clients, each on its own thread. A failure in any of them fails the measurement. */
 public final class ClientThreads {
   /** What one client does. */
   public interface Work {

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** SET, then {@code WAITAOF 1 1 0}: until it is on this disk and on one replica's. */
+/**
+ * Sends SET followed by {@code WAITAOF 1 1 0}, which waits until the write is on the local disk and
+ * on one replica's disk.
+ */
 public final class DurableWrites {
   private static final int WARM_UP = 200;
 

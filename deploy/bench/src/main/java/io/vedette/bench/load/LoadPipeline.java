@@ -5,8 +5,8 @@ import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 
 /**
- * Sends a client's commands in groups and reads their replies, which must not be errors. {@link
- * #close} sends the last ones; the client stays open.
+ * Pipelines a client's commands in batches and fails on any error reply. {@link #close} sends the
+ * last batch and leaves the client open.
  */
 public final class LoadPipeline implements AutoCloseable {
   /** Commands in a group. */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
-/** Data whose memory is measured. */
+/** The data sets whose memory use is measured. */
 public enum MemoryDataset {
   /** Many keys, each a small hash. */
   SMALL_HASHES("%,d hashes of 5 fields") {

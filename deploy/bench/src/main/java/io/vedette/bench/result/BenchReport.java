@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a benchmark found; what is shown of each row are medians.
+ * The results of the default benchmark. Each row shows medians.
  *
- * @param server Vedette's server beside redis-server
- * @param proxy the proxy's port beside the shard's own
+ * @param server Vedette's server compared with redis-server
+ * @param proxy the proxy compared with a direct connection to the shard
  */
 public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
   private static final double PROXY_TARGET = 0.85;

@@ -1,12 +1,12 @@
 package io.vedette.bench.result;
 
 /**
- * One {@code redis-benchmark} workload of 50 connections.
+ * One {@code redis-benchmark} workload with 50 connections.
  *
  * @param command {@code SET} or {@code GET}
- * @param pipeline commands sent at once by each connection
- * @param requests commands in one round
- * @param cpuTarget bound for server CPU per command, as a multiple of redis-server's
+ * @param pipeline pipeline depth of each connection
+ * @param requests commands per round
+ * @param cpuTarget upper limit for server CPU time per command, as a multiple of redis-server's
  */
 public record BenchWorkload(String command, int pipeline, int requests, double cpuTarget) {
   public String title() {

@@ -2,7 +2,7 @@ package io.vedette.bench.result;
 
 import java.util.Arrays;
 
-/** Times of one kind of request. One thread. */
+/** Collects the latencies of one kind of request. Not thread-safe. */
 public final class Latencies {
   private long[] nanos = new long[1024];
   private int count;

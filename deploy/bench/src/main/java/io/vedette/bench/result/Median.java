@@ -3,7 +3,7 @@ package io.vedette.bench.result;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The middle of what was measured several times. */
+/** Computes medians of repeated measurements. */
 public final class Median {
   private Median() {}
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws resident memory over time, for people. */
+/** Plots resident memory over time. */
 public final class MemoryPlot {
   private static final int WIDTH = 72;
   private static final int HEIGHT = 12;

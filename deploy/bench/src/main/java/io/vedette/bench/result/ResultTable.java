@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a benchmark found.
+ * A table of benchmark results that compares Vedette with Redis and with a target.
  *
- * @param title of the table, in capitals
+ * @param title the table's title, in upper case
  */
 public record ResultTable(String title, List<Row> rows) {
   /**

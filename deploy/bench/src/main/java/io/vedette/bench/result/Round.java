@@ -3,10 +3,10 @@ package io.vedette.bench.result;
 import java.util.List;
 
 /**
- * What one round cost.
+ * The result of one benchmark round.
  *
- * @param cpuMicros the server's user and system time for each command, in microseconds
- * @param requestsPerSecond what redis-benchmark reached
+ * @param cpuMicros the server's user and system CPU time per command, in microseconds
+ * @param requestsPerSecond the throughput that redis-benchmark reached
  */
 public record Round(double cpuMicros, double requestsPerSecond) {
 

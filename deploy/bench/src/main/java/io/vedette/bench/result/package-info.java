@@ -1,2 +1,5 @@
-/** What was measured: medians, rounds, tables and plots. */
+/**
+ * Benchmark results: medians, rounds, tables and plots. Start with
+ * {@link io.vedette.bench.result.ResultTable} and {@link io.vedette.bench.result.BenchReport}.
+ */
 package io.vedette.bench.result;

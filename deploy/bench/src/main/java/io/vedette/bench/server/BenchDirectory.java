@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** The folder of a benchmark, and the servers that work in it; {@link #close} deletes it. */
+/**
+ * The temporary directory of a benchmark, in which it starts its servers. {@link #close} deletes
+ * it.
+ */
 public final class BenchDirectory implements AutoCloseable {
   private final Launcher launcher;
   private final Path directory;

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A server that is measured, Vedette's or the machine's redis-server; ended by {@link #close}. */
+/**
+ * A server process under test, either Vedette or the installed {@code redis-server}. {@link #close}
+ * stops it.
+ */
 public final class BenchServer implements AutoCloseable {
   private static final Duration START = Duration.ofMinutes(3);
   private static final Duration STOP = Duration.ofSeconds(20);

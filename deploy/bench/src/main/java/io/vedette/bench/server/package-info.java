@@ -1,2 +1,5 @@
-/** The servers that are measured side by side, and where they keep their files. */
+/**
+ * Starts and stops the servers under test. {@link io.vedette.bench.server.BenchServer} is one
+ * server, and {@link io.vedette.bench.server.BenchDirectory} holds their files.
+ */
 package io.vedette.bench.server;

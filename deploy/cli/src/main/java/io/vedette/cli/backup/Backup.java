@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** A folder with a backup: makes one, or verifies it. */
+/** Creates or verifies a backup directory. */
 public final class Backup {
   private static final int BUFFER_BYTES = 256 * 1024;
 

@@ -1,6 +1,6 @@
 package io.vedette.cli.backup;
 
-/** A backup that could not be made, or is not what its manifest says; the message says why. */
+/** Thrown when a backup cannot be created or does not match its manifest. */
 public final class BackupException extends Exception {
   private static final long serialVersionUID = 1L;
 

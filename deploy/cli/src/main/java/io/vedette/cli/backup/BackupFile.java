@@ -1,15 +1,15 @@
 package io.vedette.cli.backup;
 
 /**
- * One shard's copy.
+ * The RDB file of one shard in a backup.
  *
- * @param name in the backup's folder
- * @param shard name of the shard; {@code -} for a server that stands alone
- * @param slots {@code first-last}; {@code -} for a server that stands alone
- * @param bytes size
+ * @param name file name in the backup directory
+ * @param shard name of the shard; {@code -} for a standalone server
+ * @param slots {@code first-last}; {@code -} for a standalone server
+ * @param bytes file size
  * @param sha256 64 lower-case hexadecimal digits
- * @param replicationId history that the copy belongs to
- * @param streamOffset where in that history the copy stands; a replica can go on from there
+ * @param replicationId replication id of the snapshot
+ * @param streamOffset replication offset of the snapshot, from which a replica can continue
  */
 public record BackupFile(
     String name,

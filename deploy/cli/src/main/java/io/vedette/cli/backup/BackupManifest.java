@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a backup consists of: {@code backup.manifest}, one line a file of names and values, between
- * a line with the format's version and one with the SHA-256 of everything before it.
+ * The {@code backup.manifest} file, which lists the files of a backup. It has a line with the
+ * format version, one line of names and values per file, and a final line with the SHA-256 of
+ * everything before it.
  */
 public record BackupManifest(List<BackupFile> files) {
   /** Its name in the backup's folder. */

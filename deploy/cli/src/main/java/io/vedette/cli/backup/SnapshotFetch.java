@@ -18,8 +18,8 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * Asks a server for a snapshot as a replica does, and wants no stream after it. The snapshot is
- * read for its structure and checksum while it passes.
+ * Downloads a snapshot over the replication protocol, without the command stream that normally
+ * follows. Verifies the snapshot's structure and checksum during the transfer.
  */
 final class SnapshotFetch implements Closeable {
   private static final int PIECE_BYTES = 256 * 1024;

@@ -1,5 +1,5 @@
 /**
- * Copies of a data set outside of its servers: one RDB a shard, fetched over the replication
- * protocol, with a manifest of their SHA-256 by which they can be verified.
+ * Creates and verifies backups. A backup has one RDB file per shard, fetched over the replication
+ * protocol, and a manifest with SHA-256 checksums. Start with {@link io.vedette.cli.backup.Backup}.
  */
 package io.vedette.cli.backup;

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks one AOF file, or all that a manifest names, and says so in the words of redis-check-aof 7.
- * Files of ours are also checked for their checksums, and that each begins where the one before
- * ends.
+ * Checks one AOF file, or all files of a manifest, with the output of {@code redis-check-aof} 7.
+ * For Vedette's files it also verifies the checksums and that each file starts where the previous
+ * one ends.
  */
 public final class AofCheck {
   private static final String MANIFEST_SUFFIX = ".manifest";

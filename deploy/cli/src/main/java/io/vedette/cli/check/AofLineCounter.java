@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Walks an increment line by line, as redis-check-aof does, for the number of the line it comes to
- * and for its words on what is wrong there.
+ * Reads an incremental AOF file line by line as {@code redis-check-aof} does, to report the same
+ * line number and error message.
  */
 final class AofLineCounter {
   private static final int BUFFER_BYTES = 256 * 1024;

@@ -1,6 +1,6 @@
 package io.vedette.cli.check;
 
-/** The check is over and its result is bad; what is to be said has been printed. */
+/** Thrown when a check has failed and its diagnostics have already been printed. */
 final class CheckFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

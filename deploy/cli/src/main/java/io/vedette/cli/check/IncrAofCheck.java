@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** One file of commands: scans it, and cuts it where asked. */
+/** Checks one incremental AOF file and optionally truncates it. */
 final class IncrAofCheck {
   private final Path file;
   private final boolean checksummed;

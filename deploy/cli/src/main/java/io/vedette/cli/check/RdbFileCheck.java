@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads an RDB file to its end and tells what it holds, as redis-check-rdb prints it. */
+/** Reads a whole RDB file and reports its content in the format of {@code redis-check-rdb}. */
 public final class RdbFileCheck {
   private static final int PIECE_BYTES = 256 * 1024;
 

@@ -3,7 +3,9 @@ package io.vedette.cli.client;
 import io.vedette.cluster.client.Reply;
 import java.util.List;
 
-/** Somebody who executes commands. Texts have one char a byte. */
+/**
+ * Executes a batch of commands on a server and returns the replies. Strings hold one byte per char.
+ */
 @FunctionalInterface
 public interface CommandChannel {
   /** Has all commands executed in a database, in their order; replies may be errors. */

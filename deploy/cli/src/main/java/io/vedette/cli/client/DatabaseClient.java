@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The database as it is today. Texts have one char a byte. */
+/**
+ * A {@link CommandChannel} that pipelines commands over one connection to a proxy or server.
+ * Strings hold one byte per char.
+ */
 public final class DatabaseClient implements CommandChannel, Closeable {
   private static final int TIMEOUT_MS = 30_000;
 

@@ -11,7 +11,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Asks a server for its data as a replica does. One thread may read while another sends. */
+/**
+ * Requests a server's data over the replication protocol. One thread may read while another sends.
+ */
 public final class ReplicaConnection implements Closeable {
   /** How long a server may be silent; while it prepares a snapshot it sends empty lines. */
   private static final int SILENCE_MS = 60_000;

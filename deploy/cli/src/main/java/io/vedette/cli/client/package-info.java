@@ -1,2 +1,5 @@
-/** Connections to databases and servers, as a client and as a replica. */
+/**
+ * The connections that command-line tools use: {@link io.vedette.cli.client.DatabaseClient} acts as
+ * a client, and {@link io.vedette.cli.client.ReplicaConnection} as a replica.
+ */
 package io.vedette.cli.client;

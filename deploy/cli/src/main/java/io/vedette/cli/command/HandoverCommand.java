@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code handover}: for whoever is about to end a node, be it a person or a container's manager.
+ * The {@code handover} command: moves all masters off a node before an operator or container
+ * runtime stops it.
  */
 @Command(
     name = "handover",

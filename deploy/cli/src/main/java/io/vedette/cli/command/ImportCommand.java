@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code import}: another server's data come here while it is used. */
+/** The {@code import} command: copies the data of another server while that server stays in use. */
 @Command(
     name = "import",
     description = {

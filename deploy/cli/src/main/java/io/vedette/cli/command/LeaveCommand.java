@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code leave}: a node goes for good, or was lost. */
+/** The {@code leave} command: permanently removes a running or lost node. */
 @Command(
     name = "leave",
     description =

@@ -31,7 +31,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code up}, {@code restart}, {@code status} and {@code down}. */
+/**
+ * The {@code up}, {@code status} and {@code down} commands, and {@code train}, which records the
+ * startup caches.
+ */
 public final class LocalClusterCommands {
   private LocalClusterCommands() {}
 

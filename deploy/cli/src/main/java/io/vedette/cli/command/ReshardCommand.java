@@ -10,7 +10,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code reshard}: a running database gets more shards, or fewer. */
+/**
+ * The {@code reshard} command: changes the number of shards of a running database, or rebalances
+ * its slots.
+ */
 @Command(
     name = "reshard",
     description = "Change the number of shards, or rebalance slots, without downtime.",

@@ -16,7 +16,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code restart}: exit status 0 when all that was asked for runs anew and is in step. */
+/**
+ * The {@code restart} command: performs a rolling restart. Exits with status 0 when all selected
+ * processes have restarted and are in sync.
+ */
 @Command(
     name = "restart",
     description = {

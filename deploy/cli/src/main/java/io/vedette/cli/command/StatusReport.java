@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A cluster's status as a table for people and as JSON for tools. */
+/** Formats a cluster's status as a text table or as JSON. */
 final class StatusReport {
   private StatusReport() {}
 

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
-/** The top of the command line. */
+/** The top-level {@code vedette} command, which dispatches to the subcommands. */
 @Command(
     name = "vedette",
     description = "A distributed, Redis-compatible data store with sub-second failover.",

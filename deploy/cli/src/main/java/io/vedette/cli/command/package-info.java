@@ -1,4 +1,5 @@
 /**
- * The commands of the {@code vedette} launcher: arguments in, text or JSON and an exit status out.
+ * The subcommands of {@code vedette}. Each parses its arguments, prints text or JSON, and returns
+ * an exit status. Start with {@link io.vedette.cli.command.VedetteCommand}, which lists them.
  */
 package io.vedette.cli.command;

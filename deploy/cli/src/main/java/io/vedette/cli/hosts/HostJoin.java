@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes this machine a host of a cluster that runs, by the address of any of its members: its node
- * and its proxy are to be like those of the other hosts. Blocking.
+ * Adds this machine to a running cluster, given the address of any member. The new node and proxy
+ * are configured like those of the existing hosts. Blocking.
  */
 public final class HostJoin {
   private static final List<String> ROLES = List.of("node", "proxy");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Names and addresses that the hosts of a cluster call each other by. */
+/** The names and addresses by which the hosts of a cluster reach each other. */
 final class HostNames {
   private static final int MAX_HOSTS = 64;
   private static final String NAME = "[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_])?";

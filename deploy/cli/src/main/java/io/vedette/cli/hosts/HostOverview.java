@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells an operator what a plan comes to: what may fail, which ports are open, what to do next. */
+/**
+ * Summarizes a {@link HostPlan} for the operator: tolerated failures, open ports and next steps.
+ */
 final class HostOverview {
   private HostOverview() {}
 

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A cluster over several hosts, each with a node and a proxy, and most with a sentinel.
+ * The plan for a multi-host cluster. Each host has a node and a proxy, and most have a sentinel.
  *
- * @param hosts by name or address
+ * @param hosts host names or addresses
  * @param tls whether all connections are encrypted
- * @param password that clients need
- * @param installed where a host's folder will lie on it; {@code {host}} stands for its name
- * @param data where its processes keep theirs, in the same way
+ * @param password the password that clients need
+ * @param installed path of the configuration directory on each host; {@code {host}} is replaced by
+ *     the host name
+ * @param data path of the data directory, with the same placeholder
  */
 public record HostPlan(
     List<String> hosts, int shards, boolean tls, String password, String installed, String data) {

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes a plan into a folder that is new: one folder for each host, and what the operator keeps.
+ * Writes a {@link HostPlan} to a new directory: one subdirectory per host, plus the files that the
+ * operator keeps.
  */
 public final class HostWriter {
   private static final Duration CERTIFICATES = Duration.ofDays(825);

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The configuration of a process on a host that joins: that of one of its kind, but for what is the
- * host's own.
+ * The configuration of a process on a joining host: a copy from an existing process of the same
+ * role, with the host-specific directives replaced.
  *
- * @param theirs of the other process
- * @param host by which others reach the new one
- * @param directory with the new host's configurations
- * @param name of the new process
+ * @param theirs configuration of the existing process
+ * @param host the name or address at which other hosts reach the new one
+ * @param directory the new host's configuration directory
+ * @param name name of the new process
  */
 record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name) {
   private static final String ANYWHERE = "bind * -::*";

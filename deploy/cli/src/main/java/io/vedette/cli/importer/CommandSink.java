@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-/** Takes commands that are to be executed in their order. */
+/** Accepts commands that must be executed in order. */
 interface CommandSink {
   /** Takes one, which may wait until {@link #flush}. */
   void send(byte[]... words);

@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Turns a command of a master's stream into those by which a client has the same effect here. */
+/**
+ * Translates a command from the source's replication stream into client commands with the same
+ * effect on the target.
+ */
 final class CommandTranslator {
   private static final int KEY = 1;
   private static final int PAYLOAD = 3;

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * A key as it is at a server.
+ * The value and TTL of a key, as read from a server.
  *
- * @param key one char a byte, as all texts here
- * @param bytes a string itself, or what DUMP answers; null: there is no such key
- * @param isPayload whether it is the latter
- * @param leftMs how long it lives; negative: for ever
+ * @param key the key, one char per byte
+ * @param bytes a string value or a DUMP payload; null if the key does not exist
+ * @param isPayload whether {@code bytes} is a DUMP payload
+ * @param leftMs remaining time to live; negative if the key does not expire
  */
 record DumpedKey(String key, byte[] bytes, boolean isPayload, long leftMs) {
   /** Reads several keys at once. Strings come by MGET, which spares the server compressing them. */

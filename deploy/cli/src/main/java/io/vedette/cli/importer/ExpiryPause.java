@@ -5,9 +5,11 @@ import io.vedette.cluster.client.Reply;
 import java.util.List;
 
 /**
- * Keeps the database from expiring keys while it is behind the source. A lock that was renewed
- * there would otherwise be gone here before the renewal arrives. It ends by itself unless it is
- * renewed, so that an import that breaks off leaves nothing behind. For one thread.
+ * Suspends key expiration on the target while it lags behind the source. Otherwise a lock that was
+ * renewed on the source could expire on the target before the renewal arrives.
+ *
+ * <p>The pause times out unless it is renewed, so an interrupted import does not leave it active.
+ * Not thread-safe.
  */
 final class ExpiryPause {
   private static final int HOLD_SECONDS = 30;

@@ -3,7 +3,7 @@ package io.vedette.cli.importer;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How far the copying is, counted by many threads and told by one. */
+/** The progress counters of an import. Many threads update them, and one thread reports them. */
 final class ImportProgress {
   private static final int SHORTEST_GUESS_MS = 2_000;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** All masters that data come from. */
+/** Discovers and holds the masters from which data is imported. */
 final class ImportSource implements AutoCloseable {
   private static final int TIMEOUT_MS = 5_000;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Finds keys whose value or expiry differs between source and database. For one thread. */
+/** Finds keys whose value or expiration differs between source and target. Not thread-safe. */
 final class ImportVerifier {
   /** Both are not asked at the same instant, and times that are left shrink meanwhile. */
   private static final int MAX_APART_MS = 5_000;

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Copies everything that another server has into a database, goes on with what is written there
- * meanwhile, and has the writers change over.
+ * Runs an import: copies all data from the source, applies the writes that the source receives
+ * meanwhile, and optionally performs the cutover of writers to the target.
  */
 public final class Importer implements AutoCloseable {
   /** When it is over. */

@@ -6,7 +6,7 @@ import io.vedette.cluster.client.Reply;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Goes over all keys of a database. */
+/** Iterates over all keys of a database with SCAN. */
 final class KeyScanner {
   /** Few enough that their values fit into memory, many enough that the way there counts little. */
   private static final String KEYS_AT_ONCE = "200";

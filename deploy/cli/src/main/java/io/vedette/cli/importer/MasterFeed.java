@@ -15,8 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Follows a master: its snapshot and then its stream go into a {@link Spool}. A connection that is
- * lost during the stream is made anew, as long as the master can go on where it was.
+ * Replicates from a source master, writing its snapshot and then its replication stream to a
+ * {@link Spool}. If the connection is lost during the stream, it reconnects, provided that a
+ * partial resync is possible.
  */
 final class MasterFeed implements Closeable {
   private static final int PIECE_BYTES = 64 * 1024;

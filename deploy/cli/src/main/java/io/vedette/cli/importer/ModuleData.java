@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What becomes of the data that modules keep at the source.
+ * The policy for module data found on the source.
  *
- * @param isSkipped whether they are left out; else they end the import
- * @param commands those of the source's modules, in lower case
+ * @param isSkipped whether module data is skipped; otherwise it aborts the import
+ * @param commands the commands of the source's modules, in lower case
  */
 record ModuleData(boolean isSkipped, Set<String> commands) {
   private static final String ADVICE = "; use --skip-modules to skip module data";

@@ -16,7 +16,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Random;
 
-/** Tells whether two payloads of DUMP hold the same, whoever wrote them. For one thread. */
+/**
+ * Determines whether two DUMP payloads hold the same value, regardless of their encoding. Not
+ * thread-safe.
+ */
 final class PayloadDigest {
   private static final byte[] KEY = {'k'};
 

@@ -6,7 +6,10 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbReader;
 import java.io.IOException;
 
-/** Writes what a master sends into the database: its snapshot, then what it does from then on. */
+/**
+ * Imports from one master by replication: applies its snapshot and then its replication stream to
+ * the target.
+ */
 final class ReplicationImport implements AutoCloseable {
   private static final int PIECE_BYTES = 64 * 1024;
   private static final int ALIVE_MS = 1_000;

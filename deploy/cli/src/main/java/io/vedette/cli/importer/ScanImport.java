@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Copies a master that has no replicas like us, as with services that others run: key by key, and
- * then again what has changed meanwhile. For one thread.
+ * Imports key by key from a master that does not allow replication, such as a managed service.
+ * Later passes copy the keys that have changed meanwhile. Not thread-safe.
  */
 final class ScanImport {
   private static final byte[] SET = SnapshotImport.word("SET");

@@ -8,7 +8,7 @@ import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
 import java.nio.charset.StandardCharsets;
 
-/** Writes what a snapshot holds into the database. */
+/** Writes the content of an RDB snapshot to the target. */
 final class SnapshotImport implements RdbPayloadVisitor {
 
   private static final byte[] SET = word("SET");

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A master that data come from, as its clients see it. */
+/** A client connection to one source master. */
 final class SourceServer implements AutoCloseable {
   /** More replicas than there can be: a master that needs them takes no writes. */
   private static final String NEVER_ENOUGH = "1000000";

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where data come from.
+ * The parsed URL of an import source.
  *
  * @param hosts the server, any master of a Redis Cluster, or some of the sentinels
- * @param login empty: nobody logs in
- * @param encrypted whether connections are by TLS
- * @param masterName what sentinels call the master; empty: the hosts are no sentinels
+ * @param login credentials; empty for no authentication
+ * @param encrypted whether connections use TLS
+ * @param masterName the master's name on the sentinels; empty if the hosts are not sentinels
  */
 public record SourceUrl(
     List<Address> hosts, Optional<Login> login, boolean encrypted, Optional<String> masterName) {

@@ -12,8 +12,9 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Bytes that a master sent and the database has not taken yet. A master cuts off whoever is slow,
- * so they are always taken from it: what exceeds the memory's part lies in a file without a name.
+ * Buffers replication data that the target has not yet consumed. A master disconnects slow
+ * replicas, so the spool never applies backpressure: data beyond its memory limit goes to an
+ * unlinked temporary file.
  */
 final class Spool implements Closeable {
   private static final long MAX_BYTES_IN_MEMORY = 64L << 20;

@@ -7,7 +7,7 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 
-/** Has the database execute what a master did after its snapshot. */
+/** Applies the replication stream that follows a master's snapshot to the target. */
 final class StreamImport {
   private static final int KEPT_BYTES = 1 << 20;
   private static final byte[] SELECT = SnapshotImport.word("SELECT");

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Several connections to the database: commands of one key keep their order. For one thread. */
+/**
+ * Distributes commands over several connections to the target, preserving the order for each key.
+ * Not thread-safe.
+ */
 final class TargetConnections implements Closeable {
   private static final int LANES = 4;
   private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);

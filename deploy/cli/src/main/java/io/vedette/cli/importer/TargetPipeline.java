@@ -16,8 +16,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * A connection to the database that sends on while answers are due. The first error ends it: what
- * was sent behind has perhaps been executed, so nothing may be sent again. For one thread.
+ * A pipelined connection to the target. The first error is fatal: later commands may already have
+ * been executed, so retrying is unsafe. Not thread-safe.
  */
 final class TargetPipeline implements CommandSink, Closeable {
   private static final int MAX_DUE_BYTES = 1 << 20;

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Some keys of one database of a master that is followed, and which of them differ here. */
+/**
+ * Compares a sample of keys from one source database with the target during a replication import.
+ * Keys that differ are checked again, because a write may still be in flight.
+ */
 final class VerificationSample {
   private final ImportVerifier comparison;
   private final int database;

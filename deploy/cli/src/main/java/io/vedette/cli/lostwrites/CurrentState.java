@@ -1,6 +1,6 @@
 package io.vedette.cli.lostwrites;
 
-/** What the database has today where a lost write would have been. */
+/** How the current data relates to a lost write. Determines whether the write is replayed. */
 public enum CurrentState {
   /** Nothing: the write can be put back and replaces nothing. */
   GONE("gone"),

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Bytes of users as people read them in a terminal, and as {@code redis-cli} takes them again: what
- * a terminal would obey or not show stands there as {@code \xNN}.
+ * Formats user data for a terminal in a form that {@code redis-cli} accepts as input. Control and
+ * unprintable characters are escaped as {@code \xNN}.
  */
 public final class EscapedText {
   private static final int LONG_ARGUMENT = 80;

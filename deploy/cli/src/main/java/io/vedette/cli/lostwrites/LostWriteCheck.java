@@ -8,10 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * How to see whether a lost write is missed: one read, and what its reply means. Pure.
+ * Determines whether the effect of a lost write is missing, from the reply to one read command.
+ * Does no I/O.
  *
- * @param question a command that changes nothing
- * @param judge says what the reply means; it may be an error, as for a key of another type
+ * @param question a read-only command
+ * @param judge interprets the reply, which may be an error, for example for a key of another type
  */
 record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
   /**

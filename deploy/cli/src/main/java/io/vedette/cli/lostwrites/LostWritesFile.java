@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What one copy lost at one time. */
+/** A file with the writes that one shard copy lost on one occasion. */
 public record LostWritesFile(Path path, LostWritesHeader head) {
   /** From a cluster's folder: data, node, shard, lost-writes, file. */
   private static final int DEPTH = 6;

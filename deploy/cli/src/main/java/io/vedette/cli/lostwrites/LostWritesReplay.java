@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Puts lost writes back: those that are missed, in their order. What may replace something newer is
- * asked for first, key by key together.
+ * Replays the lost writes whose effect is missing, in their original order. Before it overwrites
+ * values that may be newer, it asks for confirmation once for all affected keys.
  */
 public final class LostWritesReplay {
   /**

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lost writes beside what the database has today. */
+/** Lists lost writes together with the current state of their keys. */
 public final class LostWritesReport {
   private static final int ASKED_AT_ONCE = 200;
 

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Which keys have been written since the lost writes: the present master's stream tells, from where
- * it and the copy that lost them have different ones. A key that is not among them has the value
- * that it had before.
+ * Finds the keys that were written after the lost writes. It reads the current master's replication
+ * stream from the offset at which the two histories diverge. Any other key still has its earlier
+ * value.
  */
 public final class NewerWrites {
   private static final int TIMEOUT_MS = 30_000;

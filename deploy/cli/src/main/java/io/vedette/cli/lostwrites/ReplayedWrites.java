@@ -9,8 +9,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Which writes of a file have been played back, so that none is twice: a counter would be raised
- * twice. Kept beside the file, a line {@code FIRST-LAST} for each row of them.
+ * Records which writes of a lost-writes file have been replayed, so that non-idempotent commands
+ * such as INCR are not applied twice. Stored next to that file, with one {@code FIRST-LAST} line
+ * per range.
  */
 final class ReplayedWrites {
   private final Path path;

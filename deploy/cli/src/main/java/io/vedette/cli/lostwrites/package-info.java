@@ -1,5 +1,9 @@
 /**
- * Writes that a new master did not have, as nodes keep them in files: what they were, what the
- * database holds today in their place, and how they get back there.
+ * Inspects and replays lost writes: writes that the new master did not have after a failover, which
+ * nodes save to files.
+ *
+ * <p>Start with {@link io.vedette.cli.lostwrites.LostWritesFile}.
+ * {@link io.vedette.cli.lostwrites.LostWritesReport} compares the writes with the current data, and
+ * {@link io.vedette.cli.lostwrites.LostWritesReplay} applies them again.
  */
 package io.vedette.cli.lostwrites;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a database holds after lost writes were played back into it. */
+/** Tests the content of a database after lost writes are replayed. */
 class LostWritesReplayTest {
   private static final long NOW_MS = 100_000;
 

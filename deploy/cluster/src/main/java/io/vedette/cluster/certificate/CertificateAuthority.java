@@ -25,8 +25,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Signs certificates, all for the same cluster. Keys are of the curve P-256, which every TLS of the
- * last ten years knows.
+ * A private certificate authority (CA) that signs the certificates of one cluster. Keys use the
+ * widely supported P-256 curve.
  */
 final class CertificateAuthority {
   /** A certificate and its key, in the form in which OpenSSL keeps them. */

@@ -11,10 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A folder with an authority, and in it one for each host with all that its processes need to speak
- * to the others and to nobody else.
+ * Writes a directory with a CA and one subdirectory per host. Each subdirectory has the
+ * certificate, key, shared secret and configuration that restrict the host's connections to the
+ * cluster.
  *
- * @param installed where a host's folder will lie on that host
+ * @param installed the path of a host's subdirectory once it is installed on that host
  */
 public record CertificateDirectories(Path directory, Path installed, Duration validity) {
   private static final String AUTHORITY = "ca.crt";

@@ -1,2 +1,6 @@
-/** Certificates for a cluster: an authority of its own, and what it signs for each host. */
+/**
+ * Generates TLS certificates for a cluster.
+ * {@link io.vedette.cluster.certificate.CertificateAuthority} is a private CA, and
+ * {@link io.vedette.cluster.certificate.CertificateDirectories} writes the files for each host.
+ */
 package io.vedette.cluster.certificate;

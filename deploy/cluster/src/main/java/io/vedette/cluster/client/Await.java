@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for other processes. */
+/** Waits for conditions in other processes. */
 public final class Await {
   private static final int POLL_MS = 20;
   private static final int TIMEOUT_MS = 1000;

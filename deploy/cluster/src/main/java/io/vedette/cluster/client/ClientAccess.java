@@ -5,10 +5,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * How to get in at the servers of a cluster.
+ * The credentials and TLS settings for connecting to a cluster's servers.
  *
- * @param logins tried in turn until a server takes one; none: nobody logs in
- * @param encryption how connections are encrypted; empty: they are plain
+ * @param logins tried in order until the server accepts one; empty for no authentication
+ * @param encryption the TLS socket factory; empty for plaintext
  */
 public record ClientAccess(List<Login> logins, Optional<SSLSocketFactory> encryption) {
   /** For servers that ask for nothing. */

@@ -7,7 +7,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
 
-/** Says in an operator's words why nobody could be spoken to. */
+/** Explains a failed connection attempt to the operator. */
 public final class ConnectionFailure {
   private ConnectionFailure() {}
 

@@ -1,2 +1,5 @@
-/** A small blocking RESP2 client: what status, drills and benchmarks ask servers with. */
+/**
+ * A small blocking RESP2 client for status queries, drills and benchmarks. Start with
+ * {@link io.vedette.cluster.client.RespClient}.
+ */
 package io.vedette.cluster.client;

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a local cluster shall be.
+ * The requested size and settings of a local cluster.
  *
- * @param replicas replicas of each shard, beside its master
+ * @param replicas replicas per shard, not counting the master
  * @param port the proxy's port
- * @param portFixed whether that port must be taken as it is; otherwise a free one replaces it
- * @param settings directives beyond those that the layout decides
+ * @param portFixed whether exactly that port is required; otherwise a free port may replace it
+ * @param settings directives in addition to those that the layout sets
  */
 public record ClusterOptions(
     int nodes,

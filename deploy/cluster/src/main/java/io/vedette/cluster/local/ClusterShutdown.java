@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Ends processes of a cluster. Nodes save their data before they leave, which takes the time that
- * it takes: they are killed only where somebody said so.
+ * Stops the processes of a local cluster. Nodes save their data before they exit, however long that
+ * takes; they are killed only in a forced shutdown.
  */
 final class ClusterShutdown {
   static final Duration GRACE = Duration.ofSeconds(10);

@@ -21,8 +21,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a cluster's folder remembers of a running cluster: {@code cluster.state}, one line a fact,
- * readable by its owner alone, since it holds the password that clients had at the start.
+ * The {@code cluster.state} file, which describes a running local cluster with one entry per line.
+ * Only its owner can read it, because it contains the initial client password.
  */
 public record ClusterStateFile(
     Path dir, int shards, int replicas, String password, List<Running> processes) {

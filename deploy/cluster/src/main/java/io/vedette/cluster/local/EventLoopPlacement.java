@@ -10,9 +10,9 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Where the event loops of a local cluster's nodes and proxy run. On a machine with two processors
- * they share one and leave the other to the clients: a command that goes through three processes
- * then wakes no sleeping processor on its way. With more there is room for each.
+ * Chooses the CPU affinity for the event loops of a local cluster's nodes and proxy. On a machine
+ * with two CPUs they share one and leave the other to the clients, so a command that passes through
+ * three processes never has to wake an idle CPU. With more CPUs, sharing is unnecessary.
  */
 final class EventLoopPlacement {
   private static final Path STATUS = Path.of("/proc/self/status");

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A cluster of separate processes that belongs to one folder. Blocking; for one thread. Every
- * failure is a {@link ClusterException} whose message is meant for the user.
+ * Starts, stops and manages the processes of the cluster in one directory. Blocking and not
+ * thread-safe. Every failure is a {@link ClusterException} with a message for the user.
  */
 public final class LocalCluster {
   /** Also the mark of a folder that is ours. */

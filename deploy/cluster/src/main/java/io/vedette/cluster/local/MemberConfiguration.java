@@ -21,10 +21,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * How a process of a cluster gets in at the others, by its configuration: whoever may read that
- * gets in as well. The secret that they share outlasts every change of users and passwords.
+ * Derives credentials from the configuration file of a cluster process, so any user who can read
+ * the file can connect. The shared secret stays valid when users and passwords change.
  *
- * @param directives the last words on each
+ * @param directives the last value of each directive
  */
 public record MemberConfiguration(Path file, Map<String, String> directives) {
   private static final List<String> LOOPBACK = List.of("127.0.0.1");

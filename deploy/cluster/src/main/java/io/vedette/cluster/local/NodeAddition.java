@@ -13,8 +13,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Lays out one more node in a cluster's folder: like the last one, with a name and ports of its
- * own. The sentinels' files count it as well, by which the next {@code up} knows it.
+ * Adds the configuration for one more node to a local cluster: a copy of the last node's, with its
+ * own name and ports. Also updates the node count in the sentinels' files, which the next
+ * {@code up} reads.
  */
 record NodeAddition(Path dir, ClusterStateFile state) {
   ClusterMember write(FreePorts ports) throws IOException {

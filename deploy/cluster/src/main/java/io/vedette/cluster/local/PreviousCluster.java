@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a cluster's folder tells of the cluster that ran there last: its shape and ports, by the
+ * Describes the cluster that last ran in a directory: its size and ports, read from the
  * configuration files that {@code up} wrote, and whether its nodes have data.
  *
- * @param members by name, as they were laid out
- * @param hasData whether a node keeps any file of a shard
+ * @param members the configured processes, by name
+ * @param hasData whether any node has a shard file
  */
 public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, boolean hasData) {
   private static final String CONFIG = ".conf";

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Waits until a cluster is ready, and tells why it is not. Blocking; for one thread. */
+/**
+ * Waits until a cluster is ready, and reports what is still missing. Blocking and not thread-safe.
+ */
 final class ReadinessCheck {
   private static final int POLL_MS = 100;
   private static final int OBSERVE_EVERY_MS = 1_000;

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts processes of a ready cluster anew, one at a time, while clients use it. A node first hands
- * its masters over; nobody is next before everybody is in step again. Blocking; for one thread.
+ * Restarts the processes of a ready cluster one at a time while it serves clients. A node first
+ * hands over its masters. The next restart waits until all copies are in sync again. Blocking and
+ * not thread-safe.
  */
 final class RollingRestart {
   /** The proxy first: one of the first release does not find sentinels that were replaced. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Has nodes save when they are asked to end. {@code up} configures them so; those that an earlier
- * release started, which had no such line, are told before they end.
+ * Makes nodes save their data on shutdown. {@code up} writes this setting to their configuration.
+ * Nodes that an earlier release started without it receive it just before they are stopped.
  */
 final class SaveOnShutdown {
   static final String DIRECTIVE = "shutdown-on-sigterm";

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * What the sentinels' configurations say of the cluster's size, by which the next start knows it.
- */
+/** Updates the cluster size in the sentinels' configuration files, which the next start reads. */
 record SentinelFiles(Path dir, ClusterStateFile state) {
   private static final String NODES = "nodes ";
   private static final String REPLICAS = "replicas ";

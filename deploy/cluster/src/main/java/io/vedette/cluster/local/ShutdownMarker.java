@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that says that a cluster's processes were told to end: one that still saves looks like one
- * that runs. It is locked as long as somebody waits for them, and stays if that one is interrupted.
+ * A marker file for a shutdown in progress, needed because a process that is still saving looks
+ * like a running one. The file is locked while a command waits for the processes, and remains if
+ * that command is interrupted.
  */
 final class ShutdownMarker implements AutoCloseable {
   private static final String FILE = "cluster.ending";

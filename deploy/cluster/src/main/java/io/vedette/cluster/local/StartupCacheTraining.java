@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs each kind of process once and has its JVM note the classes that it used, of which the
- * launcher makes start-up caches: later starts need about half the time. A cache holds for exactly
- * the jars it was made with; the launcher passes it over otherwise.
+ * Runs each kind of process once so that its JVM records the classes that it uses. The launcher
+ * builds startup caches from the recordings, which roughly halve the startup time. A cache is valid
+ * only for the exact jars that it was built with; otherwise the launcher ignores it.
  */
 public final class StartupCacheTraining {
   /**

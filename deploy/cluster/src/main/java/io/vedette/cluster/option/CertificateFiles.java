@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
-/** What options name for encrypted connections; each is null if its option was left out. */
+/** The TLS files given on the command line. Each is null if its option was omitted. */
 public record CertificateFiles(Path authorities, Path certificate, Path key) {
   /**
    * How connections are encrypted; empty if that is not wanted.

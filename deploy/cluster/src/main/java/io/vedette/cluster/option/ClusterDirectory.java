@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** {@code --dir}: the cluster that {@code up} makes there. */
+/** The {@code --dir} option: the directory of a local cluster. */
 public final class ClusterDirectory {
   @Option(
       names = "--dir",

@@ -12,7 +12,9 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which cluster a command works on: one of a folder here, or any that has sentinels. */
+/**
+ * The options that select a cluster: a local one by its directory, or any cluster by its sentinels.
+ */
 public final class ClusterSelection {
   @Mixin private ClusterDirectory directory;
 

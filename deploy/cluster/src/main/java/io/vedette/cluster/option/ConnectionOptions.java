@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** How a command gets in at servers, by the names that {@code redis-cli} has for it. */
+/** The authentication and TLS options, named as in {@code redis-cli}. */
 final class ConnectionOptions {
   private static final String PASSWORD = "REDISCLI_AUTH";
 

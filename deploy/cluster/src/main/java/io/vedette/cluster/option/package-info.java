@@ -1,2 +1,6 @@
-/** Options by which commands say which cluster they mean, and how they get in. */
+/**
+ * Command-line options shared by several commands.
+ * {@link io.vedette.cluster.option.ClusterSelection} selects the cluster, and
+ * {@link io.vedette.cluster.option.ConnectionOptions} supplies credentials and TLS settings.
+ */
 package io.vedette.cluster.option;

@@ -5,12 +5,12 @@ import io.vedette.cluster.client.Address;
 import java.nio.file.Path;
 
 /**
- * One process of a cluster as it is laid out.
+ * One process in a cluster's layout.
  *
- * @param port where it speaks RESP: a proxy's port, a sentinel's API port, or the port of a node's
+ * @param port its RESP port: a proxy's client port, a sentinel's API port, or the port of a node's
  *     copy of shard 0 (its copy of shard {@code k} listens on {@code port + k})
- * @param controlPort where it speaks to the other processes
- * @param httpPort where it tells how it is; 0: nowhere
+ * @param controlPort its port for control messages between processes
+ * @param httpPort its HTTP port; 0 if disabled
  */
 public record ClusterMember(
     ProcessRole role, String name, int port, int controlPort, int httpPort) {

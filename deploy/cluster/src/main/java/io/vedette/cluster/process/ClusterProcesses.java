@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds the processes of a cluster by what they were started with: {@code --config} and a file in
- * the cluster's folder. Numbers that were written down may be gone, or other processes' by now.
+ * Finds a cluster's processes by their command line: {@code --config} with a file in the cluster
+ * directory. Recorded process ids are unreliable, because they may be missing or reused.
  */
 public final class ClusterProcesses {
   private static final Path PROC = Path.of("/proc");

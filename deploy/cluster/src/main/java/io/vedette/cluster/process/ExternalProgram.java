@@ -10,7 +10,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A program of the machine that runs to its end and is asked nothing. */
+/**
+ * Runs a non-interactive external program to completion, with a timeout, and captures its output.
+ */
 public final class ExternalProgram {
   private static final int END_OF_OUTPUT_SECONDS = 5;
 

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Ports nobody listens on, each handed out once. They come from below the range that the kernel
- * takes for outgoing connections, so that they are still free when the process binds them; {@code
- * VEDETTE_PORTS=from-to} chooses another range.
+ * Allocates unused ports, each at most once. They are below the kernel's ephemeral port range, so
+ * they are still free when the process binds them. {@code VEDETTE_PORTS=from-to} selects another
+ * range.
  */
 public final class FreePorts {
   private static final int DEFAULT_FROM = 12_000;

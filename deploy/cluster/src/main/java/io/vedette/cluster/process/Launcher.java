@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts processes through the launcher script, {@code deploy/vedette} in a checkout and {@code
- * bin/vedette} in a package, in a session of their own, so that they outlive the shell; each
- * becomes the JVM without forking, so its number is known from the first moment.
+ * Starts processes through the launcher script: {@code deploy/vedette} in a checkout,
+ * {@code bin/vedette} in a package. Each process gets its own session, so it outlives the shell.
+ * The script executes the JVM without forking, so the process id is known immediately.
  */
 public final class Launcher {
   private static final String IN_CHECKOUT = "deploy/vedette";

@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Ports that were chosen for processes which do not listen there yet. Nobody else who asks gets
- * them, whichever user or folder is theirs: a claim is the UDP port of the same number, which no
- * process of ours uses and the system frees with its holder.
+ * Reserves TCP ports for processes that are not yet listening, across all users and directories of
+ * the machine. A reservation binds the UDP port with the same number. Vedette does not otherwise
+ * use that port, and the kernel releases it when the holder exits.
  */
 public final class PortReservations implements Closeable {
   private final Map<Integer, DatagramSocket> held = new HashMap<>();

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A process for good: its number and when it started, since the kernel gives a number again.
+ * Identifies a process by its pid and start time, because the kernel reuses pids.
  *
  * @param startTicks field 22 of {@code /proc/PID/stat}: clock ticks from boot to the start
  */

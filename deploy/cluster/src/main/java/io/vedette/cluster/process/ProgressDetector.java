@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells processes that get on, however slowly, from such that wait for something that does not
- * come: those that get on use processor time, or say something that was not said before.
+ * Distinguishes slow processes from stuck ones. A process makes progress if it uses CPU time or
+ * produces output that has not been seen before.
  */
 public final class ProgressDetector {
   /** Long enough that timers, collector and compiler of an idle JVM do not count. */

@@ -1,2 +1,2 @@
-/** Figures as tables for people. */
+/** Plain-text table output: {@link io.vedette.cluster.text.TextTable}. */
 package io.vedette.cluster.text;

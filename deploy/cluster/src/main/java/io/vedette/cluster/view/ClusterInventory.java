@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who belongs to a cluster, and how to get in there.
+ * The processes of a cluster and the credentials for connecting to them.
  *
- * @param shards how many it is to have
- * @param replicas of each shard, beside its master
+ * @param shards the configured number of shards
+ * @param replicas replicas per shard, not counting the master
  */
 public record ClusterInventory(
     int shards, int replicas, List<Entry> processes, ClientAccess access) {

@@ -21,15 +21,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A cluster at one moment: the sentinels' word on masters and replicas, and each copy's own word on
- * role and offset.
+ * A snapshot of a cluster's state: masters and replicas according to the sentinels, and the role
+ * and offset that each shard copy reports.
  *
- * @param sentinels one entry a sentinel, in the order of the roster
- * @param nodes which node hosts the copy that listens there
- * @param gaps pairs of running processes that do not hear each other
- * @param refusals why masters take no writes; empty when all do
- * @param proxies one entry a proxy
- * @param members what the membership knows, by role and name
+ * @param sentinels one entry per sentinel, in inventory order
+ * @param nodes the node that hosts the copy at each address
+ * @param gaps pairs of running processes that cannot communicate
+ * @param refusals reasons why masters reject writes; empty if all accept them
+ * @param proxies one entry per proxy
+ * @param members membership state, by role and name
  */
 public record ClusterView(
     ClusterInventory roster,

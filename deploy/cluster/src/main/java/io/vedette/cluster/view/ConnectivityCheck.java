@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Finds the pairs of running processes that should hear each other and do not. */
+/** Finds pairs of running processes that should be able to communicate but cannot. */
 final class ConnectivityCheck {
   private ConnectivityCheck() {}
 

@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * What one shard copy says of itself to {@code ROLE}.
+ * One shard copy's reply to {@code ROLE}.
  *
- * @param role {@code master}, {@code slave}, or why it could not be asked
+ * @param role {@code master}, {@code slave}, or the reason why the query failed
  * @param linkUp for a replica: whether it is in sync with its master and receives its stream
- * @param offsetBytes its place in the replication stream
+ * @param offsetBytes its replication offset
  * @param onlineReplicas for a master: replicas that receive its stream
  */
 public record CopyInfo(

@@ -11,7 +11,7 @@ import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Where the processes of a cluster answer HTTP, by their own word: sentinels do not tell it. */
+/** Asks each process of a cluster for its HTTP port, which the sentinels do not report. */
 final class HttpPorts {
   private static final String DIRECTIVE = "http-port";
   private static final int TIMEOUT_MS = 2000;

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the membership knows of a process.
+ * The cluster membership state of a process.
  *
- * @param release of the program that it runs; empty if it has not been a member
+ * @param release the release that it runs; empty if it has never been a member
  * @param state {@code joining}, {@code member}, {@code unreachable}, {@code leaving}, {@code left},
  *     {@code missing}, or {@code none}
- * @param forMs for how long it has been in that state
+ * @param forMs how long it has been in that state
  */
 public record MemberView(String release, String state, long forMs) {
   static final MemberView NONE = new MemberView("", "none", 0);

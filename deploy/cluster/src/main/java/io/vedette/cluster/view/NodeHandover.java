@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Has a node hand its masters over to other nodes, so that it can end without a fault that anybody
- * notices. Blocking; for one thread.
+ * Hands over all masters of a node to other nodes, so that the node can stop without a failover.
+ * Blocking and not thread-safe.
  */
 public final class NodeHandover {
   private static final int POLL_MS = 50;

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Has a node leave its database: its copies go to others, then its process ends. Blocking; for one
- * thread.
+ * Removes a node from its database: its shard copies move to other nodes, then its process exits.
+ * Blocking and not thread-safe.
  */
 public final class NodeLeave {
   private static final int POLL_MS = 100;

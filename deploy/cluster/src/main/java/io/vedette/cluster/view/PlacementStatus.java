@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Whether a cluster's copies are where they will stay: sentinels move them one after the other. */
+/**
+ * Asks the sentinels to rebalance shard copies across nodes and tracks their progress. They move
+ * one copy at a time.
+ */
 public final class PlacementStatus {
   private static final int POLL_MS = 200;
   private static final int TIMEOUT_MS = 2_000;

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Has a cluster get another number of shards, and tells how far it is. Blocking; for one thread.
- */
+/** Starts, cancels and monitors resharding through the sentinels. Blocking and not thread-safe. */
 public final class ReshardClient {
   private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 200;

@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What one sentinel says of its cluster.
+ * One sentinel's description of its cluster.
  *
- * @param isThere whether somebody could be spoken to, even one who refused
- * @param refusal why it says nothing; empty: it does
- * @param shards as {@code SENTINEL TOPOLOGY} lists them, and the processes
- * @param settings its directives
+ * @param isThere whether the sentinel responded, even with an error
+ * @param refusal why there is no description; empty on success
+ * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes}
+ * @param settings the sentinel's directives
  */
 record SentinelReport(
     Address from,

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A shard as the sentinels know it and its copies report it.
+ * The state of a shard, as reported by the sentinels and its copies.
  *
- * @param slots as {@code first-last}; empty while nobody said
+ * @param slots as {@code first-last}; empty if unknown
  * @param epoch the configuration epoch of its master
- * @param beforeBytes where the master's stream was before the replicas were asked; {@code master}
- *     was asked after them
- * @param dataBytes what its keys and values take; -1: unknown
- * @param commandsPerSecond that name one of its keys; -1: unknown
+ * @param beforeBytes the master's replication offset before the replicas were queried;
+ *     {@code master} is queried after them
+ * @param dataBytes size of its keys and values; -1 if unknown
+ * @param commandsPerSecond rate of commands on its keys; -1 if unknown
  */
 public record ShardView(
     String name,

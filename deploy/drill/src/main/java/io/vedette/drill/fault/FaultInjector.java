@@ -10,7 +10,7 @@ import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import java.util.Optional;
 
-/** Carries a drill's fault out on one shard's master, and takes it back. */
+/** Injects a drill's fault, usually into one shard's master, and undoes it. */
 public interface FaultInjector {
   /** Who is hit, for people. */
   String victim();

@@ -8,8 +8,8 @@ import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 
 /**
- * Asks the process that hosts the master to meet a fault, wherever it runs. It comes back by
- * itself, except from its end: then whoever looks after it starts it again.
+ * Injects a fault by sending VEDETTE DRILL to the master, so it also works on remote clusters. The
+ * process recovers by itself, unless the fault makes it exit; then its supervisor must restart it.
  */
 record FaultRequest(MasterFault fault, Address master, ClientAccess access, long lengthMs)
     implements FaultInjector {

@@ -9,7 +9,7 @@ import io.vedette.cluster.view.ClusterInventory;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Has the sentinels appoint another master in place of one that is well. */
+/** Asks the sentinels for a handover from a healthy master. */
 record HandoverFault(ClusterInventory roster, String shard) implements FaultInjector {
   private static final int TIMEOUT_MS = 2_000;
   private static final Duration DONE = Duration.ofSeconds(10);

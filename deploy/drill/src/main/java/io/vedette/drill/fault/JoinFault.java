@@ -5,7 +5,9 @@ import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.view.NodeLeave;
 import java.util.concurrent.CompletableFuture;
 
-/** Starts one node more, which takes over copies while clients write, and leaves at the end. */
+/**
+ * Adds a node, which takes over shard copies while clients write, and removes it after the drill.
+ */
 final class JoinFault implements FaultInjector {
   private final LocalCluster cluster;
   private CompletableFuture<String> added;

@@ -9,8 +9,8 @@ import io.vedette.cluster.view.NodeLeave;
 import java.util.Optional;
 
 /**
- * Has the master's node leave the database, and come back where {@code up} has made it; elsewhere
- * whoever looks after it starts it again.
+ * Removes the master's node from the database. In a local cluster the drill then restarts the node;
+ * otherwise its supervisor must do so.
  */
 final class LeaveFault implements FaultInjector {
   private final Optional<LocalCluster> local;

@@ -1,6 +1,6 @@
 package io.vedette.drill.fault;
 
-/** What happens to a shard's master. */
+/** The kinds of fault in a single-fault drill. */
 public enum MasterFault {
   /** Its process ends at once, without a word; it is started again later. */
   KILL_MASTER("kill-master", 500),

@@ -4,7 +4,7 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 
-/** Has the database get one shard more, and takes that back. */
+/** Adds one shard to the database and removes it again afterward. */
 final class ReshardFault implements FaultInjector {
   private final ReshardClient moves;
   private final int shards;

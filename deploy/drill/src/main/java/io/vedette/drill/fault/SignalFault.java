@@ -6,7 +6,7 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.LocalCluster;
 import java.time.Duration;
 
-/** Kills or stops the process that hosts the master. */
+/** Kills or suspends the master's process with a signal. */
 record SignalFault(MasterFault fault, LocalCluster cluster, Running process)
     implements FaultInjector {
   private static final Duration IN_FORCE = Duration.ofSeconds(2);

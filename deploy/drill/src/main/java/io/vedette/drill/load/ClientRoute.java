@@ -7,7 +7,7 @@ import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 
-/** Where a client finds the database, asked again whenever it needs a connection. */
+/** Resolves the address that a client connects to. Called again for every new connection. */
 public interface ClientRoute {
   /** Where to connect now. */
   Address find() throws IOException;

@@ -1,6 +1,6 @@
 package io.vedette.drill.load;
 
-/** How a client knows that more than one process has its write. */
+/** How a drill client learns that a write has been replicated. */
 public enum ConfirmationMode {
   /** It does not. */
   NOT,

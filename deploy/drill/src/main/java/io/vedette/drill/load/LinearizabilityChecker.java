@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether all that clients saw of one key has one explanation: an order of all operations in which
- * each takes effect at an instant between its call and its answer, and reads give what was written
- * last. That is linearizability.
+ * Checks the history of one key for linearizability. There must be an order in which each operation
+ * takes effect between its call and its reply, and each read returns the latest write.
  *
- * <p>Every write has a value of its own, so that it is known which write a read saw. All operations
- * on a value lie between two instants: the first answer, by which it was there, and the last call,
- * at which it still was. Where the first comes before the last, the value held from the one to the
- * other, and no other value can have held at any time between. Where it does not, one instant
- * between them is enough for the value, and only a value that held during all of it leaves none.
+ * <p>Every write has a unique value, so each read identifies the write that it saw. The operations
+ * on a value define two instants: the earliest reply, by which the value was written, and the
+ * latest call, at which it was still current. If the earliest reply comes first, the value was
+ * current for the whole interval, and no other value can have been current within it. Otherwise the
+ * value needs only one instant in the interval, which is impossible only if another value was
+ * current throughout.
  */
 final class LinearizabilityChecker {
   /** In place of an answer that never came. */

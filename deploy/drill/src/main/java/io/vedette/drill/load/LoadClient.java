@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One client under load, on a thread of its own: numbered writes in turn over its shards, at a
- * steady pace but never more than one at a time. It never repeats a write: after an error it
- * connects again and goes on with the next number.
+ * A client thread that sends numbered writes to its shards round-robin, at a steady rate and one at
+ * a time. It never retries a write: after an error it reconnects and continues with the next
+ * number.
  */
 public final class LoadClient implements Runnable {
   /** Longer than any failover: what has no answer by then is counted as an error. */

@@ -13,9 +13,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client that stays with one server, whoever is the master, and waits for no answer before it
- * asks on. A master that stood still finds all that was asked meanwhile, before it may have heard
- * that there is another one.
+ * A client that stays connected to one server, even after a failover, and sends commands without
+ * waiting for replies. A suspended master thus resumes with queued commands, possibly before it
+ * learns that it has been replaced.
  */
 public final class PinnedClient implements Runnable {
   /** Asked and not answered yet; more is not asked. */

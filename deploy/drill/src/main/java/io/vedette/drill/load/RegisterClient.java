@@ -11,9 +11,9 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Reads and writes a few keys that others use as well, on a thread of its own, and notes what it
- * saw. It takes nothing for done before enough replicas have it: a read is followed by a write
- * then, so that there is something to confirm.
+ * A client thread that reads and writes a few shared keys and records the history. An operation
+ * counts as complete only when enough replicas have confirmed it. If the client confirms with WAIT,
+ * it follows each read with a write, so that there is something to confirm.
  */
 final class RegisterClient implements Runnable {
   private static final int READ_TIMEOUT_MS = 15_000;

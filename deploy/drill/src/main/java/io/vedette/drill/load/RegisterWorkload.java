@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A few keys that several clients read and write at the same time during a drill, and whether what
- * they saw can be explained.
+ * Runs concurrent reads and writes on a few shared keys during a drill, and checks the history for
+ * linearizability.
  */
 public final class RegisterWorkload {
   private static final int KEYS = 4;

@@ -4,9 +4,9 @@ import io.vedette.cluster.client.Reply;
 import java.util.Set;
 
 /**
- * One numbered write: {@code APPEND key token}, each key written once, so that a lost write leaves
- * no value and a repeated one leaves the token twice. Belongs to one writer's thread until that
- * thread has ended.
+ * One numbered write, {@code APPEND key token}. Each key is written once, so a lost write leaves no
+ * value and a duplicated write leaves the token twice. Confined to the writer's thread until that
+ * thread finishes.
  */
 public final class Write {
   /** Errors that a server gives instead of doing the write. */

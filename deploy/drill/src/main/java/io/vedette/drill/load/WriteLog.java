@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What one group of clients did: every write and every error. Filled by the writers' threads, each
- * with a {@link Page} of its own; read when they have ended.
+ * Records every write and error of one group of clients. Each writer thread fills its own
+ * {@link Page}; the log is read after the threads have finished.
  *
- * @param route how the clients reached the database, for people
+ * @param route how the clients reached the database, for display
  */
 public record WriteLog(String route, List<Page> pages) {
 

@@ -14,12 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The power of hosts fails at one instant, and comes back. Until then nobody hears from them, not
- * even that a connection is closed: their processes are stopped first, and end when the power is
- * back, as the first word of a host that has started again ends its connections of before.
+ * Simulates a simultaneous power loss on several hosts, followed by a reboot.
  *
- * @param processes all that run on these hosts
- * @param disks all that these hosts have
+ * <p>A host without power sends nothing, not even a connection reset. Its processes are therefore
+ * suspended first and killed only when the power returns, just as a rebooted host resets its old
+ * connections.
+ *
+ * @param processes all processes on these hosts
+ * @param disks all disks of these hosts
  */
 record PowerLoss(
     String victim,

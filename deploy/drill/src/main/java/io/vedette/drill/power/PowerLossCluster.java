@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A cluster of three hosts whose power can fail. A host is a node, a sentinel, and the disk that
- * both write to; the proxy stands on a fourth one, which has no disk. What runs on it is lost at
- * {@link #close}.
+ * A cluster of three simulated hosts that can lose power. Each host consists of a node, a sentinel
+ * and their shared disk. The proxy runs on a fourth host without a disk. {@link #close} discards
+ * the cluster and its data.
  */
 public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable {
   private static final int HOSTS = 3;

@@ -4,13 +4,14 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.drill.fault.MasterFault;
 
 /**
- * What a drill shall do.
+ * The settings of a single-fault drill.
  *
- * @param shard number of the shard whose master is hit
- * @param ratePerSecond writes a second, over all clients
- * @param seconds how long the load lasts; the fault comes after a third
- * @param confirmWrites what the database's {@code confirm-writes} is meanwhile: then every
- *     acknowledged write counts as confirmed; empty: it stays, and clients confirm by WAIT
+ * @param shard number of the shard whose master gets the fault
+ * @param ratePerSecond writes per second, for all clients together
+ * @param seconds duration of the load; the fault starts after a third of it
+ * @param confirmWrites the value of {@code confirm-writes} during the drill, so that every
+ *     acknowledged write counts as confirmed; if empty, the setting is unchanged and clients
+ *     confirm with WAIT
  */
 public record DrillOptions(
     MasterFault fault, int shard, int ratePerSecond, int seconds, String confirmWrites) {

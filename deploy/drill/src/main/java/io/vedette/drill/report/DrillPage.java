@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A drill's report as one page that needs nothing else: drawn writes, verdicts, settings. */
+/**
+ * Renders a {@link DrillReport} as a self-contained HTML page with plots, verdicts and settings.
+ */
 public final class DrillPage {
   private static final double LEAD_MS = 250;
   private static final double TAIL = 1.4;

@@ -12,18 +12,19 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What a drill found. Times count from the fault; {@code NaN} where something was not seen.
+ * The result of a single-fault drill. Durations are measured from the fault and are {@code NaN} if
+ * the event was not observed.
  *
- * @param faultNanos just before the fault, {@link System#nanoTime}
- * @param struckNanos when it was in force: what was sent later, the master did not take
- * @param detectionMs first sentinel that held the master for down
- * @param objectiveMs first sentinel that knew of a quorum of the same opinion
- * @param electionMs a sentinel was elected to act
- * @param promotionMs the new master was announced
- * @param rejoinMs from bringing the process back until every replica was in sync; NaN if never
+ * @param faultNanos {@link System#nanoTime} just before the fault
+ * @param struckNanos when the fault was in effect; the master accepted nothing that was sent later
+ * @param detectionMs until the first sentinel considered the master down (SDOWN)
+ * @param objectiveMs until the first sentinel saw a quorum agree (ODOWN)
+ * @param electionMs until a leader was elected
+ * @param promotionMs until the new master was announced
+ * @param rejoinMs from restoring the process until all replicas were in sync; NaN if never
  * @param newMaster the shard's master at the end
- * @param atOldMaster of clients that stayed with it, and never heard of another
- * @param registers what clients saw that used the same keys
+ * @param atOldMaster writes of the clients that stayed connected to the old master
+ * @param registers result of the linearizability check
  */
 public record DrillReport(
     DrillOptions options,

@@ -5,7 +5,10 @@ import io.vedette.drill.load.WriteLog;
 import java.util.List;
 import java.util.Locale;
 
-/** A drill's report for people: a drawn timeline, figures beside their targets, the verdict. */
+/**
+ * Renders a {@link DrillReport} as text: a timeline, the results with their targets, and the
+ * verdict.
+ */
 public final class DrillText {
   private static final int COLUMNS = 64;
   private static final int NAME_WIDTH = 19;

@@ -2,7 +2,7 @@ package io.vedette.drill.report;
 
 import java.util.Locale;
 
-/** HTML of texts that may hold anything. */
+/** Escapes arbitrary text for HTML. */
 final class Markup {
   private Markup() {}
 

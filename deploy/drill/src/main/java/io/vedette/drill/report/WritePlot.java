@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Writes to one shard over a span of time, drawn: each one a dot at the time that it took, and
- * below how many were acknowledged. What stretches with the page is SVG, what is read is HTML.
+ * Plots the writes to one shard over time: one dot per write at its latency, and below that the
+ * number of acknowledged writes. The scalable graphics are SVG, and the labels are HTML.
  */
 final class WritePlot {
   /** Dots that fall on one point of this grid are drawn once, so that a page stays small. */

@@ -1,2 +1,5 @@
-/** What a drill was asked for and found, as text, JSON and a page for a browser. */
+/**
+ * The options and results of drills, and their output as text, JSON and HTML. Start with
+ * {@link io.vedette.drill.report.DrillReport} or {@link io.vedette.drill.report.ChaosReport}.
+ */
 package io.vedette.drill.report;

@@ -1,8 +1,8 @@
 package io.vedette.tests.application;
 
 /**
- * A running application. It works until it is told to finish, and goes on through errors of which
- * its client library's user would think that they pass.
+ * A running test application. It works until it is told to finish, and continues after errors that
+ * a user of its client library would consider transient.
  */
 interface Application extends AutoCloseable {
 

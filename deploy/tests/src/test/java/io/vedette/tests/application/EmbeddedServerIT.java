@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applications that have a server in their own process, as their tests do. */
+/** Tests applications that embed a server in their own process, as their unit tests would. */
 class EmbeddedServerIT {
   /** What the module does not bring along. */
   private static final Pattern ABSENT =

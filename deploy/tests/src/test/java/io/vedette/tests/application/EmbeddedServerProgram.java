@@ -15,7 +15,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Uses servers in its own process, and prints what came of it. */
+/** A test program that uses embedded servers and prints the results. */
 final class EmbeddedServerProgram {
   private static final int STARTS = 100;
   private static final int LONG_VALUE = 3_000_000;

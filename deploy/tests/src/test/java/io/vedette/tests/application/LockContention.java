@@ -10,7 +10,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 
-/** Several threads, each with its own object for the same lock, that take it in turns. */
+/**
+ * Checks mutual exclusion: several threads compete for one distributed lock, each through its own
+ * lock object.
+ */
 final class LockContention {
   private static final int EACH = 5;
 

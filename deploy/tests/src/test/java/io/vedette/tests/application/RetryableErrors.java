@@ -2,7 +2,7 @@ package io.vedette.tests.application;
 
 import java.util.Set;
 
-/** Which errors a client should meet with patience. */
+/** The error prefixes that the test applications treat as transient. */
 final class RetryableErrors {
   /** What is said while there is no master, or of a command whose master has just gone. */
   private static final Set<String> CODES =

@@ -12,7 +12,10 @@ import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisException;
 
-/** A till that clerks of two shops use in turn, as a Redisson lock lets them. */
+/**
+ * A test application in which threads of two Redisson clients share a resource under a Redisson
+ * lock. It checks that only one thread holds the lock at a time.
+ */
 final class SharedCounter implements Application {
   private static final int CLERKS_EACH = 2;
 

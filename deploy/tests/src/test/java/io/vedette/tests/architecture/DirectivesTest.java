@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual has every directive, and no other. */
+/** Checks that the manual documents exactly the directives that exist. */
 class DirectivesTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*([-_][a-z0-9]+)+|port|dir");

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nothing formats or changes case by the locale of the process: under a Persian one {@code %d}
- * writes other digits than files and replies may hold, and under a Turkish one {@code "INFO"} in
- * lower case is another word. Whoever is listed here says {@link Locale#ROOT} instead.
+ * Checks that no code formats text or converts case with the default locale; it must use
+ * {@link Locale#ROOT}. In a Persian locale, {@code %d} produces digits that are invalid in files
+ * and replies. In a Turkish locale, {@code "INFO"} in lower case is not {@code "info"}.
  */
 class LocaleTest {
   /** {@code owner.name descriptor} of the methods whose result depends on the default locale. */

@@ -23,7 +23,10 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What the package brings for Kubernetes and Compose is understood by them, and by us. */
+/**
+ * Checks that the packaged Kubernetes and Compose manifests are valid, both for those tools and for
+ * Vedette.
+ */
 class ManifestsTest {
   private static final Path PACKAGE = Launcher.checkout().resolve("deploy/package");
 

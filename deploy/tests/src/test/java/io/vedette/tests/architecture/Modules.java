@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The folders of this build, each with a {@code pom.xml}. */
+/** Lists the directories of this build that contain a {@code pom.xml}. */
 final class Modules {
   /** As {@code deploy/bench/pom.xml}. */
   private static final int DEPTH = 3;

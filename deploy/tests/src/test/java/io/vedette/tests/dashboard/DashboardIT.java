@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page in a browser, with figures that a sentinel could tell. */
+/** Renders the dashboard in a browser with sample statistics and checks its content. */
 class DashboardIT {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String HOSTILE = "<img src=x onerror=\"document.title='owned'\">";

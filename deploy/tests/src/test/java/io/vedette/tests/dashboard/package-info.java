@@ -1,2 +1,2 @@
-/** The page for people, as a browser shows it. */
+/** Tests the dashboard in a real browser; see {@link io.vedette.tests.dashboard.DashboardIT}. */
 package io.vedette.tests.dashboard;

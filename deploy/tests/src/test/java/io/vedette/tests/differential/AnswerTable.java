@@ -13,12 +13,19 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Commands with the replies that they shall get, one a line: {@code COMMAND => reply}. {@code lua
- * CODE} stands for {@code EVAL CODE 0}, {@code fn CODE} loads CODE as the library {@code t}; a word
- * in back quotes is taken as it is, one in double quotes may hold escapes, {@code ⏎} is a line end.
- * {@code @b} in front chooses a connection, {@code @b>} only sends, {@code @b<} only reads. In a
- * reply {@code ...} stands for any text and {@code SHA} for a digest. {@code =>7.2} is what an
- * earlier redis-server answers differently. {@code ==} begins anew.
+ * A table of commands and expected replies, one per line: {@code COMMAND => reply}.
+ *
+ * <ul>
+ *   <li>{@code lua CODE} means {@code EVAL CODE 0}, and {@code fn CODE} loads CODE as the library
+ *       {@code t}.
+ *   <li>An argument in backquotes is literal, one in double quotes may contain escapes, and
+ *       {@code ⏎} is a newline.
+ *   <li>The prefix {@code @b} selects a connection; {@code @b>} only sends, and {@code @b<} only
+ *       reads.
+ *   <li>In a reply, {@code ...} matches any text and {@code SHA} matches a digest.
+ *   <li>{@code =>7.2} gives the differing reply of an older redis-server.
+ *   <li>{@code ==} starts a new, independent case.
+ * </ul>
  */
 record AnswerTable(List<Step> steps) {
   private static final Pattern LINE =

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** The last commands, to tell what led to a difference. */
+/** Keeps the most recent commands, to show what led to a difference. */
 final class CommandHistory {
   private static final int KEPT = 3_000;
   private static final int SHOWN = 12;

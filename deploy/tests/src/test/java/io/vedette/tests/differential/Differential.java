@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sends one mix's commands to both servers in pipelined batches and collects where they disagree.
- * After a difference both start again with empty databases, so that one cause is told once.
+ * Sends the commands of one mix to both servers in pipelined batches and collects the differences.
+ * After a difference, both servers continue with empty databases, so that each cause is reported
+ * once.
  */
 final class Differential implements Closeable {
   private static final int BATCH_COMMANDS = 100;

@@ -1,8 +1,9 @@
 /**
- * The same seeded random commands to {@code vedette server} and to {@code redis-server}: replies
- * and final content must be equal.
+ * Differential tests: send the same seeded random commands to {@code vedette server} and
+ * {@code redis-server}, and require equal replies and final data. Start with
+ * {@link io.vedette.tests.differential.Differential}.
  *
- * <p>To add a type, write one {@link io.vedette.tests.differential.CommandMix}, usually as a {@link
- * io.vedette.tests.differential.FormMix}, and name it in {@code DifferentialIT}.
+ * <p>To add a data type, write a {@link io.vedette.tests.differential.CommandMix}, usually as a
+ * {@link io.vedette.tests.differential.FormMix}, and list it in {@code DifferentialIT}.
  */
 package io.vedette.tests.differential;

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A key space without a server around it. A command answers its reply; an exception other than the
- * error that a client would read is thrown.
+ * Runs commands directly on a keyspace, without a server. A command returns its reply; any
+ * exception that is not a client error reply propagates.
  */
 final class StandaloneKeyspace {
   private static final long NOW_MS = 1_800_000_000_000L;

@@ -1,5 +1,5 @@
 /**
- * What must hold of any bytes: targets for Jazzer, which looks for input that reaches new code, and
- * the tests that run it.
+ * Coverage-guided fuzz tests with Jazzer. {@link io.vedette.tests.fuzz.FuzzIT} runs the targets
+ * {@link io.vedette.tests.fuzz.RequestParserFuzz} and {@link io.vedette.tests.fuzz.RestoreFuzz}.
  */
 package io.vedette.tests.fuzz;

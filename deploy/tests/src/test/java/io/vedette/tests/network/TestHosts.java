@@ -28,10 +28,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Three hosts, each with a node, a sentinel and a proxy, and one for clients, all on one switch.
- * One shard with a copy on each host, everything encrypted, as {@code vedette init} writes it. They
- * know each other by names, and the system's messages there are German. No address of theirs is
- * ever used outside their namespaces.
+ * A test network of three server hosts and one client host on one switch. Each server host has a
+ * node, a sentinel and a proxy. There is one shard with a copy on each server host, and all
+ * connections use TLS, as configured by {@code vedette init}.
+ *
+ * <p>The hosts address each other by name, and their system messages are in German. Their addresses
+ * are never used outside their network namespaces.
  */
 final class TestHosts implements AutoCloseable {
   static final int COUNT = 3;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Clients that do not stay until their commands are answered, as scripts with netcat do. */
+/** Tests clients that disconnect before they receive their replies, as netcat scripts do. */
 class ClientDisconnectIT {
   private static final int CLIENTS = 200;
   private static final int PIPELINED = 2000;

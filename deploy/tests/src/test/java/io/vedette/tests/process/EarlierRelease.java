@@ -13,9 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The first commit whose users were promised that later ones understand its files and messages,
- * with its own launcher and jars. {@code -Dearlier.release=build} builds it once below {@code
- * deploy/target}, from this clone's history; with a folder it is a checkout that is built already.
+ * Provides the launcher and jars of the oldest release whose files and messages must remain
+ * compatible. {@code -Dearlier.release=build} builds it once under {@code deploy/target} from this
+ * clone's history. Alternatively, the property names a checkout that is already built.
  */
 final class EarlierRelease {
   private static final String COMMIT = "f105a3eb2430b9c75b60d4c4ef7a9627aa03a473";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Values of up to 50 MB on their way through sockets, log, files and replicas. */
+/** Tests values of up to 50 MB across sockets, the replication log, files and replicas. */
 class LargeValuesIT {
   private static final int LONG = 100_000;
   private static final int VERY_LONG = 50_000_000;

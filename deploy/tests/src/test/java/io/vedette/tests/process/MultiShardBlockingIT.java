@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Workers wait at queues of three shards at once, through the proxy. */
+/** Tests blocking commands that wait on queues in three shards at once through the proxy. */
 class MultiShardBlockingIT {
   private static final int SHARDS = 3;
   private static final int WORKERS = 8;

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a cluster held when it was taken down is there when it comes up again. */
+/** Tests that a cluster keeps its data across a shutdown and restart. */
 class PersistentClusterIT {
   private final Path dir = TestDirectory.of("kept cluster");
   private final LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());

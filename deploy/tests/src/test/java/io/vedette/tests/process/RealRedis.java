@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The machine's {@code redis-server}, without persistence, to compare with. */
+/** Runs the installed {@code redis-server}, without persistence, as a reference. */
 public final class RealRedis implements AutoCloseable {
   private final Process process;
   private final Address address;

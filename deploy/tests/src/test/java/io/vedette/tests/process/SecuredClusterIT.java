@@ -44,8 +44,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A closed cluster: everything is encrypted, only who has a certificate of its authority is let in,
- * on every port of every process. What is done to an open one works all the same.
+ * Tests a cluster with mutual TLS on every port of every process. Only certificates from the
+ * cluster's CA are accepted, and operations work as they do without TLS.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecuredClusterIT {

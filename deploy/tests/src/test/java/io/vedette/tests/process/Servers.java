@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** What tests ask of single servers, Vedette's or Redis's, and what they wait for there. */
+/** Queries and wait conditions for tests of single Vedette or Redis servers. */
 public final class Servers {
   /**
    * When a test gives up. It says nothing of how long something takes: every wait ends when its

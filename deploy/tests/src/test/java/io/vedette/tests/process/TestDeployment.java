@@ -20,7 +20,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A real cluster for a test, with verbs for what may happen to it. Ended by {@link #close}. */
+/**
+ * A real cluster for a test, with methods that operate it and inject faults. {@link #close} stops
+ * it.
+ */
 public final class TestDeployment implements AutoCloseable {
 
   private final LocalCluster cluster;

@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a process test keeps files; what the last run left is cleared, what this one writes stays.
+ * Creates the working directory of a process test. Files from the previous run are deleted; those
+ * of this run are kept.
  */
 public final class TestDirectory {
   private TestDirectory() {}

@@ -22,7 +22,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the processes of a cluster tell those who watch them. */
+/**
+ * Assertions on a cluster's monitoring endpoints: health, readiness, metrics and dashboard data.
+ */
 final class WatchedCluster {
   private static final Path FILES = Path.of("monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(redis|vedette|jvm|process)_\\w+");

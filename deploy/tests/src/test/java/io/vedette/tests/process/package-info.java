@@ -1,6 +1,9 @@
 /**
- * Tests on real processes: clusters started as a user starts them, real clients and the machine's
- * Redis tools against them. Each test ends what it starts; logs stay in {@code
- * target/process-tests}.
+ * Integration tests with real processes: clusters started as a user would start them, real client
+ * libraries and the installed Redis tools. Each test stops the processes that it starts; logs
+ * remain in {@code target/process-tests}.
+ *
+ * <p>The main fixtures are {@link io.vedette.tests.process.TestServer} for one server and
+ * {@link io.vedette.tests.process.TestDeployment} for a cluster.
  */
 package io.vedette.tests.process;
