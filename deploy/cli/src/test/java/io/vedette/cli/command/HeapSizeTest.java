@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ class HeapSizeTest {
   }
 
   private long maxmemory(String... arguments) throws IOException, InterruptedException {
-    Path script = Path.of("package/launch.sh").toAbsolutePath();
+    Path script = Launcher.checkout().resolve("deploy/package/launch.sh");
     List<String> command = new ArrayList<>(List.of("bash", "-euc"));
     command.add(". " + script + "; find_maxmemory \"$@\"; printf %s \"$maxmemory\"");
     command.add("launch");
