@@ -23,8 +23,8 @@ public final class NodeMain {
   public static void main(String[] args) {
     // Libraries format and change case as well: they too shall not follow the machine's locale.
     Locale.setDefault(Locale.ROOT);
-    NegativeDnsCache.heedCommandLine();
-    ProcessSignals.beServer();
+    NegativeDnsCache.applyCommandLine();
+    ProcessSignals.installServerHandlers();
     String role = args.length == 0 ? "" : args[0];
     List<String> rest = Arrays.asList(args).subList(Math.min(1, args.length), args.length);
     Optional<String> answer = new Usage(role, NodeMain.class, help(role)).answer(rest);

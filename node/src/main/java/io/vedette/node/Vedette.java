@@ -88,7 +88,7 @@ public final class Vedette implements AutoCloseable {
               QUIET,
               (port, _) -> EphemeralPortBinder.open(config, port),
               () -> serves.complete(null)));
-      loops.later(0, ACTORS_AFTER_MS, copy.join()::beActor);
+      loops.later(0, ACTORS_AFTER_MS, copy.join()::startActor);
     } catch (Exception e) {
       loops.shutDown(LAST_TASKS_MS);
       throw e;
@@ -159,7 +159,7 @@ public final class Vedette implements AutoCloseable {
     }
     ended = true;
     end.retireAll();
-    copy.join().end();
+    copy.join().stopActors();
     loops.shutDown(LAST_TASKS_MS);
     ownDirectory.ifPresent(Vedette::delete);
   }
@@ -177,7 +177,7 @@ public final class Vedette implements AutoCloseable {
   /** The server goes, the process stays. */
   private final class Exit implements GracefulShutdown.Exit {
     @Override
-    public void leave() {
+    public void proceedToExit() {
       ready.complete(null);
       Thread.ofPlatform().daemon().name("vedette-end").start(Vedette.this::end);
     }
@@ -192,7 +192,7 @@ public final class Vedette implements AutoCloseable {
     public void fail(Throwable cause) {
       if (!serves.completeExceptionally(cause)) {
         LOG.error("The server is stopping after a fatal error", cause);
-        leave();
+        proceedToExit();
       }
     }
   }

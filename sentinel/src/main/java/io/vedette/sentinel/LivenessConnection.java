@@ -34,20 +34,20 @@ final class LivenessConnection {
             loop, transport, endpoint, greeting, () -> _ -> {}, new Signs(endpoint, listener));
   }
 
-  /** Connects, and stays connected until {@link #cut}. */
-  void stretch() {
+  /** Connects, and stays connected until {@link #disconnect}. */
+  void connect() {
     connection.open();
   }
 
   /** Closes the connection; the listener hears no more. */
-  void cut() {
+  void disconnect() {
     connection.close();
   }
 
   private record Signs(Endpoint endpoint, Listener listener)
       implements ReconnectingConnection.Listener {
     @Override
-    public void opened(String localHost) {
+    public void onConnected(String localHost) {
       listener.onOpened(endpoint);
     }
 

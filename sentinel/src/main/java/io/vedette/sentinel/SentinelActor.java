@@ -91,10 +91,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     void reconnect(Endpoint copy);
 
     /** The state is recovered; the actor answers from now on. */
-    void recovered(LedgerState state);
+    void onRecovered(LedgerState state);
 
     /** The state cannot be recovered; the actor stops. */
-    void unrecoverable(Throwable cause);
+    void onRecoveryFailed(Throwable cause);
   }
 
   private final SentinelConfig config;
@@ -168,11 +168,11 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
               .debug("Ignoring a message received before startup completed: {}", early);
       case LedgerActor.Recovered(LedgerState state) -> {
         core = new SentinelCore(config, random, state, clockMs.getAsLong());
-        world.recovered(state);
+        world.onRecovered(state);
       }
       case LedgerActor.Written _ -> perform(core.onPersisted(clockMs.getAsLong()));
       case LedgerActor.Unrecoverable(Throwable cause) -> {
-        world.unrecoverable(cause);
+        world.onRecoveryFailed(cause);
         return Behaviors.stopped();
       }
     }

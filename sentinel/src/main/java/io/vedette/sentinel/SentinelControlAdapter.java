@@ -56,10 +56,10 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void ask(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
+  public void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
     ByteArrayOutputStream commands = new ByteArrayOutputStream();
     int repliesBefore = 0;
-    String password = wire.login(copiesPassword);
+    String password = wire.loginPassword(copiesPassword);
     if (!password.isEmpty()) {
       commands.writeBytes(CommandText.of("AUTH", password));
       repliesBefore++;
@@ -73,8 +73,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void tellSetting(String directive, String value) {
-    wire.settings().say(directive, value);
+  public void broadcastSetting(String directive, String value) {
+    wire.settings().publish(directive, value);
   }
 
   @Override

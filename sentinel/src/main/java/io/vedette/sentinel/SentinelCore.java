@@ -64,15 +64,15 @@ public final class SentinelCore {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final Tilt tilt;
-  private final TickScheduler pace;
+  private final TickScheduler tickScheduler;
   private final HealthMonitor monitor;
   private final Election election;
   private final Acceptor acceptor;
-  private final Reconciler needs;
-  private final MasterRebalancer spreading;
-  private final SlotRebalancer balancing;
-  private final ReplicaResyncTracker rewiring;
-  private final TopologyPublisher publication;
+  private final Reconciler reconciler;
+  private final MasterRebalancer masterRebalancer;
+  private final SlotRebalancer slotRebalancer;
+  private final ReplicaResyncTracker resyncTracker;
+  private final TopologyPublisher publisher;
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
@@ -87,16 +87,16 @@ public final class SentinelCore {
     this.config = config;
     ledger = new VoteLedger(recovered);
     tilt = new Tilt(Math.max(config.downAfterMs(), MIN_TILT_MS), nowMs);
-    pace = new TickScheduler(config.checkIntervalMs(), nowMs);
+    tickScheduler = new TickScheduler(config.checkIntervalMs(), nowMs);
     LeaseGrants promises = new LeaseGrants(nowMs, config.downAfterMs());
     monitor = new HealthMonitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, promises, random);
     acceptor = new Acceptor(config, ledger, monitor, promises);
-    needs = new Reconciler(config, ledger, monitor);
-    spreading = new MasterRebalancer(config, ledger, monitor, nowMs);
-    balancing = new SlotRebalancer(config, ledger, monitor, nowMs);
-    rewiring = new ReplicaResyncTracker(config.failoverTimeoutMs());
-    publication = new TopologyPublisher(config, monitor);
+    reconciler = new Reconciler(config, ledger, monitor);
+    masterRebalancer = new MasterRebalancer(config, ledger, monitor, nowMs);
+    slotRebalancer = new SlotRebalancer(config, ledger, monitor, nowMs);
+    resyncTracker = new ReplicaResyncTracker(config.failoverTimeoutMs());
+    publisher = new TopologyPublisher(config, monitor);
     monitor.follow(ledger.committed(), nowMs, out);
   }
 
@@ -110,7 +110,7 @@ public final class SentinelCore {
         }
       }
       case HealthReport m -> monitor.onReport(m, nowMs, out);
-      case DownVotes m -> monitor.onOpinions(m, nowMs, out);
+      case DownVotes m -> monitor.onDownVotes(m, nowMs, out);
       case RequestVote m -> election.onRequestVote(m, unfit(), nowMs, out);
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
@@ -158,18 +158,18 @@ public final class SentinelCore {
     passTime(nowMs);
     writeAhead.tick(nowMs);
     if (!monitor.tick(nowMs, out)) {
-      pace.alert(nowMs);
+      tickScheduler.alert(nowMs);
     }
-    rewiring.tick(ledger.committed(), monitor, nowMs, out);
+    resyncTracker.tick(ledger.committed(), monitor, nowMs, out);
     List<Effect> effects = act(nowMs);
-    pace.ticked(nowMs);
-    monitor.sleeps(pace.dueMs() - nowMs);
+    tickScheduler.ticked(nowMs);
+    monitor.expectSleep(tickScheduler.dueMs() - nowMs);
     return effects;
   }
 
   /** When {@link #tick} is to be called next; any input may make that sooner. */
   public long tickDueMs() {
-    return pace.dueMs();
+    return tickScheduler.dueMs();
   }
 
   /**
@@ -201,7 +201,7 @@ public final class SentinelCore {
     }
     boolean running =
         leader.flatMap(l -> l.machine(shardName)).map(m -> m.isActive()).orElse(false);
-    if (running || needs.isHandoverRequested(shardName)) {
+    if (running || reconciler.isHandoverRequested(shardName)) {
       return FailoverResult.IN_PROGRESS;
     }
     boolean good =
@@ -213,8 +213,8 @@ public final class SentinelCore {
     if (!good) {
       return FailoverResult.NO_GOOD_REPLICA;
     }
-    needs.requestHandover(shardName, Optional.empty(), nowMs);
-    pace.alert(nowMs);
+    reconciler.requestHandover(shardName, Optional.empty(), nowMs);
+    tickScheduler.alert(nowMs);
     return FailoverResult.STARTED;
   }
 
@@ -225,28 +225,28 @@ public final class SentinelCore {
    * @return why it can't, code word first; empty if it begins
    */
   public Optional<String> requestReshard(int shards, long nowMs) {
-    Optional<String> refusal = needs.resharding().refusal(ledger.committed(), shards, nowMs);
+    Optional<String> refusal = reconciler.resharding().rejectionReason(ledger.committed(), shards, nowMs);
     if (refusal.isEmpty()) {
-      needs.reshape().request(shards, nowMs);
+      reconciler.reshardRequests().request(shards, nowMs);
     }
     return refusal;
   }
 
   /** Has copies spread over nodes that have joined, without waiting until all has been well. */
   public void spreadCopies(long nowMs) {
-    needs.copyPlan().spread(nowMs);
+    reconciler.copyPlacement().spread(nowMs);
   }
 
   /** Has slots stay where they are; those that were being copied are copied no more. */
   public void cancelReshard(long nowMs) {
     if (!ledger.committed().moves().isEmpty()) {
-      needs.reshape().requestCancel(nowMs);
+      reconciler.reshardRequests().requestCancel(nowMs);
     }
   }
 
   /** These settings of the database hold, by the names of their directives. */
   public void onSettings(Map<String, String> settings) {
-    monitor.wishes().heard(settings);
+    monitor.desiredState().applySettings(settings);
   }
 
   /** A node is about to end: its masters go to others, as soon as there are good ones. */
@@ -263,7 +263,7 @@ public final class SentinelCore {
 
   public SentinelViews views(long nowMs) {
     return new CoreViews(
-        config, ledger, monitor, tilt, writeAhead.stall(nowMs), leader, rewiring, needs, nowMs);
+        config, ledger, monitor, tilt, writeAhead.stallReason(nowMs), leader, resyncTracker, reconciler, nowMs);
   }
 
   private void passTime(long nowMs) {
@@ -271,7 +271,7 @@ public final class SentinelCore {
     tilt.onInput(nowMs);
     if (!before && tilt.isActive()) {
       out.emit("+tilt", "#tilt mode entered");
-    } else if (tilt.endsNow(nowMs)) {
+    } else if (tilt.tryExit(nowMs)) {
       out.emit("-tilt", "#tilt mode exited");
     }
   }
@@ -285,8 +285,8 @@ public final class SentinelCore {
   }
 
   private List<Effect> act(long nowMs) {
-    monitor.judge(tilt.isActive(), nowMs, out);
-    tellOfDisk(nowMs);
+    monitor.evaluateHealth(tilt.isActive(), nowMs, out);
+    reportDiskStall(nowMs);
     if (unfit().isPresent()) {
       endLeadership();
       election.stepDown(nowMs, 0);
@@ -297,7 +297,7 @@ public final class SentinelCore {
         || !(election.state() instanceof ElectionState.Following)
         || ledger.committed().isNone()
         || !ledger.committed().moves().isEmpty()) {
-      pace.alert(nowMs);
+      tickScheduler.alert(nowMs);
     }
     return effects(nowMs);
   }
@@ -310,64 +310,64 @@ public final class SentinelCore {
           effect instanceof Effect.Send send
               && (send.message() instanceof HealthCheck || send.message() instanceof DownVotes);
       if (!isRoutine) {
-        pace.alert(nowMs);
+        tickScheduler.alert(nowMs);
       }
     }
     return writeAhead.pass(effects, nowMs);
   }
 
-  private void tellOfDisk(long nowMs) {
+  private void reportDiskStall(long nowMs) {
     if (writeAhead.isStalled() != diskStalled) {
       diskStalled = !diskStalled;
       out.emit(
           diskStalled ? "+disk-stalled" : "-disk-stalled",
-          diskStalled ? "#voting suspended: " + writeAhead.stall(nowMs) : "#voting resumed");
+          diskStalled ? "#voting suspended: " + writeAhead.stallReason(nowMs) : "#voting resumed");
     }
   }
 
   private void standAndLead(long nowMs) {
-    Plan agenda = needs.assess(nowMs);
-    if (!agenda.isEmpty()) {
-      pace.alert(nowMs);
+    Plan plan = reconciler.assess(nowMs);
+    if (!plan.isEmpty()) {
+      tickScheduler.alert(nowMs);
     }
-    spread(!agenda.isEmpty(), nowMs);
-    Object circumstances = needs.circumstances(agenda, nowMs);
+    spread(!plan.isEmpty(), nowMs);
+    Object circumstances = reconciler.circumstances(plan, nowMs);
     election.consider(
-        !agenda.isEmpty(), agenda.replaced(), needs.isAsked(), circumstances, nowMs, out);
+        !plan.isEmpty(), plan.shardsToFailOver(), reconciler.isAsked(), circumstances, nowMs, out);
     if (election.leading().isEmpty()) {
       endLeadership();
     } else {
-      lead(election.leading().getAsLong(), agenda, nowMs);
+      lead(election.leading().getAsLong(), plan, nowMs);
     }
   }
 
   private void spread(boolean isBusy, long nowMs) {
-    spreading
+    masterRebalancer
         .consider(isBusy, nowMs)
         .ifPresent(
             move -> {
               out.emit("+spread", MemberNames.replica(move.shard(), move.to()));
-              needs.requestHandover(move.shard().name(), Optional.of(move.to().node()), nowMs);
+              reconciler.requestHandover(move.shard().name(), Optional.of(move.to().node()), nowMs);
             });
-    if (balancing.isDue(isBusy, nowMs)) {
+    if (slotRebalancer.isDue(isBusy, nowMs)) {
       Optional<String> refusal = requestReshard(Resharding.SAME, nowMs);
       out.emit(
           refusal.isEmpty() ? "+balance" : "-balance", "#" + refusal.orElse("rebalancing started"));
     }
   }
 
-  private void lead(long epoch, Plan agenda, long nowMs) {
+  private void lead(long epoch, Plan plan, long nowMs) {
     if (leader.isEmpty() || leader.get().epoch() != epoch) {
       endLeadership();
-      leader = Optional.of(new Leader(config, ledger, monitor, acceptor, needs, epoch, nowMs));
+      leader = Optional.of(new Leader(config, ledger, monitor, acceptor, reconciler, epoch, nowMs));
     }
     Leader leading = leader.get();
-    Plan now = agenda;
+    Plan now = plan;
     Optional<Topology> committed = leading.advance(now, nowMs, out);
     while (committed.isPresent()) {
-      publication.sendToAll(committed.get(), nowMs, out);
+      publisher.sendToAll(committed.get(), nowMs, out);
       learn(committed.get(), Optional.empty(), nowMs);
-      now = needs.assess(nowMs);
+      now = reconciler.assess(nowMs);
       committed = leading.advance(now, nowMs, out);
     }
     if (leading.hasFailed() || leading.isIdle(now)) {
@@ -378,7 +378,7 @@ public final class SentinelCore {
   }
 
   private void endLeadership() {
-    leader.ifPresent(ended -> ended.end(out));
+    leader.ifPresent(ended -> ended.abortFailovers(out));
     leader = Optional.empty();
   }
 
@@ -395,10 +395,10 @@ public final class SentinelCore {
       Optional<Shard> former = before.shard(shard.name());
       if (from.isEmpty() && former.isPresent() && !former.get().master().equals(shard.master())) {
         out.emit("+promoted-slave", MemberNames.replica(former.get(), shard.masterCopy()));
-        rewiring.begin(shard, former.get().master(), nowMs, out);
+        resyncTracker.begin(shard, former.get().master(), nowMs, out);
       }
     }
-    publication.emit(before, topology, from, out);
+    publisher.emit(before, topology, from, out);
     monitor.follow(topology, nowMs, out);
     out.persist(event);
   }

@@ -34,39 +34,39 @@ import java.util.stream.Collectors;
 final class SentinelDashboard implements DashboardSource {
   private final SentinelControl control;
   private final SentinelConfig config;
-  private final FailoverHistory trail;
+  private final FailoverHistory history;
   private final NodeStatsCache use;
   private final NodeStatsCache slowCommands;
 
   private SentinelDashboard(
       SentinelControl control,
       SentinelConfig config,
-      FailoverHistory trail,
-      PeerQueries questions) {
+      FailoverHistory history,
+      PeerQueries queries) {
     this.control = control;
     this.config = config;
-    this.trail = trail;
-    this.use = asking(DashboardQueries.NODE_USE, questions);
-    this.slowCommands = asking(DashboardQueries.NODE_SLOW_COMMANDS, questions);
+    this.history = history;
+    this.use = asking(DashboardQueries.NODE_USE, queries);
+    this.slowCommands = asking(DashboardQueries.NODE_SLOW_COMMANDS, queries);
   }
 
-  private static NodeStatsCache asking(String subject, PeerQueries questions) {
+  private static NodeStatsCache asking(String subject, PeerQueries queries) {
     return new NodeStatsCache(
-        node -> questions.ask(node, subject, ""), SentinelGuardian::monotonicMs);
+        node -> queries.ask(node, subject, ""), SentinelGuardian::monotonicMs);
   }
 
   /** Serves the page here, and answers processes that serve it elsewhere. */
-  static void join(
+  static void register(
       WebRoutes routes,
       SentinelControl control,
       SentinelConfig config,
-      FailoverHistory trail,
-      PeerQueries questions) {
-    SentinelDashboard page = new SentinelDashboard(control, config, trail, questions);
-    Dashboard.join(routes, config.name(), page);
-    DashboardQueries.answer(questions, page);
-    ProcessDescriptor.offer(
-        questions, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
+      FailoverHistory history,
+      PeerQueries queries) {
+    SentinelDashboard page = new SentinelDashboard(control, config, history, queries);
+    Dashboard.register(routes, config.name(), page);
+    DashboardQueries.answer(queries, page);
+    ProcessDescriptor.registerQuery(
+        queries, () -> SentinelRoutes.look(control, SentinelDashboard::processes));
   }
 
   /** Nodes that have copies are among them, however long they have been gone. */
@@ -122,7 +122,7 @@ final class SentinelDashboard implements DashboardSource {
     json.put("nowMs", System.currentTimeMillis());
     json.putAll(stats);
     json.put("use", known);
-    json.put("failovers", trail.latest().stream().map(SentinelDashboard::failover).toList());
+    json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
     return json;
   }
 

@@ -101,14 +101,14 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private LivenessConnection stretchLivenessConnection(Endpoint copy) {
     LivenessConnection livenessConnection =
         new LivenessConnection(loop, transport, copy, greeting, listener);
-    livenessConnection.stretch();
+    livenessConnection.connect();
     return livenessConnection;
   }
 
   private void cutLivenessConnection(Endpoint copy) {
     LivenessConnection livenessConnection = livenessConnections.remove(copy);
     if (livenessConnection != null) {
-      livenessConnection.cut();
+      livenessConnection.disconnect();
     }
   }
 
@@ -137,12 +137,12 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   }
 
   @Override
-  public void recovered(LedgerState state) {
+  public void onRecovered(LedgerState state) {
     recovery.complete(state);
   }
 
   @Override
-  public void unrecoverable(Throwable cause) {
+  public void onRecoveryFailed(Throwable cause) {
     recovery.completeExceptionally(cause);
   }
 }

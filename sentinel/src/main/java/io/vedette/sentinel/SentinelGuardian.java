@@ -139,18 +139,18 @@ final class SentinelGuardian {
             control,
             SentinelGuardian::monotonicMs,
             System::currentTimeMillis);
-    port.follow(wire.users());
-    port.admit(wire::isMember);
+    port.replicateUsers(wire.users());
+    port.admitMembers(wire::isMember);
     EventCount events = new EventCount();
     FailoverHistory trail = new FailoverHistory(config.database());
     CoordinatedShutdown end = CoordinatedShutdown.get(system);
-    SentinelRoutes.join(routes, control, events, () -> end.getShutdownReason().isPresent());
-    new SizeSettings(control).answer(wire.questions());
-    SentinelDashboard.join(routes, control, config, trail, wire.questions());
+    SentinelRoutes.register(routes, control, events, () -> end.getShutdownReason().isPresent());
+    new SizeSettings(control).answer(wire.queries());
+    SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();
     recovery.whenComplete(
         (state, failure) -> {
-          wire.settings().follow(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
+          wire.settings().subscribe(texts -> sentinel.tell(new SentinelActor.Settings(texts)));
           open(system, port, state, failure);
         });
     return new SentinelEffectsAdapter(

@@ -61,8 +61,8 @@ public final class SentinelMain {
   public static void main(String[] args) {
     // Libraries format and change case as well: they too shall not follow the machine's locale.
     Locale.setDefault(Locale.ROOT);
-    NegativeDnsCache.heedCommandLine();
-    ProcessSignals.beServer();
+    NegativeDnsCache.applyCommandLine();
+    ProcessSignals.installServerHandlers();
     Optional<String> answer = usage().answer(Arrays.asList(args));
     if (answer.isPresent()) {
       System.out.println(answer.get());
@@ -118,8 +118,8 @@ public final class SentinelMain {
     long incarnation = new SecureRandom().nextLong();
     long pid = ProcessHandle.current().pid();
     settings.core("0".repeat(2 * ID_BYTES), incarnation, pid);
-    PeerAuthentication admission = settings.admission();
-    settings.encrypt();
+    PeerAuthentication peerAuth = settings.peerAuthentication();
+    settings.configureTls();
     DataDirectoryLock directory = DataDirectoryLock.claim(settings.dir(), settings.owner());
     SentinelConfig config = settings.core(id(directory.path()), incarnation, pid);
     Transport transport = Transport.NIO;
@@ -127,22 +127,22 @@ public final class SentinelMain {
     CompletableFuture<LedgerState> ready = new CompletableFuture<>();
     ControlTransport wire =
         ControlTransport.open(
-            config.control(), settings.get(SentinelSettings.BIND), incarnation, admission);
+            config.control(), settings.get(SentinelSettings.BIND), incarnation, peerAuth);
     wire.users().join(config.peers(), LwwStore.in(directory.path().resolve("users")));
     wire.settings().join(config.peers(), LwwStore.in(directory.path().resolve("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
-        .follow(
+        .subscribe(
             rules -> {
               // As at the API the sentinel's own password is nobody else's.
               Map<String, String> others = new HashMap<>(rules);
               others.remove(User.DEFAULT);
-              users.heard(others);
+              users.applyRemoteChanges(others);
             });
     EventLoop api = loops.next();
     WebRoutes routes =
         new WebRoutes().get(WebHealth.PATH, WebRoutes.Audience.ALL, WebHealth.of(List.of(api)));
-    settings.openWeb(users, routes);
+    settings.openHttpPort(users, routes);
     ActorSystem<Void> system =
         createSystem(settings, config, ready, api, transport, directory.path(), wire, routes);
     try {
@@ -162,7 +162,7 @@ public final class SentinelMain {
     }
     List<Executor> threads = List.of(api, system.executionContext(), wire.thread());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
-    Systemd.serves(System.getenv(), threads);
+    Systemd.notifyReady(System.getenv(), threads);
     return system;
   }
 

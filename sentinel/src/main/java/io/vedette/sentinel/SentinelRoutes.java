@@ -19,22 +19,22 @@ final class SentinelRoutes {
   /**
    * Adds them.
    *
-   * @param isEnding whether the process is about to end
+   * @param isStopping whether the process is about to end
    */
-  static void join(
-      WebRoutes routes, SentinelControl control, EventCount events, BooleanSupplier isEnding) {
+  static void register(
+      WebRoutes routes, SentinelControl control, EventCount events, BooleanSupplier isStopping) {
     routes
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
             _ ->
                 look(control, views -> SentinelMetrics.of(views, events))
-                    .thenApply(JvmMetrics::tell)
+                    .thenApply(JvmMetrics::collect)
                     .thenApply(MetricSet::answer))
         .get(
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
-            WebHealth.ready(isEnding, () -> look(control, SentinelMetrics::troubles)));
+            WebHealth.ready(isStopping, () -> look(control, SentinelMetrics::troubles)));
   }
 
   /** The answer comes on the sentinel's thread, and is worked on elsewhere. */

@@ -127,18 +127,18 @@ public final class SentinelSettings {
   }
 
   /** Encrypts the process's connections as the directives say. */
-  void encrypt() throws ConfigException {
-    Tls.ofProcess().follow(values, () -> Tls.Entry.PLAIN);
+  void configureTls() throws ConfigException {
+    Tls.ofProcess().configure(values, () -> Tls.Entry.PLAIN);
   }
 
   /** Opens the HTTP port if there shall be one. */
-  void openWeb(WebUsers users, WebRoutes routes) throws IOException {
+  void openHttpPort(WebUsers users, WebRoutes routes) throws IOException {
     Tls.Entry entry = get(PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
     WebPort.open(values, get(BIND), entry, users, routes);
   }
 
   /** Who else may take part in the control plane. */
-  PeerAuthentication admission() throws ConfigException {
+  PeerAuthentication peerAuthentication() throws ConfigException {
     return PeerAuthentication.of(
         get(ControlDirectives.SECRET_FILE), get(ControlDirectives.OPEN), get(DATABASE), get(BIND));
   }

@@ -67,7 +67,7 @@ class LivenessConnectionTest {
 
   @AfterEach
   void end() throws IOException {
-    livenessConnection.cut();
+    livenessConnection.disconnect();
     server.close();
     loops.shutdownGracefully();
   }
@@ -78,7 +78,7 @@ class LivenessConnectionTest {
 
   @Test
   void greetsAndThenKeepsQuiet() throws Exception {
-    livenessConnection.stretch();
+    livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
       assertThat(peer.getInputStream().readNBytes(GREETING.length)).isEqualTo(GREETING);
@@ -89,7 +89,7 @@ class LivenessConnectionTest {
 
   @Test
   void aDeadProcessIsNoticedAsClosedAndThenRefused() throws Exception {
-    livenessConnection.stretch();
+    livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
       server.close();
@@ -113,7 +113,7 @@ class LivenessConnectionTest {
   void aPortThatComesBackIsFoundAgain() throws Exception {
     int port = server.getLocalPort();
     server.close();
-    livenessConnection.stretch();
+    livenessConnection.connect();
     assertThat(next()).isEqualTo("refused");
     server = new ServerSocket(port, 8, InetAddress.getLoopbackAddress());
     await().until(() -> all.contains("opened"));
@@ -121,10 +121,10 @@ class LivenessConnectionTest {
 
   @Test
   void aCutLivenessConnectionSaysNothing() throws Exception {
-    livenessConnection.stretch();
+    livenessConnection.connect();
     try (Socket peer = server.accept()) {
       assertThat(next()).isEqualTo("opened");
-      livenessConnection.cut();
+      livenessConnection.disconnect();
       while (peer.getInputStream().read() >= 0) {
         // The greeting, then the end of the stream.
       }

@@ -82,12 +82,12 @@ class SentinelActorTest {
     }
 
     @Override
-    public void recovered(LedgerState state) {
+    public void onRecovered(LedgerState state) {
       recovery.complete(state);
     }
 
     @Override
-    public void unrecoverable(Throwable cause) {
+    public void onRecoveryFailed(Throwable cause) {
       recovery.completeExceptionally(cause);
     }
 

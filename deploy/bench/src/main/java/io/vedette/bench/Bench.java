@@ -78,9 +78,9 @@ public final class Bench {
     ClusterOptions smallest =
         new ClusterOptions(1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
     progress.accept("starting a proxy and one shard");
-    ClusterStateFile state = cluster.up(smallest, Timeout.whileMoving(), progress);
+    ClusterStateFile state = cluster.up(smallest, Timeout.whileProgressing(), progress);
     try {
-      Address direct = ClusterView.look(state.roster()).shards().getFirst().master().address();
+      Address direct = ClusterView.look(state.inventory()).shards().getFirst().master().address();
       ProcessId node = state.members(ProcessRole.NODE).getFirst().id();
       ProcessId proxy = state.members(ProcessRole.PROXY).getFirst().id();
       return compare(new Side("proxy", state.proxy(), proxy), new Side("direct", direct, node));

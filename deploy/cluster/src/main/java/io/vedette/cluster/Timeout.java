@@ -21,7 +21,7 @@ public final class Timeout {
   }
 
   /** As long as the processes get on: a slow machine takes the time that it takes. */
-  public static Timeout whileMoving() {
+  public static Timeout whileProgressing() {
     return new Timeout(FOREVER, QUIET);
   }
 

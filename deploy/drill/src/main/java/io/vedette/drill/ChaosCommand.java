@@ -94,7 +94,7 @@ final class ChaosCommand implements Callable<Integer> {
     }
     ChaosDrill drill =
         new ChaosDrill(
-            new ChaosTarget(cluster::roster, cluster.local()), options(), System.err::println);
+            new ChaosTarget(cluster::inventory, cluster.local()), options(), System.err::println);
     output.requireWritable();
     // The JVM exits when its shutdown hooks return, so this one waits for the cleanup.
     CompletableFuture<Void> finished = new CompletableFuture<>();

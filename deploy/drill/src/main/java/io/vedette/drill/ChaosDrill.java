@@ -75,7 +75,7 @@ public final class ChaosDrill {
     ChaosLoad load =
         new ChaosLoad(
             plan.proxy(),
-            view.roster().access(),
+            view.inventory().access(),
             plan.policy(),
             keys,
             findings,

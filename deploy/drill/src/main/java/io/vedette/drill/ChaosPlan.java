@@ -30,7 +30,7 @@ record ChaosPlan(
           "the chaos drill tests cross-shard transactions, but this cluster has one shard. Add"
               + " shards with 'vedette reshard --shards 3', or run 'vedette drill kill-master'");
     }
-    if (!new ReshardClient(view.roster(), _ -> {}).now().isEmpty()) {
+    if (!new ReshardClient(view.inventory(), _ -> {}).currentMoves().isEmpty()) {
       throw new ClusterException("a reshard is in progress; run the drill after it has finished");
     }
     Address proxy =
@@ -77,6 +77,6 @@ record ChaosPlan(
   }
 
   private static String setting(ClusterView view, ShardView shard, String directive) {
-    return ChaosTarget.setting(shard.master().address(), view.roster().access(), directive);
+    return ChaosTarget.setting(shard.master().address(), view.inventory().access(), directive);
   }
 }

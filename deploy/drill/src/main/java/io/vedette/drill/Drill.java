@@ -80,7 +80,7 @@ public final class Drill {
       FaultInjector.Hand hand,
       DrillOptions options,
       Consumer<String> progress) {
-    this(() -> cluster.require().roster(), hand, options, progress);
+    this(() -> cluster.require().inventory(), hand, options, progress);
   }
 
   /**
@@ -147,7 +147,7 @@ public final class Drill {
     if (!options.databaseConfirms()) {
       return underLoad(before, target, proxy);
     }
-    ClientAccess access = before.roster().access();
+    ClientAccess access = before.inventory().access();
     String former = confirmWrites(proxy, access, options.confirmWrites());
     String atTheEnd = "";
     try {
@@ -183,7 +183,7 @@ public final class Drill {
 
   private DrillReport underLoad(ClusterView before, ShardView target, Address proxy)
       throws IOException, InterruptedException {
-    ClusterInventory roster = before.roster();
+    ClusterInventory roster = before.inventory();
     ClientAccess access = roster.access();
     FaultInjector injector =
         hand.injector(

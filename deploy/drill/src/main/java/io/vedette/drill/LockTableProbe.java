@@ -23,7 +23,7 @@ final class LockTableProbe {
 
   static void run(ClusterView view, Findings findings) {
     long deadlineNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
-    ClientAccess access = view.roster().access();
+    ClientAccess access = view.inventory().access();
     for (ShardView shard : view.shards()) {
       Optional<String> problem = inspect(shard, access, findings);
       while (problem.isPresent() && System.nanoTime() - deadlineNanos < 0) {

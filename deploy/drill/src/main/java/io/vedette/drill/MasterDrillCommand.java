@@ -130,7 +130,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
   /** On the cluster that there is. */
   private DrillReport inUse(DrillOptions options) {
     return new Drill(
-            cluster::roster,
+            cluster::inventory,
             FaultInjector.on(cluster.local()),
             options,
             MasterDrillCommand::progress)

@@ -75,8 +75,8 @@ public final class CopyAssembly {
   private final AppendOnlyFile appendOnly;
   private final RecoverySubsystem recovery;
   private final SlotGuard slotGuard;
-  private final CommandPipeline serving;
-  private final ScriptScheduler turn;
+  private final CommandPipeline pipeline;
+  private final ScriptScheduler scriptScheduler;
   private final ShardCore core;
 
   // Null outside a cluster.
@@ -88,43 +88,43 @@ public final class CopyAssembly {
   public CopyAssembly(ShardCopyContext copy, CopyEnvironment environment, CopyAdapters adapters) {
     this.copy = copy;
     this.environment = environment;
-    CopyDescriptor place = environment.place();
+    CopyDescriptor descriptor = environment.descriptor();
     CopyMembership membership = environment.membership().orElse(null);
     BooleanSupplier scriptPaused = this::isScriptPaused;
 
     // Keys and clients.
     add(new KeyspaceSubsystem(copy));
     AccessSubsystem access =
-        add(new AccessSubsystem(copy, environment.port(), environment.accounts(), this::slotGuard));
+        add(new AccessSubsystem(copy, environment.port(), environment.userReplication(), this::slotGuard));
     ClientPause pause =
         add(new ClientSubsystem(copy, environment.port(), this::blockedClients)).pause();
-    CommandRecorder observation = add(new DiagnosticsSubsystem(copy)).observation();
+    CommandRecorder recorder = add(new DiagnosticsSubsystem(copy)).recorder();
     ConfirmSubsystem confirm = add(new ConfirmSubsystem(copy));
 
     // Replication and persistence.
     ReplicationSubsystem replicationSubsystem =
         add(
             new ReplicationSubsystem(
-                copy, place, observation, environment.sockets(), adapters.replication()));
+                copy, descriptor, recorder, environment.sockets(), adapters.replication()));
     replication = replicationSubsystem.replication();
     SnapshotSubsystem snapshotSubsystem =
         add(
             new SnapshotSubsystem(
                 copy,
-                place,
+                descriptor,
                 replication,
                 replicationSubsystem.snapshots(),
                 adapters.snapshotFiles()));
     snapshots = snapshotSubsystem.snapshots();
-    RdbSaver saves = snapshotSubsystem.saves();
+    RdbSaver saves = snapshotSubsystem.saver();
     AofSubsystem aof =
-        add(new AofSubsystem(copy, place, replication, snapshots, adapters.aofFiles()));
+        add(new AofSubsystem(copy, descriptor, replication, snapshots, adapters.aofFiles()));
     appendOnly = aof.appendOnly();
-    add(new LostWritesSubsystem(copy, place, replication, aof));
-    recovery = add(new RecoverySubsystem(copy, place, environment.host(), adapters.loader()));
+    add(new LostWritesSubsystem(copy, descriptor, replication, aof));
+    recovery = add(new RecoverySubsystem(copy, descriptor, environment.host(), adapters.loader()));
     LoadingState loading = recovery.loading();
     DebugSubsystem debug =
-        add(new DebugSubsystem(copy, place, replication, loading, saves, appendOnly));
+        add(new DebugSubsystem(copy, descriptor, replication, loading, saves, appendOnly));
 
     // Memory, messages and shutdown.
     ProcessInfo process = environment.process();
@@ -133,7 +133,7 @@ public final class CopyAssembly {
         add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused))
             .limit();
     PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
-    add(new TrackingSubsystem(copy, place));
+    add(new TrackingSubsystem(copy, descriptor));
     ShutdownSubsystem shutdown =
         add(
             new ShutdownSubsystem(
@@ -152,7 +152,7 @@ public final class CopyAssembly {
                   replicationSubsystem,
                   confirm,
                   access,
-                  environment.accounts(),
+                  environment.userReplication(),
                   scriptPaused,
                   this::slotGuard));
       slots =
@@ -163,7 +163,7 @@ public final class CopyAssembly {
                   replication,
                   control,
                   pubSub,
-                  observation,
+                  recorder,
                   memory,
                   environment.sockets(),
                   adapters.imports(),
@@ -192,12 +192,12 @@ public final class CopyAssembly {
     copy.bindState(state);
     KeyIsolation isolation = new KeyIsolation(copy, replication, pubSub);
     AccessGuard acl = access.guard();
-    serving =
+    pipeline =
         add(
             new CommandPipeline(
-                copy, replication, acl, slotGuard, observation, confirm, isolation.hooks()));
+                copy, replication, acl, slotGuard, recorder, confirm, isolation.hooks()));
     ScriptSubsystem script =
-        add(new ScriptSubsystem(copy, replication, acl, serving.calls(), isolation, copy.clock()));
+        add(new ScriptSubsystem(copy, replication, acl, pipeline.invoker(), isolation, copy.clock()));
     add(
         new ServerSubsystem(
             copy,
@@ -206,19 +206,19 @@ public final class CopyAssembly {
             slotGuard,
             environment.configFile(),
             environment.shutdowns()));
-    turn = new ScriptScheduler(script.scripts(), serving.calls(), copy.clock(), copy.ports());
-    core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
+    scriptScheduler = new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy.ports());
+    core = new ShardCore(copy, pipeline, replication, recorder, pause, memory, scriptScheduler);
 
     // Dependencies on subsystems that were created later.
     confirm.connect(replication, appendOnly, aof::confirms);
-    replicationSubsystem.connect(turn, saves, aof);
+    replicationSubsystem.connect(scriptScheduler, saves, aof);
 
     // The cluster subsystems that need the command path.
     if (membership != null) {
-      control.connect(serving.blocking().proxied());
+      control.connect(pipeline.blocking().proxied());
       slots.connect();
       ClusterSubsystem cluster =
-          new ClusterSubsystem(copy, membership, replication, control, slots.moving(), pubSub);
+          new ClusterSubsystem(copy, membership, replication, control, slots.migrationState(), pubSub);
       transactions =
           new TransactionSubsystem(
               copy,
@@ -228,7 +228,7 @@ public final class CopyAssembly {
               confirm,
               memory,
               isolation,
-              new InternalCommands(copy, core, serving, replication, pause, turn),
+              new InternalCommands(copy, core, pipeline, replication, pause, scriptScheduler),
               adapters.peers().orElseGet(this::peerConnector),
               () -> control.control().role() == CopyRole.MASTER);
       control.onTopology(transactions::onTopology);
@@ -249,7 +249,7 @@ public final class CopyAssembly {
 
   /** Starts to load the copy's data files and returns the handler of its messages. */
   public ShardMessageHandler start() {
-    return new ShardMessageHandler(copy, core, turn, replication, environment.host(), recovery);
+    return new ShardMessageHandler(copy, core, scriptScheduler, replication, environment.host(), recovery);
   }
 
   // ---- the receivers of the events that replaced adapters produce
@@ -283,7 +283,7 @@ public final class CopyAssembly {
   // ---- references from earlier subsystems to later ones
 
   private boolean isScriptPaused() {
-    return turn.isPaused();
+    return scriptScheduler.isPaused();
   }
 
   private SlotGuard slotGuard() {
@@ -291,23 +291,23 @@ public final class CopyAssembly {
   }
 
   private BlockedClients blockedClients() {
-    return serving.blocking().clients();
+    return pipeline.blocking().clients();
   }
 
   private final class SlotsCommandPath implements CommandPath {
     @Override
     public boolean isScriptPaused() {
-      return turn.isPaused();
+      return scriptScheduler.isPaused();
     }
 
     @Override
     public void setLeaving(SlotSet leaving) {
-      serving.calls().leaving(leaving);
+      pipeline.invoker().leaving(leaving);
     }
 
     @Override
     public void onSlotsLeft(SlotGuard guard) {
-      serving.blocking().slotsLeft(guard);
+      pipeline.blocking().onSlotsLeft(guard);
     }
 
     @Override

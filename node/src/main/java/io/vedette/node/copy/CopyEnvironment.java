@@ -15,12 +15,12 @@ import java.util.Optional;
 /**
  * What the hosting process provides to a shard copy.
  *
- * @param place the copy's directory and port
+ * @param descriptor the copy's directory and port
  * @param host is told when the copy starts to serve or fails
  * @param port the settings of the client port
  * @param sockets opens connections to other copies; may be null if {@link CopyAdapters} replaces
  *     all of them
- * @param accounts shares changes to users with the other copies
+ * @param userReplication shares changes to users with the other copies
  * @param memory the memory budget of all copies in the process
  * @param process statistics of the process
  * @param shutdowns stops the process
@@ -28,11 +28,11 @@ import java.util.Optional;
  * @param membership present if the copy belongs to a cluster
  */
 public record CopyEnvironment(
-    CopyDescriptor place,
+    CopyDescriptor descriptor,
     CopyHost host,
     PortSettings port,
     MasterLink.Sockets sockets,
-    UserReplication accounts,
+    UserReplication userReplication,
     MemoryShare memory,
     ProcessInfo process,
     ProcessCommands.Shutdowns shutdowns,

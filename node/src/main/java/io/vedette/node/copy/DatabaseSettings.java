@@ -71,7 +71,7 @@ public final class DatabaseSettings {
    *
    * @param settings the values by the names of their directives
    */
-  public synchronized void heard(Map<String, String> settings) {
+  public synchronized void applySettings(Map<String, String> settings) {
     settings.forEach(
         (name, value) -> {
           if (!OF_SENTINELS.contains(name) && !value.equals(known.get(name))) {

@@ -136,24 +136,24 @@ final class NoOpDirectives {
   }
 
   private static Directive<Boolean> yesNo(String name, boolean byDefault, String reason) {
-    return Directive.yesNo(name, byDefault).idle(reason);
+    return Directive.yesNo(name, byDefault).noOp(reason);
   }
 
   private static Directive<Long> number(
       String name, long byDefault, long min, long max, String reason) {
-    return Directive.number(name, byDefault, min, max).idle(reason);
+    return Directive.number(name, byDefault, min, max).noOp(reason);
   }
 
   private static Directive<Long> memory(String name, long byDefault, long min, String reason) {
-    return Directive.memory(name, byDefault, min, Long.MAX_VALUE).idle(reason);
+    return Directive.memory(name, byDefault, min, Long.MAX_VALUE).noOp(reason);
   }
 
   private static Directive<String> text(String name, String byDefault, String reason) {
-    return Directive.text(name, byDefault).idle(reason);
+    return Directive.text(name, byDefault).noOp(reason);
   }
 
   private static <E extends Enum<E>> Directive<E> choice(String name, E byDefault, String reason) {
-    return Directive.choice(name, byDefault).idle(reason);
+    return Directive.choice(name, byDefault).noOp(reason);
   }
 
   private enum Sanitizing {

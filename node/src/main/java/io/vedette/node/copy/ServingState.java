@@ -79,7 +79,7 @@ public final class ServingState implements CopyState, Subsystem {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return this::resumeIfFree;
   }
 
@@ -106,7 +106,7 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public boolean isLoading() {
-    return loading.isUnderWay();
+    return loading.isInProgress();
   }
 
   /** Whether sentinels will say what it is, and of how many copies its shard consists. */
@@ -178,7 +178,7 @@ public final class ServingState implements CopyState, Subsystem {
 
   @Override
   public boolean awaitsSuccessor() {
-    if (!slots.guidesClients() || !control.isHandingOver()) {
+    if (!slots.redirectsClients() || !control.isHandingOver()) {
       successorDueMs = NEVER;
       return false;
     }

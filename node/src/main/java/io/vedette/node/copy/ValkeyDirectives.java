@@ -56,7 +56,7 @@ final class ValkeyDirectives {
 
   static List<Directive<?>> all() {
     List<Directive<?>> all = new ArrayList<>();
-    PASSED_OVER.forEach(name -> all.add(Directive.texts(name).onlyInFiles().idle(VALKEY)));
+    PASSED_OVER.forEach(name -> all.add(Directive.texts(name).onlyInFiles().noOp(VALKEY)));
     all.add(onlyAt("log-format", "legacy"));
     all.add(onlyAt("log-timestamp-format", "legacy"));
     all.add(onlyAt("import-mode", "no"));
@@ -64,7 +64,7 @@ final class ValkeyDirectives {
     all.add(onlyAt("repl-mptcp", "no"));
     for (String name :
         List.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands")) {
-      all.add(Directive.texts(name).onlyInFiles().idle(GONE));
+      all.add(Directive.texts(name).onlyInFiles().noOp(GONE));
     }
     return all;
   }
@@ -72,7 +72,7 @@ final class ValkeyDirectives {
   private static Directive<String> onlyAt(String name, String value) {
     return Directive.text(name, value)
         .onlyInFiles()
-        .idle(VALKEY)
+        .noOp(VALKEY)
         .unless(word -> word.equals(value) ? null : "only '" + value + "' is supported");
   }
 }

@@ -38,8 +38,8 @@ public final class BlockedClientHandler {
   }
 
   private final Keyspace keyspace;
-  private final CommandInvoker calls;
-  private final CommandPreconditions gate;
+  private final CommandInvoker invoker;
+  private final CommandPreconditions preconditions;
   private final CopyState copy;
   private final ServerContext server;
   private final Clients clients;
@@ -68,12 +68,12 @@ public final class BlockedClientHandler {
   BlockedClientHandler(
       ShardCopyContext copy,
       WriteStream stream,
-      CommandPreconditions gate,
-      CommandInvoker calls,
+      CommandPreconditions preconditions,
+      CommandInvoker invoker,
       TransactionHooks.Admission locks) {
     this.keyspace = copy.keyspace();
-    this.calls = calls;
-    this.gate = gate;
+    this.invoker = invoker;
+    this.preconditions = preconditions;
     this.copy = copy.state();
     this.server = copy.server();
     this.clients = copy.clients();
@@ -101,7 +101,7 @@ public final class BlockedClientHandler {
   }
 
   /** A command asked to wait that came over the connection of a proxy, which goes on. */
-  void beginFor(
+  void blockProxied(
       Session connection,
       long id,
       CommandBatch batch,
@@ -111,18 +111,18 @@ public final class BlockedClientHandler {
     Session session = proxied.begin(connection, id);
     CommandBatch copy = copy(batch, command, wait.words());
     BlockedClient client = blocked.add(session, spec, copy, wait, false, clock.monotonicMs());
-    session.interruption(new BlockedInterruption(client));
+    session.unblocker(new BlockedInterruption(client));
     arm();
   }
 
   /** A command of a client asked to wait: so do its further ones. */
-  void begin(Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
+  void blockClient(Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     boolean muted = session.replyMode() != ReplyMode.ON;
     BlockedClient client =
         blocked.add(
             session, spec, copy(batch, command, wait.words()), wait, muted, clock.monotonicMs());
     server.block(session);
-    session.interruption(new BlockedInterruption(client));
+    session.unblocker(new BlockedInterruption(client));
     arm();
   }
 
@@ -163,7 +163,7 @@ public final class BlockedClientHandler {
   /** Has the next {@link #serve} try the clients again that a lock kept waiting. */
   void retryLockedOut() {
     if (!lockedOut.isEmpty()) {
-      lockedOut.forEach(blocked::lookAtKeysOf);
+      lockedOut.forEach(blocked::signalKeysOf);
       lockedOut.clear();
     }
   }
@@ -174,27 +174,27 @@ public final class BlockedClientHandler {
       lockedOut.add(client);
       return false;
     }
-    long shownByOthers = calls.takeShown();
+    long shownByOthers = invoker.takeExposedOffset();
     reply.clear();
     reply.protocol(session.protocol());
-    String refusal = gate.refusal(client.spec(), session, client.command(), 0);
+    String refusal = preconditions.refusal(client.spec(), session, client.command(), 0);
     boolean changed = false;
     if (refusal != null) {
       stats.rejected(client.spec(), refusal);
       reply.error(refusal);
     } else {
-      calls.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
+      invoker.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
       if (reply.isOverfull()) {
-        calls.fail(execution, 0, ShardCore.TOO_LARGE);
+        invoker.fail(execution, 0, ShardCore.TOO_LARGE);
       }
-      changed = calls.settle(execution);
+      changed = invoker.propagateChanges(execution);
       if (execution.waiting() != null) {
-        calls.shown(shownByOthers);
+        invoker.shown(shownByOthers);
         return false;
       }
     }
-    answer(client, changed, calls.takeShown());
-    calls.shown(shownByOthers);
+    answer(client, changed, invoker.takeExposedOffset());
+    invoker.shown(shownByOthers);
     return true;
   }
 
@@ -202,9 +202,9 @@ public final class BlockedClientHandler {
   private void answer(BlockedClient client, boolean wrote, long shown) {
     Session session = client.session();
     long waitedMs = clock.monotonicMs() - client.sinceMs();
-    calls.waited(session, client.command(), client.spec(), waitedMs * 1_000_000);
+    invoker.recordUnblocked(session, client.command(), client.spec(), waitedMs * 1_000_000);
     int size = client.isMuted() ? 0 : reply.size();
-    ConfirmPolicy awaited = held.awaited(session, wrote, shown, stream.writtenOffset());
+    ConfirmPolicy awaited = held.requiredPolicy(session, wrote, shown, stream.writtenOffset());
     boolean unconfirmed = awaited != ConfirmPolicy.NO;
     boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
     long offset = HeldReplies.offset(wrote, shown, stream.writtenOffset());
@@ -271,7 +271,7 @@ public final class BlockedClientHandler {
   /**
    * The copy follows a master, or another one: nobody may wait here for what it had.
    *
-   * @param guided whether clients hear by {@link #slotsLeft} where to wait on
+   * @param guided whether clients hear by {@link #onSlotsLeft} where to wait on
    */
   public void roleChanged(boolean guided) {
     for (BlockedClient client : blocked.all()) {
@@ -293,7 +293,7 @@ public final class BlockedClientHandler {
    * Keys are another shard's from now on, or another copy's: who waits for them is told where they
    * are, and proxies ask there by themselves.
    */
-  public void slotsLeft(SlotGuard guard) {
+  public void onSlotsLeft(SlotGuard guard) {
     for (BlockedClient client : blocked.all()) {
       boolean isProxied = proxied.has(client.session());
       String moved =

@@ -57,7 +57,7 @@ public final class ChildrenAdapter {
       return start.apply(parent)::tell;
     }
     EarlyChild<M> child = new EarlyChild<>();
-    early.add(() -> child.begins(start.apply(parent)));
+    early.add(() -> child.onSpawned(start.apply(parent)));
     wanted.run();
     return child;
   }
@@ -66,22 +66,22 @@ public final class ChildrenAdapter {
    * Its messages are few: whoever works for a copy gets the next task when it has done the last.
    */
   private static final class EarlyChild<M> implements Child<M> {
-    private final List<M> told = new ArrayList<>();
+    private final List<M> pendingMessages = new ArrayList<>();
     private ActorRef<M> actor;
 
     @Override
     public void tell(M message) {
       if (actor == null) {
-        told.add(message);
+        pendingMessages.add(message);
       } else {
         actor.tell(message);
       }
     }
 
-    void begins(ActorRef<M> begun) {
+    void onSpawned(ActorRef<M> begun) {
       actor = begun;
-      told.forEach(begun::tell);
-      told.clear();
+      pendingMessages.forEach(begun::tell);
+      pendingMessages.clear();
     }
   }
 }

@@ -14,7 +14,7 @@ public final class ClientInputQueue {
   private final Session session;
   private final Consumer<CommandBatch> recycler;
   private final ArrayDeque<CommandBatch> batches = new ArrayDeque<>(4);
-  private final ReaderLimit.Watch untaken = new ReaderLimit.Watch();
+  private final ReaderLimit.Watch slowReaderWatch = new ReaderLimit.Watch();
   private int nextCommand;
   private String violation;
   private boolean ended;
@@ -38,7 +38,7 @@ public final class ClientInputQueue {
   }
 
   /** Says that the input after the queued batches broke the protocol, and how. */
-  public void violated(String text) {
+  public void setViolation(String text) {
     violation = text;
   }
 
@@ -52,7 +52,7 @@ public final class ClientInputQueue {
     return session.isBlocked();
   }
 
-  public void blocked(boolean now) {
+  public void setBlocked(boolean now) {
     session.blocked(now);
   }
 
@@ -102,8 +102,8 @@ public final class ClientInputQueue {
   }
 
   /** Since when the client takes its replies too slowly. */
-  ReaderLimit.Watch untaken() {
-    return untaken;
+  ReaderLimit.Watch slowReaderWatch() {
+    return slowReaderWatch;
   }
 
   /** The batch whose commands are next, or null. */

@@ -65,7 +65,7 @@ public final class Clients {
     ready = ready.andThen(action);
   }
 
-  void writable(ClientInputQueue client) {
+  void notifyWritable(ClientInputQueue client) {
     ready.accept(client.session());
   }
 
@@ -74,18 +74,18 @@ public final class Clients {
     leaving.accept(session);
   }
 
-  void connected(ClientInputQueue client) {
-    stats.connected();
+  void onConnected(ClientInputQueue client) {
+    stats.recordConnection();
     String refusal = refusal(client.session());
     if (refusal != null) {
-      stats.connectionRejected();
+      stats.recordRejectedConnection();
       byte[] text = ("-" + refusal + "\r\n").getBytes(StandardCharsets.US_ASCII);
       client.session().socket().send(text, 0, text.length);
       client.session().closeAfterReply(true);
       client.session().socket().close();
       return;
     }
-    authenticator.opened(client.session());
+    authenticator.onConnected(client.session());
     byId.put(client.session().id(), client);
   }
 
@@ -135,14 +135,14 @@ public final class Clients {
     ReaderLimit limit =
         session.isMonitor() ? policy.outputLimits.pubsub() : policy.outputLimits.of(session.kind());
     return limit.isSet()
-        && client.untaken().exceeded(limit, client.session().socket().outputBytes(), 0, nowMs);
+        && client.slowReaderWatch().exceeded(limit, client.session().socket().outputBytes(), 0, nowMs);
   }
 
   /**
    * The connection has closed; returns the client, for which something may be left to execute: what
    * it sent before it left is executed all the same.
    */
-  ClientInputQueue disconnected(ClientInputQueue client) {
+  ClientInputQueue onDisconnected(ClientInputQueue client) {
     client.closed();
     if (!client.hasEnded() || client.isGone() || client.isDone()) {
       forget(client);
@@ -238,7 +238,7 @@ public final class Clients {
   public void block(Session session) {
     ClientInputQueue client = byId.get(session.id());
     if (client != null) {
-      client.blocked(true);
+      client.setBlocked(true);
     }
   }
 
@@ -246,7 +246,7 @@ public final class Clients {
   public ClientInputQueue unblock(Session session, byte[] reply) {
     ClientInputQueue client = byId.get(session.id());
     if (client != null && client.isBlocked()) {
-      client.blocked(false);
+      client.setBlocked(false);
       if (reply.length > 0) {
         session.socket().send(reply, 0, reply.length);
       }
@@ -272,11 +272,11 @@ public final class Clients {
    *
    * @param guided whether clients stay, since what they ask for tells them whom to ask
    */
-  public void sendAway(boolean guided) {
+  public void disconnectAll(boolean guided) {
     for (ClientInputQueue client : List.copyOf(byId.values())) {
       Session session = client.session();
       if (session.kind() == ClientKind.NORMAL && session.proxy() != null) {
-        session.proxy().demoted();
+        session.proxy().onDemoted();
         leaving.accept(session);
       } else if (!guided
           && (session.kind() == ClientKind.NORMAL || session.kind() == ClientKind.PUBSUB)) {
@@ -289,11 +289,11 @@ public final class Clients {
    * The copy stays master, but was appointed anew, perhaps with other slots: proxies must say that
    * they know it before anything else of theirs is executed.
    */
-  public void reappointed() {
+  public void onReappointed() {
     for (ClientInputQueue client : byId.values()) {
       ProxySocket proxy = client.session().proxy();
       if (proxy != null) {
-        proxy.reappointed();
+        proxy.onReappointed();
       }
     }
   }
@@ -309,7 +309,7 @@ public final class Clients {
   }
 
   /** Says whom the copy follows; null: there is no link. */
-  public void follows(Session now) {
+  public void setMasterSession(Session now) {
     master = now;
   }
 

@@ -27,7 +27,7 @@ public final class CommandInvoker {
   private final Commands commands;
   private final WriteStream stream;
   private final CopyStats stats;
-  private final CommandObserver observation;
+  private final CommandObserver observer;
   private final ShardClock clock;
   private final WriteConfirmation confirmation;
   private final MigrationEffects leaving;
@@ -47,14 +47,14 @@ public final class CommandInvoker {
   CommandInvoker(
       ShardCopyContext copy,
       WriteStream stream,
-      CommandObserver observation,
+      CommandObserver observer,
       WriteConfirmation confirmation,
       TransactionHooks transactions) {
     this.keyspace = copy.keyspace();
     this.commands = copy.commands();
     this.stream = stream;
     this.stats = copy.stats();
-    this.observation = observation;
+    this.observer = observer;
     this.clock = copy.clock();
     this.confirmation = confirmation;
     this.leaving = new MigrationEffects(keyspace, commands, stream);
@@ -66,7 +66,7 @@ public final class CommandInvoker {
 
   /** Says which slots another shard's master copies, reading the stream; empty: none. */
   public void leaving(SlotSet slots) {
-    leaving.are(slots);
+    leaving.setMigratingSlots(slots);
   }
 
   /** Whether data changed since the last call of this. */
@@ -80,7 +80,7 @@ public final class CommandInvoker {
    * Up to where in the stream replies since the last call of this show changes that are not
    * confirmed; {@link Durability#NOTHING}: they show none.
    */
-  long takeShown() {
+  long takeExposedOffset() {
     long taken = shown;
     shown = Durability.NOTHING;
     return taken;
@@ -112,50 +112,50 @@ public final class CommandInvoker {
       CommandSpec spec,
       long nowMs,
       boolean replicates) {
-    boolean timed = observation.times(spec);
+    boolean timed = observer.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
     execute(x, session, batch, command, spec, nowMs);
     Tracker tracker = session.client().tracker();
     if (tracker != null) {
-      tracker.executed(x);
+      tracker.onExecuted(x);
     }
     boolean waits = x.waiting() != null;
     if (timed && !waits) {
       long tookNs = clock.monotonicNs() - startedNs;
-      observation.took(spec, session, batch, command, nowMs, tookNs);
+      observer.recordDuration(spec, session, batch, command, nowMs, tookNs);
       if (tookNs >= SLOW_NS && x.mayBlock()) {
         // Deadlines of the commands behind it count from now; in a transaction time stands still.
         keyspace.advanceTo(clock.wallMs());
       }
     }
-    if (observation.isMonitored()) {
-      observation.show(spec, session, batch, command, clock.wallMs() * 1000);
+    if (observer.isMonitored()) {
+      observer.feedMonitors(spec, session, batch, command, clock.wallMs() * 1000);
     }
     if (!waits) {
-      stats.executed(spec);
-      if (observation.isNextSampled()) {
-        observation.sampled(spec, batch, command);
+      stats.recordCall(spec);
+      if (observer.isNextSampled()) {
+        observer.recordSample(spec, batch, command);
       }
     }
     if (replicates) {
-      settle(x);
+      propagateChanges(x);
     } else if (count(x)) {
       speculation.tryForward(x);
     }
   }
 
   /** A command that had to wait is answered; its time is counted from when its client asked. */
-  void waited(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
-    stats.waited(spec, tookNs);
-    if (observation.times(spec)) {
-      observation.took(spec, session, batch, 0, clock.wallMs(), tookNs);
+  void recordUnblocked(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
+    stats.recordBlockedCall(spec, tookNs);
+    if (observer.shouldTime(spec)) {
+      observer.recordDuration(spec, session, batch, 0, clock.wallMs(), tookNs);
     }
   }
 
   /** Shows the command that called a script, which comes before those that the script calls. */
-  public void showCaller(Execution x) {
-    if (observation.isMonitored()) {
-      observation.showCaller(x, clock.wallMs() * 1000);
+  public void monitorCaller(Execution x) {
+    if (observer.isMonitored()) {
+      observer.feedMonitorsWithCaller(x, clock.wallMs() * 1000);
     }
   }
 
@@ -182,7 +182,7 @@ public final class CommandInvoker {
     }
     // The reply to what changed data waits as a write's anyway.
     if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
-      shown = Math.max(shown, confirmation.shownBy(spec, batch, command));
+      shown = Math.max(shown, confirmation.offsetExposedBy(spec, batch, command));
     }
   }
 
@@ -199,9 +199,9 @@ public final class CommandInvoker {
    *
    * @return whether it changed data
    */
-  boolean settle(Execution x) {
+  boolean propagateChanges(Execution x) {
     boolean changed = count(x);
-    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.isHeard()) {
+    if (changed ? !speculation.tryForward(x) : x.isReplicated() && stream.hasEverHadReplicas()) {
       propagation.append(x);
     }
     return changed;
@@ -209,10 +209,10 @@ public final class CommandInvoker {
 
   /** Counts and logs an effect that was computed on another shard and applied here. */
   void logApplied(int database, CommandBatch batch, int command) {
-    stats.changed(1);
+    stats.recordChanges(1);
     int start = batch.rawStart(command);
     stream.append(database, batch.bytes(), start, batch.rawEnd(command) - start);
-    if (leaving.areRead()) {
+    if (leaving.hasImporter()) {
       leaving.explain(database, batch, command, commands.resolve(batch, command));
     }
   }
@@ -221,11 +221,11 @@ public final class CommandInvoker {
     if (x.changes() == 0) {
       return false;
     }
-    stats.changed(x.changes());
+    stats.recordChanges(x.changes());
     wrote = true;
     if (!stream.isMaster()) {
       for (int key : x.spec().keysIn(x.batch(), x.commandIndex(), 0)) {
-        replicaExpiry.written(x.session().db(), x.bytes(), x.offset(key), x.length(key));
+        replicaExpiry.onKeyWritten(x.session().db(), x.bytes(), x.offset(key), x.length(key));
       }
     }
     return true;

@@ -11,26 +11,26 @@ import io.vedette.store.command.Session;
  */
 public interface CommandObserver {
   /** Whether the command's time is to be taken. */
-  boolean times(CommandSpec spec);
+  boolean shouldTime(CommandSpec spec);
 
   /** A command whose time was taken has been executed. */
-  void took(CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
+  void recordDuration(CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
 
   /** A round of deleting expired keys took so long. */
-  void expiryTook(long atMs, long tookNs);
+  void recordExpiryCycle(long atMs, long tookNs);
 
   /** Whether somebody watches every command. */
   boolean isMonitored();
 
-  /** Whether it is the turn of a command to be {@link #sampled}; to be asked once for each. */
+  /** Whether it is the turn of a command to be {@link #recordSample}; to be asked once for each. */
   boolean isNextSampled();
 
   /** Takes a command that was executed for many others. */
-  void sampled(CommandSpec spec, CommandBatch batch, int command);
+  void recordSample(CommandSpec spec, CommandBatch batch, int command);
 
   /** Shows a command that was executed to those who watch. */
-  void show(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros);
+  void feedMonitors(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros);
 
   /** Shows the command that called a script. */
-  void showCaller(Execution x, long nowMicros);
+  void feedMonitorsWithCaller(Execution x, long nowMicros);
 }

@@ -13,9 +13,9 @@ public final class CommandPipeline implements Subsystem {
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(List.of(DebugAccess.ENABLE_DEBUG_COMMAND));
 
-  private final CommandPreconditions gate;
+  private final CommandPreconditions preconditions;
   private final TransactionHooks transactions;
-  private final CommandInvoker calls;
+  private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
   private final SlotGuard slots;
 
@@ -29,7 +29,7 @@ public final class CommandPipeline implements Subsystem {
       WriteConfirmation confirmation,
       TransactionHooks transactions) {
     this.slots = slots;
-    this.gate =
+    this.preconditions =
         new CommandPreconditions(
             copy.commands(),
             copy.state(),
@@ -37,20 +37,20 @@ public final class CommandPipeline implements Subsystem {
             access,
             slots);
     this.transactions = transactions;
-    this.calls = new CommandInvoker(copy, stream, observer, confirmation, transactions);
-    this.blocking = new BlockedClientHandler(copy, stream, gate, calls, transactions.admission());
+    this.invoker = new CommandInvoker(copy, stream, observer, confirmation, transactions);
+    this.blocking = new BlockedClientHandler(copy, stream, preconditions, invoker, transactions.admission());
   }
 
-  public CommandInvoker calls() {
-    return calls;
+  public CommandInvoker invoker() {
+    return invoker;
   }
 
   public BlockedClientHandler blocking() {
     return blocking;
   }
 
-  CommandPreconditions gate() {
-    return gate;
+  CommandPreconditions preconditions() {
+    return preconditions;
   }
 
   TransactionHooks transactions() {
@@ -58,7 +58,7 @@ public final class CommandPipeline implements Subsystem {
   }
 
   @Override
-  public void follows(Optional<Endpoint> master) {
-    master.ifPresent(_ -> blocking.roleChanged(slots.guidesClients()));
+  public void onMasterChanged(Optional<Endpoint> master) {
+    master.ifPresent(_ -> blocking.roleChanged(slots.redirectsClients()));
   }
 }

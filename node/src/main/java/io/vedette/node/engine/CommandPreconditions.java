@@ -97,7 +97,7 @@ public final class CommandPreconditions {
     if (transaction != null && spec.has(CommandFlag.NO_MULTI)) {
       return NO_MULTI;
     }
-    Denial denial = access.refused(session, spec, batch, command);
+    Denial denial = access.checkAndLog(session, spec, batch, command);
     if (denial != null) {
       return denial.toClient(session.account().user().name());
     }
@@ -118,7 +118,7 @@ public final class CommandPreconditions {
     if (denial == null) {
       return null;
     }
-    access.keep(session, denial, DenialLog.Context.MULTI);
+    access.logDenial(session, denial, DenialLog.Context.MULTI);
     return LOST_LEAVE + lost(denial);
   }
 

@@ -14,5 +14,5 @@ public interface CommandSampler {
    *
    * @param commands for which it stands
    */
-  void sampled(CommandSpec spec, CommandBatch batch, int command, int commands);
+  void onSample(CommandSpec spec, CommandBatch batch, int command, int commands);
 }

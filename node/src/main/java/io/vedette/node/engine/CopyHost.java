@@ -3,7 +3,7 @@ package io.vedette.node.engine;
 /** Lets a shard copy report to its process that it is serving or has failed. Thread-safe. */
 public interface CopyHost {
   /** The copy has loaded what its files hold, and serves. */
-  void serves();
+  void onServing();
 
   /** The copy cannot serve, for a reason that the operator reads. */
   void fail(String reason);

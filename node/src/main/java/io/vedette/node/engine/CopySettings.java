@@ -20,7 +20,7 @@ public record CopySettings(ConfigSet config, Executor thread) {
   }
 
   /** Hands over the present value and each later one; to be called on the copy's thread. */
-  public <T> void follow(Directive<T> directive, Consumer<T> user) {
+  public <T> void subscribe(Directive<T> directive, Consumer<T> user) {
     followChanges(directive, user);
     user.accept(config.get(directive));
   }
@@ -29,7 +29,7 @@ public record CopySettings(ConfigSet config, Executor thread) {
    * Has several values taken, now and whenever one of them has changed; to be called on the copy's
    * thread. One function for many costs less at the start than one for each.
    */
-  public void follow(List<Directive<?>> directives, Runnable take) {
+  public void subscribe(List<Directive<?>> directives, Runnable take) {
     for (Directive<?> directive : directives) {
       followChanges(directive, _ -> take.run());
     }

@@ -3,8 +3,8 @@ package io.vedette.node.engine;
 /** Frees memory before a command adds data. Confined to the shard's thread. */
 public interface Evictor {
   /** Makes room before a command, as far as time allows. */
-  void makeRoom();
+  void evictIfNeeded();
 
   /** Makes sure of the heap for a command of so many bytes. */
-  void makeRoomFor(int commandBytes);
+  void ensureHeapFor(int commandBytes);
 }

@@ -42,7 +42,7 @@ final class ExpiryPropagation implements ExpiryListener {
         database,
         key,
         () -> delete(database, key),
-        () -> events.tell(EventClass.EXPIRED, "expired", database, key, 0, key.length));
+        () -> events.emit(EventClass.EXPIRED, "expired", database, key, 0, key.length));
   }
 
   private void tell(int database, byte[] key, Runnable toReplicas, Runnable toSubscribers) {
@@ -73,9 +73,9 @@ final class ExpiryPropagation implements ExpiryListener {
         key,
         () -> deleteFields(database, key, fields),
         () -> {
-          events.tell(EventClass.HASH, "hexpired", database, key, 0, key.length);
+          events.emit(EventClass.HASH, "hexpired", database, key, 0, key.length);
           if (all) {
-            events.tell(EventClass.GENERIC, "del", database, key, 0, key.length);
+            events.emit(EventClass.GENERIC, "del", database, key, 0, key.length);
           }
         });
   }

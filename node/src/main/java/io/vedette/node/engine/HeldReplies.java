@@ -39,7 +39,7 @@ public final class HeldReplies {
   }
 
   /** Says who confirms what is written. */
-  public void confirmedBy(WriteConfirmation now) {
+  public void setConfirmation(WriteConfirmation now) {
     confirmation = now;
   }
 
@@ -61,17 +61,17 @@ public final class HeldReplies {
    * @param shown up to where it shows others' changes
    * @param writtenOffset where the last write ends
    */
-  ConfirmPolicy awaited(Session client, boolean wrote, long shown, long writtenOffset) {
+  ConfirmPolicy requiredPolicy(Session client, boolean wrote, long shown, long writtenOffset) {
     if (!confirmation.isOn()) {
       return ConfirmPolicy.NO;
     }
     if (shown != Durability.NOTHING) {
-      ConfirmPolicy ofReads = confirmation.ofReads(client);
+      ConfirmPolicy ofReads = confirmation.readPolicy(client);
       if (!of(ofReads).isConfirmed(Math.min(shown, writtenOffset))) {
         return ofReads;
       }
     }
-    ConfirmPolicy ofWrites = wrote ? confirmation.ofWrites(client) : ConfirmPolicy.NO;
+    ConfirmPolicy ofWrites = wrote ? confirmation.writePolicy(client) : ConfirmPolicy.NO;
     return of(ofWrites).isConfirmed(writtenOffset) ? ConfirmPolicy.NO : ofWrites;
   }
 
@@ -87,7 +87,7 @@ public final class HeldReplies {
 
   /** Whether clients hear of others' writes only when these are confirmed. */
   boolean holdsPushes() {
-    return confirmation.ofPushes() != ConfirmPolicy.NO;
+    return confirmation.pushPolicy() != ConfirmPolicy.NO;
   }
 
   // ---- hold
@@ -99,7 +99,7 @@ public final class HeldReplies {
       long offset,
       boolean untilDurable,
       ConfirmPolicy policy) {
-    byte[] all = reply.hasLongParts() ? reply.toByteArray() : reply.bytes();
+    byte[] all = reply.hasLargeValues() ? reply.toByteArray() : reply.bytes();
     hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
   }
 
@@ -127,7 +127,7 @@ public final class HeldReplies {
   void holdPush(ClientInputQueue client, byte[] bytes, int offset, int length) {
     byte[] push = new byte[length];
     System.arraycopy(bytes, offset, push, 0, length);
-    hold(client, push, length, HeldReplyQueue.OPEN, false, confirmation.ofPushes());
+    hold(client, push, length, HeldReplyQueue.OPEN, false, confirmation.pushPolicy());
   }
 
   /**
@@ -153,7 +153,7 @@ public final class HeldReplies {
   // ---- release
 
   /** Everything up to the offset is on this copy's disk. */
-  public void durable(long offset) {
+  public void onDurable(long offset) {
     durableOffset = offset;
     for (HeldReplyQueue queue : queues) {
       release(queue);
@@ -161,7 +161,7 @@ public final class HeldReplies {
   }
 
   /** Everything up to the offset is confirmed as the policy asks. */
-  public void confirmed(ConfirmPolicy policy, long offset) {
+  public void onConfirmed(ConfirmPolicy policy, long offset) {
     of(policy).confirmed(offset);
     release(of(policy));
   }
@@ -217,7 +217,7 @@ public final class HeldReplies {
   }
 
   /** Lets time pass, where somebody looks at how long replies wait. */
-  public void pass(long ms) {
+  public void advanceTime(long ms) {
     nowMs += ms;
   }
 
@@ -253,7 +253,7 @@ public final class HeldReplies {
   private void refuse(Held held, String error) {
     OrderedSocket replies = held.client.session().replies();
     if (held.isPush) {
-      replies.leaveOut(held.reply);
+      replies.discard(held.reply);
     } else {
       replies.refuse(held.reply, error);
     }

@@ -21,10 +21,10 @@ public final class InternalCommands {
   private final CopyState state;
   private final WriteStream stream;
   private final ShardClock clock;
-  private final CommandInvoker calls;
-  private final CommandPreconditions gate;
+  private final CommandInvoker invoker;
+  private final CommandPreconditions preconditions;
   private final ClientPause pause;
-  private final ScriptScheduler turn;
+  private final ScriptScheduler scriptScheduler;
   private final BlockedClientHandler blocking;
   private final StreamExecutor replayer;
   private final ReplyBuffer reply = ReplyBuffer.limited();
@@ -33,20 +33,20 @@ public final class InternalCommands {
   public InternalCommands(
       ShardCopyContext copy,
       ShardCore core,
-      CommandPipeline serving,
+      CommandPipeline pipeline,
       WriteStream stream,
       ClientPause pause,
-      ScriptScheduler turn) {
+      ScriptScheduler scriptScheduler) {
     this.core = core;
     this.keyspace = copy.keyspace();
     this.state = copy.state();
     this.stream = stream;
     this.clock = copy.clock();
-    this.calls = serving.calls();
-    this.gate = serving.gate();
+    this.invoker = pipeline.invoker();
+    this.preconditions = pipeline.preconditions();
     this.pause = pause;
-    this.turn = turn;
-    this.blocking = serving.blocking();
+    this.scriptScheduler = scriptScheduler;
+    this.blocking = pipeline.blocking();
     this.replayer = new StreamExecutor(keyspace, copy.commands(), copy.server(), clock);
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
     execution.events(copy.events());
@@ -76,13 +76,13 @@ public final class InternalCommands {
 
   /** Whether a script is paused halfway, so that neither data nor locks may be touched. */
   public boolean isScriptPaused() {
-    return turn.isPaused();
+    return scriptScheduler.isPaused();
   }
 
   /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
   public boolean mayRead() {
     return stream.isMaster()
-        && !turn.isPaused()
+        && !scriptScheduler.isPaused()
         && !state.isLoading()
         && !state.holdsCommands()
         && !pause.holdsAll()
@@ -123,7 +123,7 @@ public final class InternalCommands {
           serveBlocked();
         };
     if (runsScript) {
-      turn.begin(new ClientInputQueue(session, _ -> {}), all);
+      scriptScheduler.begin(new ClientInputQueue(session, _ -> {}), all);
     } else {
       all.run();
     }
@@ -139,9 +139,9 @@ public final class InternalCommands {
   public byte[] call(Session session, CommandBatch batch, int command, CommandSpec spec) {
     reply.clear();
     reply.protocol(session.protocol());
-    String refusal = gate.refusalAtExec(spec, session, batch, command);
+    String refusal = preconditions.refusalAtExec(spec, session, batch, command);
     if (refusal == null) {
-      calls.call(execution, session, batch, command, spec, keyspace.nowMs(), true);
+      invoker.call(execution, session, batch, command, spec, keyspace.nowMs(), true);
     }
     if (refusal != null || reply.isOverfull()) {
       reply.clear();
@@ -160,6 +160,6 @@ public final class InternalCommands {
   /** Applies an effect in the same way and appends it to the replication stream. */
   public void applyAndLog(int database, CommandBatch batch, int command) {
     apply(database, batch, command);
-    calls.logApplied(database, batch, command);
+    invoker.logApplied(database, batch, command);
   }
 }

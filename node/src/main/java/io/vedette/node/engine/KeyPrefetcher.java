@@ -73,7 +73,7 @@ final class KeyPrefetcher {
   /** The shorter a loop is, the more of its waits the processor has under way at once. */
   private void touchAll(Database data) {
     for (int i = 0; i < count; i++) {
-      touched += data.touchPlace(hashes[i]);
+      touched += data.prefetchSlot(hashes[i]);
     }
     for (int i = 0; i < count; i++) {
       touched += data.touchEntry(hashes[i]);

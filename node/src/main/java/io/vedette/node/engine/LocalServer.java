@@ -57,7 +57,7 @@ public record LocalServer(
   }
 
   @Override
-  public void suspected(Session session) {
+  public void onCrossProtocolAttack(Session session) {
     suspects.accept(session);
   }
 }

@@ -36,12 +36,12 @@ final class MigrationEffects {
   }
 
   /** Says which slots are copied from here; empty: none are. */
-  void are(SlotSet leaving) {
+  void setMigratingSlots(SlotSet leaving) {
     slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
   }
 
   /** Whether somebody reads the stream who needs explanations. */
-  boolean areRead() {
+  boolean hasImporter() {
     return slots != null && stream.isMaster();
   }
 
@@ -50,7 +50,7 @@ final class MigrationEffects {
     if (effects == null) {
       explain(x.session().db(), x.batch(), x.commandIndex(), x.spec());
     } else if (x.spec().keysIn(x.batch(), x.commandIndex(), 0).length > 1
-        && !effects.hasLongParts()) {
+        && !effects.hasLargeValues()) {
       CommandBatch written = parse(effects);
       for (int i = 0; i < written.size(); i++) {
         explain(x.session().db(), written, i, commands.resolve(written, i));

@@ -13,13 +13,13 @@ import io.vedette.store.command.Transaction;
 record PostponePolicy(
     CopyState copy,
     ClientPause pause,
-    ScriptScheduler turn,
-    CommandPreconditions gate,
+    ScriptScheduler scriptScheduler,
+    CommandPreconditions preconditions,
     TransactionHooks.Admission locks) {
 
   boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
-    if (turn.isPaused()) {
-      return turn.holds(spec);
+    if (scriptScheduler.isPaused()) {
+      return scriptScheduler.holds(spec);
     }
     if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;
@@ -30,18 +30,18 @@ record PostponePolicy(
         // Who is refused in any case need not wait for the end of a pause to hear of it.
         || isHeld(session, spec, pause.holdsAll(), pause.holdsWrites())
             && (pause.holdsAll() || !onlyReads(session, spec, batch, command))
-            && gate.refusal(spec, session, batch, command) == null;
+            && preconditions.refusal(spec, session, batch, command) == null;
   }
 
   /** Whether a command that may write calls scripts only which say that they do not. */
   private boolean onlyReads(Session session, CommandSpec spec, CommandBatch batch, int command) {
     Transaction executed = session.transaction();
     if (executed == null || !spec.name().equals(Transaction.EXEC)) {
-      return turn.onlyReads(spec, batch, command);
+      return scriptScheduler.isReadOnlyCall(spec, batch, command);
     }
     CommandBatch queued = executed.commands();
     for (int i = 0; i < queued.size(); i++) {
-      if (executed.spec(i).mayReplicate() && !turn.onlyReads(executed.spec(i), queued, i)) {
+      if (executed.spec(i).mayReplicate() && !scriptScheduler.isReadOnlyCall(executed.spec(i), queued, i)) {
         return false;
       }
     }

@@ -101,7 +101,7 @@ public final class ProxiedBlockedClients {
   }
 
   /** The client is gone: its command waits no more, if it still did. */
-  public void end(Session connection, long id) {
+  public void cancelWait(Session connection, long id) {
     Map<Long, Session> ids = byConnection.get(connection);
     Session session = ids == null ? null : ids.get(id);
     if (session != null) {
@@ -111,10 +111,10 @@ public final class ProxiedBlockedClients {
   }
 
   /** What ends the waiting of a client before its time; null if it does not wait any more. */
-  public ClientUnblocker interruption(Session connection, long id) {
+  public ClientUnblocker unblocker(Session connection, long id) {
     Map<Long, Session> ids = byConnection.get(connection);
     Session session = ids == null ? null : ids.get(id);
-    return session == null ? null : session.interruption();
+    return session == null ? null : session.unblocker();
   }
 
   private void forget(Session connection, long id) {

@@ -47,8 +47,8 @@ public final class ProxiedUsers {
    * What is to be executed: the command itself, or the one that it carries, which then stands in
    * its place and is its user's.
    */
-  CommandSpec meant(CommandSpec spec, Session session, CommandBatch batch, int command) {
-    if (!areNamedBy(spec) || session.proxy() == null) {
+  CommandSpec effectiveCommand(CommandSpec spec, Session session, CommandBatch batch, int command) {
+    if (!isWrapper(spec) || session.proxy() == null) {
       return spec;
     }
     if (!spec.accepts(batch.argumentCount(command))) {
@@ -62,12 +62,12 @@ public final class ProxiedUsers {
   }
 
   /** Whether a command names a user and carries his command. */
-  public static boolean areNamedBy(CommandSpec spec) {
+  public static boolean isWrapper(CommandSpec spec) {
     return spec != null && spec.name().equals(FOR);
   }
 
   /** Leaves of such a command what it carries; answers its user. */
-  public static Account takeFrom(CommandBatch batch, int command) {
+  public static Account unwrap(CommandBatch batch, int command) {
     Account account = Users.with(text(batch, command, NAME), text(batch, command, RIGHTS));
     batch.dropFirst(command, COMMAND);
     return account;

@@ -81,7 +81,7 @@ public final class PushMessages {
   }
 
   /** Whether replies in one piece are over the client's hard limit. */
-  boolean isTooMuch(Session session, long bytes) {
+  boolean isOverLimit(Session session, long bytes) {
     return bytes > WATCHED_BYTES && clients.isOverHardLimit(session, bytes);
   }
 

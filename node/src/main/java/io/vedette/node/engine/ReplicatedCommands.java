@@ -12,10 +12,10 @@ public interface ReplicatedCommands {
   void execute(CommandBatch batch, int command, int database);
 
   /** The commands that follow come from this master; null: the link to it has ended. */
-  default void from(Session master) {}
+  default void setMaster(Session master) {}
 
   /** All commands that came together are executed. */
-  default void pause() {}
+  default void endBatch() {}
 
   /** Takes in what the master tells beside data, by a REPLCONF of three words. */
   default void replconf(CommandBatch batch, int command) {}

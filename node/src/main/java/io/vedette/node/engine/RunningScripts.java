@@ -18,5 +18,5 @@ public interface RunningScripts {
   String busyRefusal(CommandSpec spec, CommandBatch batch, int command);
 
   /** Whether the script or function that a command calls says that it writes nothing. */
-  boolean onlyReads(CommandSpec spec, CommandBatch batch, int command);
+  boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command);
 }

@@ -19,7 +19,7 @@ public final class ScriptScheduler {
   private static final long SLICE_NS = 10_000_000;
 
   private final RunningScripts scripts;
-  private final CommandInvoker calls;
+  private final CommandInvoker invoker;
   private final ShardClock clock;
   private final BlockedClientHandler.Timer timer;
   private final Runnable resumeAll;
@@ -39,23 +39,23 @@ public final class ScriptScheduler {
   private boolean running;
 
   public ScriptScheduler(
-      RunningScripts scripts, CommandInvoker calls, ShardClock clock, ShardPorts ports) {
+      RunningScripts scripts, CommandInvoker invoker, ShardClock clock, ShardPorts ports) {
     this.scripts = scripts;
-    this.calls = calls;
+    this.invoker = invoker;
     this.clock = clock;
     this.timer = ports.timer();
     this.resumeAll = ports.resumeAll();
     scripts.onInterval(this::restIfDue);
   }
 
-  void own(ShardCore owner, ExecutionContext other) {
+  void attach(ShardCore owner, ExecutionContext other) {
     core = owner;
     spare = other;
   }
 
   /** Whether a command calls a script or function that says that it writes nothing. */
-  boolean onlyReads(CommandSpec spec, CommandBatch batch, int command) {
-    return spec.runsScript() && scripts.onlyReads(spec, batch, command);
+  boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command) {
+    return spec.runsScript() && scripts.isReadOnlyCall(spec, batch, command);
   }
 
   /**
@@ -99,10 +99,10 @@ public final class ScriptScheduler {
   }
 
   private void stepAside() {
-    wrote = calls.takeWrote();
-    shown = calls.takeShown();
+    wrote = invoker.takeWrote();
+    shown = invoker.takeExposedOffset();
     core.leave();
-    spare = core.exchange(spare);
+    spare = core.switchContext(spare);
     boolean before = busy;
     // The client may be at another script by now, for whose sake nobody was refused yet.
     busy = scripts.isBusy();
@@ -113,11 +113,11 @@ public final class ScriptScheduler {
   }
 
   private void resume() {
-    spare = core.exchange(spare);
+    spare = core.switchContext(spare);
     core.enter(client.session());
-    client.session().active(clock.wallMs());
-    calls.wrote(wrote);
-    calls.shown(shown);
+    client.session().markActive(clock.wallMs());
+    invoker.wrote(wrote);
+    invoker.shown(shown);
     restAtNs = clock.monotonicNs() + SLICE_NS;
     running = true;
     boolean ended = paused.resume();

@@ -11,11 +11,11 @@ import akka.actor.typed.javadsl.Behaviors;
  * dispatcher is the event loop of the copy's port; see {@link ShardRunner}.
  */
 public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
-  private final ShardMessageHandler duties;
+  private final ShardMessageHandler handler;
 
-  private ShardActor(ActorContext<ShardMessage> context, ShardMessageHandler duties) {
+  private ShardActor(ActorContext<ShardMessage> context, ShardMessageHandler handler) {
     super(context);
-    this.duties = duties;
+    this.handler = handler;
   }
 
   /**
@@ -38,7 +38,7 @@ public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
 
   @Override
   public Behavior<ShardMessage> onMessage(ShardMessage message) {
-    duties.on(message);
+    handler.on(message);
     return this;
   }
 }

@@ -23,7 +23,7 @@ public final class ShardCopyContext {
   private final Keyspace keyspace;
   private final Commands commands = new Commands(CommandTable.standard());
   private final CopyStats stats = new CopyStats(commands.table());
-  private final KeyspaceEvents events = KeyspaceEvents.untold();
+  private final KeyspaceEvents events = KeyspaceEvents.disabled();
   private final ClientPolicy policy = new ClientPolicy();
   private final Clients clients;
   private final PushMessages pushes;
@@ -57,10 +57,10 @@ public final class ShardCopyContext {
     this.clients = new Clients(policy, authenticator, stats);
     this.held = new HeldReplies(() -> state().mayAcknowledge(), ports.resume());
     this.pushes = new PushMessages(clients, held, ports.shard(), clock);
-    CrossProtocolWarning alarm = new CrossProtocolWarning();
+    CrossProtocolWarning crossProtocolWarning = new CrossProtocolWarning();
     this.server =
         new LocalServer(
-            clients, ports.resume(), pushes, session -> alarm.raise(session, System.nanoTime()));
+            clients, ports.resume(), pushes, session -> crossProtocolWarning.raise(session, System.nanoTime()));
   }
 
   // ---- subsystems

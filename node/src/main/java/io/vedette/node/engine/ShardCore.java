@@ -43,7 +43,7 @@ public final class ShardCore {
 
   private final Keyspace keyspace;
   private final Commands commands;
-  private final CommandPreconditions gate;
+  private final CommandPreconditions preconditions;
   private final CopyState copy;
   private final WriteStream stream;
   private final ServerContext server;
@@ -52,16 +52,16 @@ public final class ShardCore {
   private final PushMessages pushes;
   private final CommandObserver observation;
   private final ClientPause pause;
-  private final Evictor room;
+  private final Evictor evictor;
   private final ShardClock clock;
-  private final CommandInvoker calls;
+  private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
-  private final ScriptScheduler turn;
+  private final ScriptScheduler scriptScheduler;
   private final TransactionHooks.Rollback speculation;
   private final TransactionHooks.Admission locks;
-  private final KeyPrefetcher ahead = new KeyPrefetcher();
-  private final PostponePolicy postponement;
-  private final ProxiedUsers acting;
+  private final KeyPrefetcher prefetcher = new KeyPrefetcher();
+  private final PostponePolicy postponePolicy;
+  private final ProxiedUsers proxiedUsers;
 
   /** What the running client's commands use; a client whose script is paused keeps its own. */
   private ExecutionContext execContext;
@@ -73,15 +73,15 @@ public final class ShardCore {
 
   public ShardCore(
       ShardCopyContext of,
-      CommandPipeline serving,
+      CommandPipeline pipeline,
       WriteStream stream,
       CommandObserver observation,
       ClientPause pause,
-      Evictor room,
-      ScriptScheduler turn) {
+      Evictor evictor,
+      ScriptScheduler scriptScheduler) {
     this.keyspace = of.keyspace();
     this.commands = of.commands();
-    this.gate = serving.gate();
+    this.preconditions = pipeline.preconditions();
     this.copy = of.state();
     this.stream = stream;
     this.server = of.server();
@@ -90,25 +90,25 @@ public final class ShardCore {
     this.pushes = of.pushes();
     this.observation = observation;
     this.pause = pause;
-    this.room = room;
-    this.blocking = serving.blocking();
+    this.evictor = evictor;
+    this.blocking = pipeline.blocking();
     this.clock = of.clock();
-    this.calls = serving.calls();
-    this.speculation = serving.transactions().rollback();
-    this.locks = serving.transactions().admission();
-    this.turn = turn;
+    this.invoker = pipeline.invoker();
+    this.speculation = pipeline.transactions().rollback();
+    this.locks = pipeline.transactions().admission();
+    this.scriptScheduler = scriptScheduler;
     KeyspaceEvents events = of.events();
-    this.postponement = new PostponePolicy(copy, pause, turn, gate, locks);
-    this.acting = new ProxiedUsers(commands);
+    this.postponePolicy = new PostponePolicy(copy, pause, scriptScheduler, preconditions, locks);
+    this.proxiedUsers = new ProxiedUsers(commands);
     this.execContext = ExecutionContext.of(keyspace, server, events, this::runQueued);
-    turn.own(this, ExecutionContext.of(keyspace, server, events, this::runQueued));
+    scriptScheduler.attach(this, ExecutionContext.of(keyspace, server, events, this::runQueued));
     this.activeExpiry = new ActiveExpiry(keyspace);
     keyspace.hidesExpired(this::keepsExpired);
     keyspace.expiryListener(new ExpiryPropagation(keyspace, stream, events, speculation));
   }
 
   /** Switches the execution context for later commands and returns the previous one. */
-  ExecutionContext exchange(ExecutionContext other) {
+  ExecutionContext switchContext(ExecutionContext other) {
     ExecutionContext before = execContext;
     execContext = other;
     return before;
@@ -116,14 +116,14 @@ public final class ShardCore {
 
   /** Executes the client's input as far as it goes and sends the replies. */
   public void run(ClientInputQueue client) {
-    if (client.isGone() || turn.isRunningFor(client)) {
+    if (client.isGone() || scriptScheduler.isRunningFor(client)) {
       return;
     }
     long startedNs = clock.monotonicNs();
-    if (!turn.isPaused()) {
+    if (!scriptScheduler.isPaused()) {
       keyspace.advanceTo(clock.wallMs());
-      calls.takeWrote();
-      calls.takeShown();
+      invoker.takeWrote();
+      invoker.takeExposedOffset();
     }
     execContext.reply().protocol(client.session().protocol());
     sentInRun = 0;
@@ -131,7 +131,7 @@ public final class ShardCore {
     if (execute(client, false)) {
       leave(client, startedNs);
     } else {
-      turn.begin(
+      scriptScheduler.begin(
           client,
           () -> {
             execute(client, true);
@@ -171,10 +171,10 @@ public final class ShardCore {
       if (session.closeAfterReply() || mustWait(client)) {
         break;
       }
-      ahead.reached(batch, command, keyspace.database(session.db()));
+      prefetcher.reached(batch, command, keyspace.database(session.db()));
       CommandSpec spec =
-          acting.meant(commands.resolveNamed(batch, command), session, batch, command);
-      if (postponement.concerns(session, spec, batch, command)) {
+          proxiedUsers.effectiveCommand(commands.resolveNamed(batch, command), session, batch, command);
+      if (postponePolicy.concerns(session, spec, batch, command)) {
         session.postponed(true);
         break;
       }
@@ -189,13 +189,13 @@ public final class ShardCore {
       if (spec != null
           && spec.runsScript()
           && !inTurn
-          && !turn.isPaused()
-          && turn.isNeeded(session, spec)) {
+          && !scriptScheduler.isPaused()
+          && scriptScheduler.isNeeded(session, spec)) {
         return false;
       }
       client.advance();
       execute(session, batch, command, spec, keyspace.nowMs());
-      session.actForOneself();
+      session.clearActingUser();
     }
     return true;
   }
@@ -208,7 +208,7 @@ public final class ShardCore {
       session.closeAfterReply(true);
     }
     leave();
-    stats.batchTook(clock.monotonicNs() - startedNs);
+    stats.recordBatchDuration(clock.monotonicNs() - startedNs);
     flush(client);
     if (session.closeAfterReply()) {
       session.socket().close();
@@ -217,18 +217,18 @@ public final class ShardCore {
 
   /** Does what time asks for; to be called about ten times a second. */
   public void tick() {
-    if (!turn.isPaused()) {
+    if (!scriptScheduler.isPaused()) {
       keyspace.advanceTo(clock.wallMs());
       long startedNs = clock.monotonicNs();
       if (stream.isMaster()) {
         activeExpiry.run(clock::monotonicNs, EXPIRY_BUDGET_NS);
-        calls.replicaExpiry().clear();
+        invoker.replicaExpiry().clear();
       } else {
-        calls.replicaExpiry().run(clock::monotonicNs, EXPIRY_BUDGET_NS);
+        invoker.replicaExpiry().run(clock::monotonicNs, EXPIRY_BUDGET_NS);
       }
       long tookNs = clock.monotonicNs() - startedNs;
-      observation.expiryTook(clock.wallMs(), tookNs);
-      stats.expiryTook(tookNs);
+      observation.recordExpiryCycle(clock.wallMs(), tookNs);
+      stats.recordExpiryCycle(tookNs);
     }
     stats.sample(clock.monotonicMs());
     blocking.tick();
@@ -240,7 +240,7 @@ public final class ShardCore {
    * that was let in must not meet that midway: replicas would execute it with the key in place.
    */
   private boolean keepsExpired() {
-    return !calls.isWriting() && (copy.keepsExpired() || pause.holdsWrites());
+    return !invoker.isWriting() && (copy.keepsExpired() || pause.holdsWrites());
   }
 
   /** Flushes when much has gathered; says whether the client must first take what it got. */
@@ -249,22 +249,22 @@ public final class ShardCore {
     if (reply.size() >= FLUSH_BYTES || reply.totalBytes() >= 8 * FLUSH_BYTES) {
       flush(client);
     }
-    return reply.isEmpty() && !client.session().socket().hasRoom();
+    return reply.isEmpty() && !client.session().socket().hasOutputCapacity();
   }
 
   private void flush(ClientInputQueue client) {
     ReplyBuffer reply = execContext.reply();
-    boolean wrote = calls.takeWrote();
+    boolean wrote = invoker.takeWrote();
     long written = stream.writtenOffset();
-    long shown = calls.takeShown();
+    long shown = invoker.takeExposedOffset();
     if (reply.isEmpty()) {
       return;
     }
     Session session = client.session();
-    ConfirmPolicy awaited = held.awaited(session, wrote, shown, written);
+    ConfirmPolicy awaited = held.requiredPolicy(session, wrote, shown, written);
     boolean unconfirmed = awaited != ConfirmPolicy.NO;
     sentInRun += reply.size();
-    if (pushes.isTooMuch(session, sentInRun)) {
+    if (pushes.isOverLimit(session, sentInRun)) {
       // As in Redis, which sends nothing before the commands are done that came in one piece.
       session.closeAfterReply(true);
       session.socket().abort();
@@ -276,7 +276,7 @@ public final class ShardCore {
       // A write that was rolled back adds nothing to the log, so no fsync would release it.
       boolean undurable = wrote && (copy.holdsReplies() || awaited.wantsDisk());
       held.hold(client, reply, HeldReplies.offset(wrote, shown, written), undurable, awaited);
-    } else if (reply.hasLongParts()) {
+    } else if (reply.hasLargeValues()) {
       session.socket().send(reply);
     } else {
       session.socket().send(reply.bytes(), 0, reply.size());
@@ -288,24 +288,24 @@ public final class ShardCore {
       Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
     if (spec == null && CrossProtocolDetector.isSuspected(batch, command)) {
       session.closeAfterReply(true);
-      server.suspected(session);
+      server.onCrossProtocolAttack(session);
       return;
     }
-    if (spec != null && !spec.has(CommandFlag.READONLY) && !turn.isPaused()) {
-      room.makeRoom();
-      room.makeRoomFor(batch.rawEnd(command) - batch.rawStart(command));
+    if (spec != null && !spec.has(CommandFlag.READONLY) && !scriptScheduler.isPaused()) {
+      evictor.evictIfNeeded();
+      evictor.ensureHeapFor(batch.rawEnd(command) - batch.rawStart(command));
     }
     if (spec != null && batch.hasPages() && commands.originalName(spec) != null) {
-      batch.join(command);
+      batch.inlineLargeValues(command);
     }
     if (spec != null) {
-      session.began(spec, nowMs);
+      session.onCommandStart(spec, nowMs);
     }
     ReplyBuffer reply = execContext.reply();
     int before = reply.size();
-    String refusal = gate.refusal(spec, session, batch, command);
-    if (refusal == null && turn.isPaused()) {
-      refusal = turn.refusal(spec, batch, command);
+    String refusal = preconditions.refusal(spec, session, batch, command);
+    if (refusal == null && scriptScheduler.isPaused()) {
+      refusal = scriptScheduler.refusal(spec, batch, command);
     } else if (refusal == null && locks.isNeeded()) {
       refusal = locks.refusal(session, spec, batch, command);
     }
@@ -314,16 +314,16 @@ public final class ShardCore {
       boolean isMeant = spec == null || !spec.isContainer() || batch.argumentCount(command) == 1;
       stats.rejected(isMeant ? spec : null, refusal);
       if (session.proxy() != null) {
-        session.proxy().refused(refusal);
+        session.proxy().onRefused(refusal);
         session.tracker(null);
       }
-      reply.error(TransactionCommands.refused(spec, session, refusal));
+      reply.error(TransactionCommands.recordRejection(spec, session, refusal));
     } else if (session.transaction() != null && !TransactionCommands.runsAtOnce(spec)) {
       queue(session, batch, command, spec, reply);
     } else {
       Execution execution = execContext.execution();
-      ahead.touch(spec, batch, command, keyspace.database(session.db()));
-      calls.call(execution, session, batch, command, spec, nowMs, true);
+      prefetcher.touch(spec, batch, command, keyspace.database(session.db()));
+      invoker.call(execution, session, batch, command, spec, nowMs, true);
       if (execution.waiting() != null) {
         await(session, batch, command, spec, execution.waiting());
       }
@@ -345,23 +345,23 @@ public final class ShardCore {
       Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     long id = session.proxy() == null ? -1 : session.proxy().takeWaitId();
     if (id < 0) {
-      blocking.begin(session, batch, command, spec, wait);
+      blocking.blockClient(session, batch, command, spec, wait);
     } else {
-      blocking.beginFor(session, id, batch, command, spec, wait);
+      blocking.blockProxied(session, id, batch, command, spec, wait);
       execContext.reply().simple(ProxyCommands.WAITING);
     }
   }
 
   /** Serves the clients that wait for what the running client wrote. */
   private void serveBlocked() {
-    if (blocking.hasWork() && !pause.holdsWrites() && !turn.isPaused()) {
+    if (blocking.hasWork() && !pause.holdsWrites() && !scriptScheduler.isPaused()) {
       blocking.serve();
     }
   }
 
   /** Serves the clients that wait for what others than clients wrote, or for a pause's end. */
   public void serveWoken() {
-    if (blocking.hasWork() && !pause.holdsWrites() && !turn.isPaused()) {
+    if (blocking.hasWork() && !pause.holdsWrites() && !scriptScheduler.isPaused()) {
       keyspace.advanceTo(clock.wallMs());
       blocking.serve();
     }
@@ -418,12 +418,12 @@ public final class ShardCore {
         session.actFor(transaction.user());
       }
       for (int i = 0; i < queued.size(); i++) {
-        String refusal = gate.refusalAtExec(transaction.spec(i), session, queued, i);
+        String refusal = preconditions.refusalAtExec(transaction.spec(i), session, queued, i);
         if (speculation.isDoomed() && !speculation.tryContinue(transaction.spec(i))) {
           break;
         }
         if (refusal == null) {
-          calls.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
+          invoker.call(execution, session, queued, i, transaction.spec(i), nowMs, true);
         } else {
           stats.failed(outerSpec, refusal);
           execution.reply().error(refusal);

@@ -15,8 +15,8 @@ public final class ShardMessageHandler {
   private final ShardCopyContext copy;
   private final CopyHost host;
   private final ShardCore core;
-  private final ScriptScheduler turn;
-  private final DeferredDuringScript afterScript = new DeferredDuringScript();
+  private final ScriptScheduler scriptScheduler;
+  private final DeferredDuringScript deferredMessages = new DeferredDuringScript();
   private final Clients clients;
   private final WriteStream stream;
   private final List<Subsystem> subsystems;
@@ -28,21 +28,21 @@ public final class ShardMessageHandler {
   public ShardMessageHandler(
       ShardCopyContext copy,
       ShardCore core,
-      ScriptScheduler turn,
+      ScriptScheduler scriptScheduler,
       WriteStream stream,
       CopyHost host,
       CopyStartup start) {
     this.copy = copy;
     this.host = host;
     this.core = core;
-    this.turn = turn;
+    this.scriptScheduler = scriptScheduler;
     this.clients = copy.clients();
     this.stream = stream;
     this.subsystems = copy.subsystems();
     subsystems.forEach(subsystem -> recipients.put(subsystem.getClass(), subsystem));
     this.behindEach =
         subsystems.stream()
-            .map(Subsystem::behindEach)
+            .map(Subsystem::afterMessageHook)
             .filter(Objects::nonNull)
             .toArray(Runnable[]::new);
     start.begin();
@@ -53,14 +53,14 @@ public final class ShardMessageHandler {
   void on(ShardMessage message) {
     try {
       if (waitsForScript(message)) {
-        afterScript.add(message);
-        stream.holdStream(afterScript.isFull());
+        deferredMessages.add(message);
+        stream.holdStream(deferredMessages.isFull());
       } else {
         handle(message);
       }
-      while (!afterScript.isEmpty() && !turn.isPaused()) {
-        ShardMessage next = afterScript.remove();
-        stream.holdStream(afterScript.isFull());
+      while (!deferredMessages.isEmpty() && !scriptScheduler.isPaused()) {
+        ShardMessage next = deferredMessages.remove();
+        stream.holdStream(deferredMessages.isFull());
         handle(next);
       }
     } catch (RuntimeException | Error e) {
@@ -70,11 +70,11 @@ public final class ShardMessageHandler {
   }
 
   private boolean waitsForScript(ShardMessage message) {
-    return turn.isPaused()
+    return scriptScheduler.isPaused()
         && switch (message) {
           case ShardMessage.DataTask _ -> true;
-          case ShardMessage.Ended ended -> turn.isRunningFor(ended.client());
-          case ShardMessage.Disconnected gone -> turn.isRunningFor(gone.client());
+          case ShardMessage.Ended ended -> scriptScheduler.isRunningFor(ended.client());
+          case ShardMessage.Disconnected gone -> scriptScheduler.isRunningFor(gone.client());
           default -> false;
         };
   }
@@ -84,14 +84,14 @@ public final class ShardMessageHandler {
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Writable writable -> {
         run(writable.client());
-        clients.writable(writable.client());
+        clients.notifyWritable(writable.client());
       }
       case ShardMessage.Task task -> task.task().run();
       case ShardMessage.DataTask task -> task.task().run();
       case ShardMessage.ToSubsystem<?> told -> tell(told);
-      case ShardMessage.Connected connected -> clients.connected(connected.client());
+      case ShardMessage.Connected connected -> clients.onConnected(connected.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
-      case ShardMessage.Disconnected gone -> run(clients.disconnected(gone.client()));
+      case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
       case ShardMessage.Retire retire -> {
         subsystems.forEach(Subsystem::retire);
         retire.then().run();

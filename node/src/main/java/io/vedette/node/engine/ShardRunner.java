@@ -18,7 +18,7 @@ public final class ShardRunner implements ShardInbox {
   private final ChildrenAdapter children;
   private volatile ShardInbox way = this::tellLoop;
   // Of the shard's thread.
-  private ShardMessageHandler duties;
+  private ShardMessageHandler handler;
   private boolean isActor;
 
   /**
@@ -53,10 +53,10 @@ public final class ShardRunner implements ShardInbox {
             loop,
             this,
             client -> tell(new ShardMessage.Input(client)),
-            () -> duties.resumeStalled(),
+            () -> handler.resumeStalled(),
             task -> tell(new ShardMessage.Task(task)),
             this::after);
-    duties = assembly.apply(ports);
+    handler = assembly.apply(ports);
     awaitTick();
   }
 
@@ -89,7 +89,7 @@ public final class ShardRunner implements ShardInbox {
           if (isActor) {
             way.tell(message);
           } else {
-            duties.on(message);
+            handler.on(message);
           }
         });
   }
@@ -108,6 +108,6 @@ public final class ShardRunner implements ShardInbox {
           isActor = true;
           actor.tell(new ShardMessage.Task(() -> adoption.accept(children)));
         });
-    return duties;
+    return handler;
   }
 }

@@ -18,7 +18,7 @@ public interface SlotGuard {
         }
 
         @Override
-        public boolean guidesClients() {
+        public boolean redirectsClients() {
           return false;
         }
 
@@ -35,7 +35,7 @@ public interface SlotGuard {
 
   /** What INFO and HELLO call the copy. */
   default String mode() {
-    return guidesClients() ? "cluster" : "standalone";
+    return redirectsClients() ? "cluster" : "standalone";
   }
 
   /** Whether there may be anything to refuse. */
@@ -45,7 +45,7 @@ public interface SlotGuard {
    * Whether clients are those of Redis Cluster: they find their way by what is refused, and keep
    * their connections when the copy's role changes.
    */
-  boolean guidesClients();
+  boolean redirectsClients();
 
   /**
    * Why a client is not served here, code word first, such as {@code MOVED <slot> <host:port>};

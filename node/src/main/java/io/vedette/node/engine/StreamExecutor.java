@@ -44,7 +44,7 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
   private final Execution execution;
   private long failures;
 
-  private final KeyPrefetcher ahead = new KeyPrefetcher();
+  private final KeyPrefetcher prefetcher = new KeyPrefetcher();
 
   public StreamExecutor(
       Keyspace keyspace, Commands commands, ServerContext server, ShardClock clock) {
@@ -74,18 +74,18 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
   }
 
   @Override
-  public void from(Session now) {
+  public void setMaster(Session now) {
     master = now == null ? nobody : now;
     masters.accept(now);
   }
 
   @Override
-  public void pause() {
+  public void endBatch() {
     if (beganNs != 0) {
-      stats.batchTook(clock.monotonicNs() - beganNs);
+      stats.recordBatchDuration(clock.monotonicNs() - beganNs);
       beganNs = 0;
     }
-    master.active(clock.wallMs());
+    master.markActive(clock.wallMs());
   }
 
   @Override
@@ -123,7 +123,7 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
 
   @Override
   public void lookAhead(CommandBatch batch, int from, int until, int database) {
-    ahead.touch(batch, from, until, keyspace.database(database));
+    prefetcher.touch(batch, from, until, keyspace.database(database));
   }
 
   @Override
@@ -139,9 +139,9 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
       beganNs = clock.monotonicNs();
     }
     master.select(database);
-    master.began(spec, nowMs);
+    master.onCommandStart(spec, nowMs);
     execution.begin(batch, command, spec, master, nowMs);
-    boolean timed = observation != null && observation.times(spec);
+    boolean timed = observation != null && observation.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
     try {
       handler.execute(execution);
@@ -153,16 +153,16 @@ public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
     }
     if (timed) {
       long tookNs = clock.monotonicNs() - startedNs;
-      observation.took(spec, master, batch, command, nowMs, tookNs);
+      observation.recordDuration(spec, master, batch, command, nowMs, tookNs);
     }
     if (stats != null) {
       stats.streamed(spec);
       if (observation.isMonitored()) {
-        observation.show(spec, master, batch, command, nowMs * 1000);
+        observation.feedMonitors(spec, master, batch, command, nowMs * 1000);
       }
     }
     if (stats != null) {
-      stats.changed(execution.changes());
+      stats.recordChanges(execution.changes());
     }
     unread.clear();
     return true;

@@ -17,17 +17,17 @@ import java.util.Optional;
  */
 public interface Subsystem {
   /** Tells of itself in a section of INFO; metrics and pages show the same. */
-  default void tell(InfoSection section, StatsSink out) {}
+  default void reportStats(InfoSection section, StatsSink out) {}
 
   /**
    * The copy begins to serve.
    *
    * @param data what its files held, which are its data now; empty if there was nothing to load
    */
-  default void begins(Optional<RecoveredState> data) {}
+  default void onStart(Optional<RecoveredState> data) {}
 
   /** The copy follows this master from now on; empty: it is a master itself. */
-  default void follows(Optional<Endpoint> master) {}
+  default void onMasterChanged(Optional<Endpoint> master) {}
 
   /** Time passed; called about ten times a second. */
   default void tick() {}
@@ -36,7 +36,7 @@ public interface Subsystem {
    * What to do behind each message that the copy has handled, most of which are batches of clients;
    * null: nothing. Asked for once, since it is done so often.
    */
-  default Runnable behindEach() {
+  default Runnable afterMessageHook() {
     return null;
   }
 

@@ -44,7 +44,7 @@ public final class TransactionCommands {
    * @param spec what was refused, null if unknown
    * @param error code word first
    */
-  public static String refused(CommandSpec spec, Session session, String error) {
+  public static String recordRejection(CommandSpec spec, Session session, String error) {
     Transaction transaction = session.transaction();
     if (spec != null && spec.name().equals(EXEC)) {
       end(session);

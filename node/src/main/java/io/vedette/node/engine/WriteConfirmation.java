@@ -19,22 +19,22 @@ public interface WriteConfirmation {
         }
 
         @Override
-        public ConfirmPolicy ofWrites(Session client) {
+        public ConfirmPolicy writePolicy(Session client) {
           return ConfirmPolicy.NO;
         }
 
         @Override
-        public ConfirmPolicy ofReads(Session client) {
+        public ConfirmPolicy readPolicy(Session client) {
           return ConfirmPolicy.NO;
         }
 
         @Override
-        public ConfirmPolicy ofPushes() {
+        public ConfirmPolicy pushPolicy() {
           return ConfirmPolicy.NO;
         }
 
         @Override
-        public long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+        public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
           return Durability.NOTHING;
         }
 
@@ -48,19 +48,19 @@ public interface WriteConfirmation {
   boolean isOn();
 
   /** Who must have what a client writes before it hears of it. */
-  ConfirmPolicy ofWrites(Session client);
+  ConfirmPolicy writePolicy(Session client);
 
   /** Who must have what others wrote before this client may see it. */
-  ConfirmPolicy ofReads(Session client);
+  ConfirmPolicy readPolicy(Session client);
 
   /** The same for messages and events. */
-  ConfirmPolicy ofPushes();
+  ConfirmPolicy pushPolicy();
 
   /**
    * Up to where in the stream stand changes that a command has shown; {@link Durability#NOTHING}:
    * it has shown none that were made lately.
    */
-  long shownBy(CommandSpec spec, CommandBatch batch, int command);
+  long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command);
 
   /** Somebody waits for this who did not before. */
   void request(ConfirmPolicy policy);

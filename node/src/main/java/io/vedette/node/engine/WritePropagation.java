@@ -10,13 +10,13 @@ import io.vedette.store.command.Session;
 final class WritePropagation {
   private final WriteStream stream;
   private final Commands commands;
-  private final MigrationEffects leaving;
+  private final MigrationEffects migrationEffects;
   private final ReplyBuffer encoded = new ReplyBuffer();
 
-  WritePropagation(WriteStream stream, Commands commands, MigrationEffects leaving) {
+  WritePropagation(WriteStream stream, Commands commands, MigrationEffects migrationEffects) {
     this.stream = stream;
     this.commands = commands;
-    this.leaving = leaving;
+    this.migrationEffects = migrationEffects;
   }
 
   /** Appends the command's effects or, where it has none of its own, its words. */
@@ -24,13 +24,13 @@ final class WritePropagation {
     Session session = execution.session();
     if (execution.hasOwnEffects()) {
       boolean binds = execution.effects().needTransaction() && stream.isMaster();
-      boolean began = binds && stream.log().beginSeveral();
+      boolean began = binds && stream.log().beginMultiCommand();
       append(session.db(), execution.effects().written());
       if (began) {
         stream.log().endTransaction();
       }
-      if (leaving.areRead()) {
-        leaving.explain(execution, execution.effects().written());
+      if (migrationEffects.hasImporter()) {
+        migrationEffects.explain(execution, execution.effects().written());
       }
       execution.effects().clear();
     } else {
@@ -47,15 +47,15 @@ final class WritePropagation {
       } else {
         stream.append(session.db(), batch.bytes(), start, end - start);
       }
-      if (leaving.areRead()) {
-        leaving.explain(execution, null);
+      if (migrationEffects.hasImporter()) {
+        migrationEffects.explain(execution, null);
       }
     }
     session.lastWriteOffset(stream.offset());
   }
 
   private void append(int database, ReplyBuffer effects) {
-    if (effects.hasLongParts()) {
+    if (effects.hasLargeValues()) {
       effects.visit(new ChunkedWrite(stream, database));
     } else if (!effects.isEmpty()) {
       stream.append(database, effects.bytes(), 0, effects.size());

@@ -32,7 +32,7 @@ public interface WriteStream {
   void endTransaction();
 
   /** Whether there are replicas, or were and may come back: who hears of more than data. */
-  boolean isHeard();
+  boolean hasEverHadReplicas();
 
   /** Has a master's stream left to the sockets for now, or read again. */
   void holdStream(boolean now);
@@ -50,11 +50,11 @@ public interface WriteStream {
    * Has the next write say its database again, where the stream is ours to write. Otherwise it says
    * what a master sent, or will when it is known who that is.
    */
-  void selectAgain();
+  void forceSelect();
 
   /** More of the stream is durable here, or nothing is known to be any more. */
-  void diskChanged(long nowMs);
+  void onDurabilityChanged(long nowMs);
 
   /** No more of the stream will be durable here, by an operator's will. */
-  void diskSwitchedOff();
+  void onAofDisabled();
 }

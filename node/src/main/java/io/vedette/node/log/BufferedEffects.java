@@ -94,7 +94,7 @@ public final class BufferedEffects {
   }
 
   /** Forgets what was added since. */
-  void backTo(Mark mark) {
+  void rollBackTo(Mark mark) {
     runs.subList(mark.runs, runs.size()).clear();
     if (!runs.isEmpty()) {
       runs.getLast().bytes = mark.lastRunBytes;

@@ -212,7 +212,7 @@ public final class ReplicationLog {
    *
    * @return whether a transaction begins for it, which the caller is to end
    */
-  public boolean beginSeveral() {
+  public boolean beginMultiCommand() {
     boolean begins = !inTransaction;
     inTransaction = true;
     held.countAnother();
@@ -225,8 +225,8 @@ public final class ReplicationLog {
   }
 
   /** Forgets what the transaction has written since. */
-  public void backTo(BufferedEffects.Mark mark) {
-    held.backTo(mark);
+  public void rollBackTo(BufferedEffects.Mark mark) {
+    held.rollBackTo(mark);
   }
 
   /** Ends a transaction: one write stands by itself, more stand between MULTI and EXEC. */
@@ -242,7 +242,7 @@ public final class ReplicationLog {
   }
 
   /** Appends what concerns no data: a question to replicas, or a sign of life. */
-  public void appendAside(byte[] bytes) {
+  public void appendControl(byte[] bytes) {
     asideFrom = writtenOffset();
     appendRaw(bytes, 0, bytes.length);
     asideTo = offset();
@@ -335,7 +335,7 @@ public final class ReplicationLog {
   }
 
   /** Tells which database the stream has selected, where its bytes came from a master. */
-  public void databaseSelected(int index) {
+  public void setSelectedDatabase(int index) {
     database = index;
   }
 

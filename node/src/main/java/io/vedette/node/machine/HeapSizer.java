@@ -69,7 +69,7 @@ public final class HeapSizer {
   public static HeapSizer begin() {
     HeapSizer goal = new HeapSizer();
     Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
-    HeapLimit.follow(goal::outside);
+    HeapLimit.setListener(goal::outside);
     return goal;
   }
 

@@ -38,7 +38,7 @@ public final class CopyMetrics {
       metrics.numbers(MetricNames.OF_PROCESS, copies.getFirst(), new String[0]);
     }
     copies.forEach(metrics::copy);
-    JvmMetrics.tell(metrics.out);
+    JvmMetrics.collect(metrics.out);
     return metrics.out;
   }
 

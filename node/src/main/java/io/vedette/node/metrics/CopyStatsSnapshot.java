@@ -58,7 +58,7 @@ public final class CopyStatsSnapshot implements StatsSink {
   }
 
   @Override
-  public CopyStatsSnapshot beside(String name, double value) {
+  public CopyStatsSnapshot metricOnly(String name, double value) {
     numbers.put(name, value);
     return this;
   }

@@ -45,13 +45,13 @@ final class CopyPort implements HostedCopy.Port {
   public void open() throws IOException {
     listen();
     host.memory().joined();
-    host.web().returned(shard);
+    host.web().onShardRestored(shard);
   }
 
   @Override
   public void close() {
     port.close();
     host.memory().left();
-    host.web().rests(shard);
+    host.web().onShardRemoved(shard);
   }
 }

@@ -35,7 +35,7 @@ public final class GracefulShutdown {
   /** What becomes of the process itself. */
   public interface Exit {
     /** All copies are ready: {@link #retireAll} follows, and the end. */
-    void leave();
+    void proceedToExit();
 
     /** The copies cannot serve, for a reason that the operator reads. */
     void fail(String reason);
@@ -68,12 +68,12 @@ public final class GracefulShutdown {
   }
 
   /** Adds a copy. */
-  public void retires(ShardInbox shard, ShardPort port) {
+  public void addCopy(ShardInbox shard, ShardPort port) {
     copies.add(new Copy(shard, port));
   }
 
   /** Says how the masters go to others. */
-  void handsOver(Consumer<Runnable> way) {
+  void setHandover(Consumer<Runnable> way) {
     handover = way;
   }
 
@@ -82,7 +82,7 @@ public final class GracefulShutdown {
    *
    * @param onSignal what SIGTERM and SIGINT mean, given their names without SIG
    */
-  void then(Function<String, ShutdownRequest> onSignal, Runnable last) {
+  void installHooks(Function<String, ShutdownRequest> onSignal, Runnable last) {
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
@@ -138,7 +138,7 @@ public final class GracefulShutdown {
               shutdown -> shutdown.prepare(request, failure -> prepared(ours, failure))));
     }
     if (copies.isEmpty()) {
-      leave();
+      proceedToExit();
     }
   }
 
@@ -148,9 +148,9 @@ public final class GracefulShutdown {
     }
     if (failure.isPresent()) {
       LOG.warn("Errors trying to shut down the server: {}", failure.get());
-      stay();
+      cancelShutdown();
     } else if (--notReady == 0) {
-      leave();
+      proceedToExit();
     }
   }
 
@@ -165,24 +165,24 @@ public final class GracefulShutdown {
       return false;
     }
     LOG.info("Shutdown manually aborted.");
-    stay();
+    cancelShutdown();
     return true;
   }
 
-  private void stay() {
+  private void cancelShutdown() {
     inProgress = false;
     attempt++;
     for (Copy copy : copies) {
       copy.shard.tell(
-          new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::stay));
+          new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::cancelShutdown));
     }
     requesters.forEach(Runnable::run);
     requesters.clear();
   }
 
-  private void leave() {
+  private void proceedToExit() {
     leaving = true;
-    exit.leave();
+    exit.proceedToExit();
   }
 
   /** Ends the process at once: it cannot serve, for a reason that the operator reads. */

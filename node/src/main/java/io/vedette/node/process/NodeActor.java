@@ -179,12 +179,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private void tell(String shard, ToMember message) {
     HostedCopy copy = copies.get(shard);
     if (copy != null) {
-      copy.inbox().tell(word(message));
+      copy.inbox().tell(toShardMessage(message));
     }
   }
 
   /** What a copy is told by a sentinel. */
-  static ShardMessage word(ToMember message) {
+  static ShardMessage toShardMessage(ToMember message) {
     return new ShardMessage.ToSubsystem<>(ControlSubsystem.class, control -> control.on(message));
   }
 
@@ -264,7 +264,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   private void askToLeave() {
     Optional<Endpoint> sentinel =
-        handOver.asks(topology, leave.reached().get(), ShardClock.SYSTEM.monotonicMs());
+        handOver.sentinelToAsk(topology, leave.reached().get(), ShardClock.SYSTEM.monotonicMs());
     if (sentinel.isPresent()) {
       outbox.send(sentinel.get(), announcement().withLeaving(true));
     } else {
@@ -292,6 +292,6 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
         .withMovesSlots()
         .withDropsCopies()
-        .withRoom(NodeCapacity.bytes());
+        .withCapacity(NodeCapacity.bytes());
   }
 }

@@ -64,7 +64,7 @@ public final class NodeDirectives {
   }
 
   /** Who else may take part in the control plane. */
-  static PeerAuthentication admission(ConfigSet config) throws ConfigException {
+  static PeerAuthentication peerAuthentication(ConfigSet config) throws ConfigException {
     return PeerAuthentication.of(
         config.get(ControlDirectives.SECRET_FILE),
         config.get(ControlDirectives.OPEN),

@@ -60,7 +60,7 @@ public final class NodeHttpRoutes {
    * @param port 0: plain connections are not taken
    * @param threads that serve clients
    * @param proxy inside the process
-   * @param end of the process
+   * @param gracefulShutdown of the process
    * @throws IOException if it cannot be had, or if the file of the users cannot be read
    */
   static NodeHttpRoutes open(
@@ -69,7 +69,7 @@ public final class NodeHttpRoutes {
       int port,
       List<Executor> threads,
       Optional<ProxyPort> proxy,
-      GracefulShutdown end)
+      GracefulShutdown gracefulShutdown)
       throws IOException {
     NodeHttpRoutes web = new NodeHttpRoutes();
     if (config.get(WebDirectives.PORT) == 0) {
@@ -83,7 +83,7 @@ public final class NodeHttpRoutes {
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
             WebHealth.ready(
-                end::isInProgress, () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
+                gracefulShutdown::isInProgress, () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
@@ -93,7 +93,7 @@ public final class NodeHttpRoutes {
                     .thenCompose(
                         metrics ->
                             proxy
-                                .map(inside -> inside.tell(metrics))
+                                .map(inside -> inside.reportStats(metrics))
                                 .orElse(CompletableFuture.completedFuture(metrics)))
                     .thenApply(MetricSet::answer));
     WebPort.open(config, bind, port == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER, users, web.routes);
@@ -111,11 +111,11 @@ public final class NodeHttpRoutes {
   }
 
   /** Takes part in the page that shows the whole database. */
-  void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries questions) {
-    questions.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
-    questions.answer(
+  void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries peerQueries) {
+    peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
+    peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));
-    Dashboard.join(routes, node.name(), DashboardQueries.to(sentinels, questions));
+    Dashboard.register(routes, node.name(), DashboardQueries.to(sentinels, peerQueries));
   }
 
   /** For the thread that tells users. */
@@ -124,8 +124,8 @@ public final class NodeHttpRoutes {
   }
 
   /** A user was changed, or deleted. */
-  public void changed(String name, String rules) {
-    users.ifPresent(known -> known.heard(Map.of(name, rules)));
+  public void onUserChanged(String name, String rules) {
+    users.ifPresent(known -> known.applyRemoteChanges(Map.of(name, rules)));
   }
 
   /**
@@ -133,17 +133,17 @@ public final class NodeHttpRoutes {
    *
    * @param shard empty for a server alone
    */
-  public void joined(String shard, Executor thread, Consumer<StatsSink> teller) {
+  public void addCopy(String shard, Executor thread, Consumer<StatsSink> teller) {
     copies.put(shard, new Source(thread, teller));
   }
 
   /** A copy's shard is gone. */
-  void rests(String shard) {
+  void onShardRemoved(String shard) {
     move(shard, copies, resting);
   }
 
   /** There is a shard of that name again. */
-  void returned(String shard) {
+  void onShardRestored(String shard) {
     move(shard, resting, copies);
   }
 

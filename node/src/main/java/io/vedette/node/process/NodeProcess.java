@@ -82,7 +82,7 @@ public final class NodeProcess {
     config.load(line.read(System.in));
     CopyDirectives.check(config);
     Tls.ofProcess()
-        .follow(
+        .configure(
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);
     CopyDirectives.idle(config).forEach(LoggerFactory.getLogger("Node")::info);
     SentinelDiscovery.check(config, NodeDirectives.SENTINELS);
@@ -90,23 +90,23 @@ public final class NodeProcess {
     if (config.get(DrillSubsystem.ENABLE_DRILLS)) {
       DrillSubsystem.prepare();
     }
-    PeerAuthentication admission = NodeDirectives.admission(config);
+    PeerAuthentication peerAuthentication = NodeDirectives.peerAuthentication(config);
     DataDirectoryLock directory =
         DataDirectoryLock.claim(
             Path.of(config.get(NodeDirectives.DIR)),
             "node " + identity.name() + " of database " + identity.database());
     List<Endpoint> sentinels =
         new SentinelDiscovery(
-                new JoinQuery(identity.control(), admission), Optional.of(directory.path()))
+                new JoinQuery(identity.control(), peerAuthentication), Optional.of(directory.path()))
             .sentinels(config, NodeDirectives.SENTINELS);
-    Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, admission);
-    ControlTransport wire =
+    Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, peerAuthentication);
+    ControlTransport controlTransport =
         ControlTransport.open(
-            identity.control(), config.get(NodeDirectives.BIND), identity.incarnation(), admission);
-    SharedConfiguration.offer(wire.questions(), identity.host(), line.file());
-    wire.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
-    followDatabase(config, wire, sentinels, LwwStore.in(directory.path().resolve("settings")));
-    proxy.ifPresent(open -> open.port().join(wire));
+            identity.control(), config.get(NodeDirectives.BIND), identity.incarnation(), peerAuthentication);
+    SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
+    controlTransport.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
+    followDatabase(config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
+    proxy.ifPresent(open -> open.port().join(controlTransport));
     EventLoops loops =
         new EventLoops(
             Transport.best(),
@@ -115,7 +115,7 @@ public final class NodeProcess {
     LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
     GracefulShutdown end = new GracefulShutdown(new ProcessExit());
     List<Executor> threads = new ArrayList<>(loops.executors());
-    threads.add(wire.thread());
+    threads.add(controlTransport.thread());
     proxy.ifPresent(open -> threads.addAll(open.port().threads()));
     NodeHttpRoutes web =
         NodeHttpRoutes.open(
@@ -125,13 +125,13 @@ public final class NodeProcess {
             threads,
             proxy.map(NodeProxy::port),
             end);
-    web.users().ifPresent(users -> wire.users().follow(users::heard));
-    web.join(identity, sentinels, wire.questions());
+    web.users().ifPresent(users -> controlTransport.users().subscribe(users::applyRemoteChanges));
+    web.join(identity, sentinels, controlTransport.queries());
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
     ActorSystem<Void> system =
         ActorSystem.create(
-            guardian(identity, sentinels, host, proxy, wire, admission),
+            guardian(identity, sentinels, host, proxy, controlTransport, peerAuthentication),
             ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(
                     ControlPlane.config(
@@ -142,13 +142,13 @@ public final class NodeProcess {
                 .and(dispatchers));
     MembershipAdapter.join(
         system,
-        wire,
+        controlTransport,
         identity.name(),
         proxy.isPresent()
             ? List.of(Role.NODE.actorName(), Role.PROXY.actorName())
             : List.of(Role.NODE.actorName()),
         sentinels);
-    end.then(
+    end.installHooks(
         signal -> ShutdownDirectives.onSignal(config, signal),
         () -> {
           proxy.ifPresent(open -> open.port().close());
@@ -156,19 +156,19 @@ public final class NodeProcess {
           ended(loops, directory);
         });
     Watchdog.ofProcess().watch(threads, config.get(Watchdog.EXIT));
-    Systemd.serves(System.getenv(), threads);
+    Systemd.notifyReady(System.getenv(), threads);
   }
 
   /** Returns when the node has the settings that held when it ended: copies load by them. */
   private static void followDatabase(
-      ConfigSet config, ControlTransport wire, List<Endpoint> sentinels, LwwStore kept) {
+      ConfigSet config, ControlTransport controlTransport, List<Endpoint> sentinels, LwwStore kept) {
     DatabaseSettings settings = new DatabaseSettings(config, LoggerFactory.getLogger("Node")::warn);
     CompletableFuture<Void> known = new CompletableFuture<>();
-    wire.settings().join(sentinels, kept);
-    wire.settings()
-        .follow(
+    controlTransport.settings().join(sentinels, kept);
+    controlTransport.settings()
+        .subscribe(
             texts -> {
-              settings.heard(texts);
+              settings.applySettings(texts);
               known.complete(null);
             });
     known.join();
@@ -229,11 +229,11 @@ public final class NodeProcess {
   }
 
   private static NodeActor.Stay stay(
-      NodeIdentity identity, GracefulShutdown end, ControlTransport wire) {
+      NodeIdentity identity, GracefulShutdown end, ControlTransport controlTransport) {
     return new NodeActor.Stay() {
       @Override
       public boolean isOver() {
-        String leaving = wire.settings().texts().getOrDefault(LeavingNodes.SETTING, "");
+        String leaving = controlTransport.settings().texts().getOrDefault(LeavingNodes.SETTING, "");
         return LeavingNodes.parse(leaving).has(identity.name(), identity.incarnation());
       }
 
@@ -265,20 +265,20 @@ public final class NodeProcess {
       List<Endpoint> sentinels,
       ShardCopyLauncher.Host host,
       Optional<NodeProxy> proxy,
-      ControlTransport wire,
-      PeerAuthentication admission) {
+      ControlTransport controlTransport,
+      PeerAuthentication peerAuthentication) {
     return Behaviors.setup(
         context -> {
-          context.getSystem().getWhenTerminated().thenRun(wire::close);
+          context.getSystem().getWhenTerminated().thenRun(controlTransport::close);
           HeartbeatResponders outbox =
               new HeartbeatResponders(
-                  (sentinel, message) -> wire.send(Role.SENTINEL, sentinel, message));
+                  (sentinel, message) -> controlTransport.send(Role.SENTINEL, sentinel, message));
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
                 int loop = loopOf(host, index);
                 host.loops()
                     .muxPorts(loop)
-                    .takeMuxes(wantsMuxes(host, identity, role.topology(), loop));
+                    .setAcceptsMuxes(wantsMuxes(host, identity, role.topology(), loop));
                 // Not the topology's word: this may be an earlier process's port.
                 int number = identity.copy(index).port();
                 CopyPort listener = new CopyPort(host, shard.name(), number);
@@ -289,7 +289,7 @@ public final class NodeProcess {
                         loop,
                         (port, copy) -> {
                           ShardActor.begin(parent, copy, shard.name(), LoopDispatchers.name(loop));
-                          copy.tell(NodeActor.word(role));
+                          copy.tell(NodeActor.toShardMessage(role));
                           listener.begin(port);
                         },
                         number,
@@ -299,9 +299,9 @@ public final class NodeProcess {
                                 identity,
                                 sentinels.size(),
                                 outbox,
-                                (peer, message) -> wire.send(Role.NODE, peer, message),
-                                wire.users(),
-                                admission)),
+                                (peer, message) -> controlTransport.send(Role.NODE, peer, message),
+                                controlTransport.users(),
+                                peerAuthentication)),
                         () -> {},
                         () -> {}),
                     listener);
@@ -309,26 +309,26 @@ public final class NodeProcess {
           ActorRef<WireMessage> node =
               context.spawn(
                   NodeActor.create(
-                      identity, sentinels, outbox, starter, stay(identity, host.end(), wire)),
+                      identity, sentinels, outbox, starter, stay(identity, host.gracefulShutdown(), controlTransport)),
                   Role.NODE.actorName());
           context.watch(node);
-          wire.receive(Role.NODE, node::tell);
-          host.end()
-              .handsOver(
+          controlTransport.receive(Role.NODE, node::tell);
+          host.gracefulShutdown()
+              .setHandover(
                   mayGo ->
                       node.tell(
                           new NodeActor.Leave(
                               TimeUnit.SECONDS.toMillis(
                                   host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),
-                              wire::openPeers,
+                              controlTransport::openPeers,
                               mayGo)));
           proxy.ifPresent(
               open ->
-                  wire.receive(
+                  controlTransport.receive(
                       Role.PROXY,
                       context.spawn(
                               ProxyActor.create(
-                                  open.config(), open.port(), identity.incarnation(), wire),
+                                  open.config(), open.port(), identity.incarnation(), controlTransport),
                               Role.PROXY.actorName())
                           ::tell));
           return Behaviors.receive(Void.class)

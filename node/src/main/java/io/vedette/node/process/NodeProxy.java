@@ -68,7 +68,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             node.control(),
             sentinels,
             config.get(LoginDirectives.REQUIREPASS),
-            () -> admission.login(config.get(ReplicationDirectives.MASTERAUTH)),
+            () -> admission.loginPassword(config.get(ReplicationDirectives.MASTERAUTH)),
             admission::isMember,
             config.get(ValueDirectives.DATABASES),
             config.get(LoginDirectives.MAXCLIENTS),

@@ -24,7 +24,7 @@ final class ProcessExit implements GracefulShutdown.Exit {
       new PrintStream(new FileOutputStream(FileDescriptor.err));
 
   @Override
-  public void leave() {
+  public void proceedToExit() {
     new Thread(() -> System.exit(0), "exit").start();
   }
 

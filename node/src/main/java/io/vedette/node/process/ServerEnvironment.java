@@ -29,13 +29,13 @@ final class ServerEnvironment {
 
   /** Tells the log from now on. */
   void openLog() throws ConfigException {
-    ServerLog.isReplica(config.get(ServerDirectives.REPLICAOF).isPresent());
-    config.onChange(ServerDirectives.REPLICAOF, master -> ServerLog.isReplica(master.isPresent()));
+    ServerLog.setReplica(config.get(ServerDirectives.REPLICAOF).isPresent());
+    config.onChange(ServerDirectives.REPLICAOF, master -> ServerLog.setReplica(master.isPresent()));
     service.openLog();
   }
 
   /** The server's ports are open. */
-  void began() throws IOException {
+  void onListening() throws IOException {
     try {
       adjustOomScore();
     } catch (InvalidValueException _) {
@@ -45,7 +45,7 @@ final class ServerEnvironment {
         List.of(ServerDirectives.OOM_SCORE_ADJ, ServerDirectives.OOM_SCORE_ADJ_VALUES),
         this::adjustOomScore);
     config.onChange(ServerDirectives.REPLICAOF, _ -> roleChanged());
-    service.began();
+    service.onStarted();
   }
 
   private void roleChanged() {

@@ -51,13 +51,13 @@ public final class ServerProcess {
     ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
     config.load(line.read(new ByteArrayInputStream(input)));
     CopyDirectives.check(config);
-    Tls.ofProcess().follow(config, () -> Tls.Entry.PLAIN);
+    Tls.ofProcess().configure(config, () -> Tls.Entry.PLAIN);
     if (!config.isGiven(SnapshotDirectives.SAVE)) {
       config.put(SnapshotDirectives.SAVE, SavePoints.REDIS_DEFAULT);
     }
-    ServerEnvironment surroundings = new ServerEnvironment(config);
-    surroundings.service.leaveToDaemon(input);
-    surroundings.openLog();
+    ServerEnvironment environment = new ServerEnvironment(config);
+    environment.service.daemonizeIfRequested(input);
+    environment.openLog();
     Logger log = LoggerFactory.getLogger("Server");
     log.info(
         "Vedette is starting: Redis version={}, bits=64, pid={}, just started",
@@ -69,7 +69,7 @@ public final class ServerProcess {
             Transport.best(),
             config.get(ClientDirectives.IO_THREADS),
             config.get(CpuList.SERVER_CPULIST));
-    GracefulShutdown end = new GracefulShutdown(new ProcessExit());
+    GracefulShutdown gracefulShutdown = new GracefulShutdown(new ProcessExit());
     Optional<ConfigFile> file = line.file().map(ConfigFile::new);
     CountDownLatch serves = new CountDownLatch(1);
     NodeHttpRoutes web =
@@ -79,27 +79,27 @@ public final class ServerProcess {
             config.get(ServerDirectives.PORT),
             loops.executors(),
             Optional.empty(),
-            end);
+            gracefulShutdown);
     StandaloneCopy copy =
         new StandaloneCopy(
-            new ShardCopyLauncher.Host(loops, config, file, end, web),
+            new ShardCopyLauncher.Host(loops, config, file, gracefulShutdown, web),
             LOGGING,
             (port, _) -> ServerAddresses.open(config, port),
             serves::countDown);
-    copy.beActor();
-    surroundings.began();
-    end.then(
+    copy.startActor();
+    environment.onListening();
+    gracefulShutdown.installHooks(
         signal -> ShutdownDirectives.onSignal(config, signal),
         () -> {
           log.info("Vedette is now ready to exit, bye bye...");
-          surroundings.service.ends();
+          environment.service.onExit();
         });
     log.info("Running mode=standalone, port={}.", config.get(ServerDirectives.PORT));
     log.info("Server initialized");
     serves.await();
     log.info("Ready to accept connections");
     Watchdog.ofProcess().watch(loops.executors(), config.get(Watchdog.EXIT));
-    surroundings.service.serves(loops.executors());
+    environment.service.onReady(loops.executors());
     copy.awaitActors();
   }
 }

@@ -48,7 +48,7 @@ public final class ShardCopyLauncher {
    *
    * @param file that it was configured by
    * @param memory for all copies together
-   * @param end what ends it
+   * @param gracefulShutdown what ends it
    * @param web its HTTP port
    */
   public record Host(
@@ -56,15 +56,15 @@ public final class ShardCopyLauncher {
       ConfigSet config,
       Optional<ConfigFile> file,
       MemoryShare memory,
-      GracefulShutdown end,
+      GracefulShutdown gracefulShutdown,
       NodeHttpRoutes web) {
     public Host(
         EventLoops loops,
         ConfigSet config,
         Optional<ConfigFile> file,
-        GracefulShutdown end,
+        GracefulShutdown gracefulShutdown,
         NodeHttpRoutes web) {
-      this(loops, config, file, MemorySubsystem.ofThisProcess(), end, web);
+      this(loops, config, file, MemorySubsystem.ofThisProcess(), gracefulShutdown, web);
     }
   }
 
@@ -82,7 +82,7 @@ public final class ShardCopyLauncher {
 
   private final Host host;
   private final int loop;
-  private final CopyDescriptor place;
+  private final CopyDescriptor descriptor;
   private final Optional<CopyMembership> membership;
   private final Runnable serves;
   private final PortSettings connections = new PortSettings();
@@ -93,7 +93,7 @@ public final class ShardCopyLauncher {
       throws IOException {
     this.host = host;
     this.loop = loop;
-    this.place =
+    this.descriptor =
         new CopyDescriptor(directory(host.config(), membership), port, membership.isPresent());
     this.membership = membership;
     this.serves = serves;
@@ -118,7 +118,7 @@ public final class ShardCopyLauncher {
    * @param loop index of its event loop
    * @param port that it listens on, as it tells masters
    * @param membership present where sentinels decide its role
-   * @param serves told when the copy has loaded what its files hold; on its thread
+   * @param onServing told when the copy has loaded what its files hold; on its thread
    * @param actorWanted called when something begins that waits for the copy to be an actor
    * @throws IOException if the port cannot be bound, the folder of its files cannot be made, or
    *     {@code aclfile} is no such file
@@ -135,7 +135,7 @@ public final class ShardCopyLauncher {
     ShardCopyLauncher copy = new ShardCopyLauncher(host, loop, port, membership, serves);
     EventLoops loops = host.loops();
     ShardRunner shard =
-        new ShardRunner(loops.loop(loop), copy::assemble, host.end()::fail, actorWanted);
+        new ShardRunner(loops.loop(loop), copy::assemble, host.gracefulShutdown()::fail, actorWanted);
     ShardPort listener =
         new ShardPort(
             copy.connections,
@@ -145,7 +145,7 @@ public final class ShardCopyLauncher {
             shard,
             host.config().get(ClientDirectives.TCP_BACKLOG));
     opening.open(listener, shard);
-    host.end().retires(shard, listener);
+    host.gracefulShutdown().addCopy(shard, listener);
     return shard;
   }
 
@@ -163,33 +163,33 @@ public final class ShardCopyLauncher {
             new Authenticator(users, new AuthRateLimiter()));
     CopyEnvironment environment =
         new CopyEnvironment(
-            place,
+            descriptor,
             new Process(),
             connections,
             new MasterLink.Sockets(
-                host.loops().dialer(loop), host.loops().muxPorts(loop)::takesMuxes),
+                host.loops().dialer(loop), host.loops().muxPorts(loop)::acceptsMuxes),
             new UserReplication(users, this::changed),
             host.memory(),
-            facts(),
-            new Shutdowns(host.end(), ports),
+            processInfo(),
+            new Shutdowns(host.gracefulShutdown(), ports),
             host.file(),
             membership);
     CopyAssembly assembly = new CopyAssembly(copy, environment, CopyAdapters.REAL);
     host.web()
-        .joined(
+        .addCopy(
             membership.map(CopyMembership::shard).orElse(""),
             settings.thread(),
-            stats -> InfoCommand.tellAll(copy, stats));
+            stats -> InfoCommand.reportAll(copy, stats));
     return assembly.start();
   }
 
   /** A user was changed, or deleted, at this copy. */
   private void changed(String name, String rules) {
     membership.ifPresentOrElse(
-        cluster -> cluster.users().say(name, rules), () -> host.web().changed(name, rules));
+        cluster -> cluster.users().publish(name, rules), () -> host.web().onUserChanged(name, rules));
   }
 
-  private ProcessInfo facts() {
+  private ProcessInfo processInfo() {
     return new JvmProcessInfo(
         host.loops().transport().label(),
         host.file().map(file -> file.path().toString()).orElse(""),
@@ -198,32 +198,32 @@ public final class ShardCopyLauncher {
 
   private final class Process implements CopyHost {
     @Override
-    public void serves() {
+    public void onServing() {
       serves.run();
     }
 
     @Override
     public void fail(String reason) {
-      host.end().fail(reason);
+      host.gracefulShutdown().fail(reason);
     }
 
     @Override
     public void fail(Throwable cause) {
-      host.end().fail(cause);
+      host.gracefulShutdown().fail(cause);
     }
   }
 
   /** Tells of failures on the copy's thread. */
-  private record Shutdowns(GracefulShutdown end, ShardPorts ports)
+  private record Shutdowns(GracefulShutdown gracefulShutdown, ShardPorts ports)
       implements ProcessCommands.Shutdowns {
     @Override
     public void request(ShutdownRequest request, Runnable failed) {
-      end.request(request, () -> ports.shard().execute(failed));
+      gracefulShutdown.request(request, () -> ports.shard().execute(failed));
     }
 
     @Override
     public boolean abort() {
-      return end.abort();
+      return gracefulShutdown.abort();
     }
   }
 }

@@ -41,7 +41,7 @@ final class ShutdownHandover {
    * @param reached sentinels that can be told something; without a majority of them nobody can
    *     appoint a master, as when a whole cluster ends
    */
-  Optional<Endpoint> asks(Topology topology, Set<Endpoint> reached, long nowMs) {
+  Optional<Endpoint> sentinelToAsk(Topology topology, Set<Endpoint> reached, long nowMs) {
     List<Endpoint> present = sentinels.stream().filter(reached::contains).toList();
     long waitedMs = nowMs - startMs;
     if (!hasMasters(topology) || 2 * present.size() <= sentinels.size() || waitedMs >= timeoutMs) {

@@ -66,7 +66,7 @@ public final class StandaloneCopy {
               ServerDirectives.announcedPort(host.config()),
               Optional.empty(),
               serves,
-              this::beActor));
+              this::startActor));
     } catch (Exception e) {
       copy.completeExceptionally(e);
       throw e;
@@ -74,7 +74,7 @@ public final class StandaloneCopy {
   }
 
   /** Has the copy become an actor, unless it is one or ends; does not wait. */
-  public void beActor() {
+  public void startActor() {
     if (decided.compareAndSet(false, true)) {
       Thread.ofPlatform().daemon().name("vedette-actors").start(this::startActors);
     }
@@ -103,7 +103,7 @@ public final class StandaloneCopy {
               BootstrapAdapter.setup(config).and(dispatchers)));
     } catch (RuntimeException | Error e) {
       actors.completeExceptionally(e);
-      host.end().fail(e);
+      host.gracefulShutdown().fail(e);
     }
   }
 
@@ -113,7 +113,7 @@ public final class StandaloneCopy {
   }
 
   /** Ends the actor system if there is one. The copy's event loops are the caller's to end. */
-  public void end() {
+  public void stopActors() {
     if (decided.compareAndSet(false, true)) {
       return;
     }

@@ -73,7 +73,7 @@ final class ClusterSizeCommands {
   private void ask(
       ProxySession session, String subject, String text, BiConsumer<String, ReplyBuffer> writer) {
     PendingCommand place = session.begin(Kind.READ, 0);
-    session.waitForAnswers();
+    session.pauseUntilAnswered();
     settings
         .askSentinel(subject, text)
         .whenCompleteAsync(

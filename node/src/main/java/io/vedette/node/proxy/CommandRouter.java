@@ -108,7 +108,7 @@ final class CommandRouter implements CommandDispatch {
     int db = session.db();
     boolean isBegun = route(session, batch, command, spec);
     if (isBegun) {
-      monitors.show(core, spec, info, db, batch, command);
+      monitors.feed(core, spec, info, db, batch, command);
     }
     return isBegun;
   }
@@ -167,7 +167,7 @@ final class CommandRouter implements CommandDispatch {
           if (Scatter.isAboutRunningScripts(spec) && session.hasUnanswered()) {
             return false;
           }
-          scatter.all(session, batch, command, spec, local.ownPart(session, batch, command, spec));
+          scatter.all(session, batch, command, spec, local.localContribution(session, batch, command, spec));
         }
       }
       case TRANSACTION ->
@@ -191,20 +191,20 @@ final class CommandRouter implements CommandDispatch {
       send(session, batch, command, spec, shard);
       return true;
     }
-    if (core.roamingScripts().has(batch, command)) {
+    if (core.crossShardScripts().has(batch, command)) {
       return across(session, batch, command, spec);
     }
     sendJudged(session, batch, command, spec, shard);
-    scripts.spread(batch, command, spec, shard, session);
+    scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     return true;
   }
 
   /** Has one of the keys' shards coordinate the command. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     boolean hasUndeclaredKeys =
-        spec.runsScript() || routes.of(spec) == Route.SORT && SortPatterns.areIn(batch, command);
+        spec.runsScript() || routes.of(spec) == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch judged =
-        hasUndeclaredKeys ? ProxyUsers.judged(session.info(), batch, command) : null;
+        hasUndeclaredKeys ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE || spec.mayReplicate();
     CrossShardCommands joint =
@@ -212,7 +212,7 @@ final class CommandRouter implements CommandDispatch {
             request.toByteArray(), false, writes, spec.runsScript(), List.of(), null);
     boolean isBegun = core.across().start(session, joint);
     if (isBegun && spec.runsScript()) {
-      scripts.spread(batch, command, spec, SlotRouting.CROSS, session);
+      scripts.broadcastIfNeeded(batch, command, spec, SlotRouting.CROSS, session);
     }
     return isBegun;
   }
@@ -220,7 +220,7 @@ final class CommandRouter implements CommandDispatch {
   /** Only the shard sees what the command touches, and must know the rights of a limited user. */
   private void sendJudged(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
-    CommandBatch judged = ProxyUsers.judged(session.info(), batch, command);
+    CommandBatch judged = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
     if (judged == null) {
       send(session, batch, command, spec, shard);
     } else {
@@ -236,7 +236,7 @@ final class CommandRouter implements CommandDispatch {
     }
     if (refusal != null) {
       session.error(refusal);
-    } else if (SortPatterns.areIn(batch, command)) {
+    } else if (SortPatterns.readsExternalKeys(batch, command)) {
       sendJudged(session, batch, command, spec, shard);
     } else {
       send(session, batch, command, spec, shard);
@@ -299,7 +299,7 @@ final class CommandRouter implements CommandDispatch {
     UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
-    int value = batch.longArgument(command);
+    int value = batch.largeArgument(command);
     if (value > 0) {
       int at = batch.offset(command, value) - start;
       PendingCommand pending = session.begin(kind, length, batch.pages(command, value), at);

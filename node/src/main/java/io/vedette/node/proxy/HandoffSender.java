@@ -43,7 +43,7 @@ final class HandoffSender {
       if (way != null && nowMs - sinceMs < MOVE_MS && client.isMovable()) {
         move(client);
       } else {
-        closed += client.leave(closed < idleAtATime) ? 1 : 0;
+        closed += client.closeForShutdown(closed < idleAtATime) ? 1 : 0;
       }
     }
   }

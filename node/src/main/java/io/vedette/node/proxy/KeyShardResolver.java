@@ -137,15 +137,15 @@ final class KeyShardResolver implements ShardResolver {
   }
 
   @Override
-  public boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from) {
+  public boolean splitByShard(PendingCommand stray, CommandBatch request, UpstreamConnection from) {
     int last = request.size() - 1;
     CommandSpec spec = specOf(request, last);
     if (routes.of(spec) == Route.BLOCKING) {
-      return pops.goOn(stray, request, last, spec, from);
+      return pops.takeOver(stray, request, last, spec, from);
     }
     if (routes.of(spec) != Route.MANY_KEYS || config.isAtomic()) {
       CrossShardCommands joint = joint(request, stray.lacked);
-      return joint != null && core.across().goOn(stray, joint, from);
+      return joint != null && core.across().takeOver(stray, joint, from);
     }
     ReplyBuffer preface = new ReplyBuffer();
     for (int i = 0; i < last; i++) {

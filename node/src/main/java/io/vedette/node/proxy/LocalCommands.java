@@ -38,21 +38,21 @@ final class LocalCommands {
   private final ProxyMonitors monitors;
   private final ProxyConfig atStart;
 
-  LocalCommands(ProxyCore core, ProxyProcessInfo facts, Executor loop) {
+  LocalCommands(ProxyCore core, ProxyProcessInfo processInfo, Executor loop) {
     this.core = core;
-    this.users = new ProxyUsers(facts.config(), facts.clients(), core);
+    this.users = new ProxyUsers(processInfo.config(), processInfo.clients(), core);
     this.login = users.login();
     this.acl = users.acl();
-    this.clients = new ProxyClientCommands(core, facts.clients(), users.users());
-    this.monitors = facts.clients().monitors();
-    this.atStart = facts.config();
-    this.info = new ProxyInfo(core, facts);
+    this.clients = new ProxyClientCommands(core, processInfo.clients(), users.users());
+    this.monitors = processInfo.clients().monitors();
+    this.atStart = processInfo.config();
+    this.info = new ProxyInfo(core, processInfo);
     this.config =
         new ProxyConfigCommands(
             core,
-            facts.settings(),
-            facts.commands(),
-            new ClusterSizeCommands(core, facts.settings(), loop));
+            processInfo.settings(),
+            processInfo.commands(),
+            new ClusterSizeCommands(core, processInfo.settings(), loop));
   }
 
   /** Who the clients are. */
@@ -104,7 +104,7 @@ final class LocalCommands {
   }
 
   /** What the proxy has to add to the shards' answers; null for nothing. */
-  byte[] ownPart(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+  byte[] localContribution(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.name().equals("acl|log")) {
       return null;
     }
@@ -254,16 +254,16 @@ final class LocalCommands {
     ProxySession session = call.session();
     session.transaction.reset();
     core.subscribers().leave(session);
-    core.trackers().end(session);
+    core.trackers().stopTracking(session);
     monitors.remove(session.info());
     session.select(0);
     session.info().protocol(2);
     session.info().name("");
     session.info().evictable(true);
-    session.info().hearsOfMaintenance(false);
+    session.info().wantsMaintenanceNotices(false);
     session.info().confirmedBy(null);
     session.replyMode(ReplyMode.ON);
-    users.opened(session.info());
+    users.onConnected(session.info());
     call.out().simple("RESET");
   }
 }

@@ -126,7 +126,7 @@ final class ProxyConfigCommands {
     // A setting that is a node's own has to reach all of them now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
-        : Optional.of(() -> shared.forEach(own::tellDatabase));
+        : Optional.of(() -> shared.forEach(own::publishSetting));
   }
 
   private void change(LocalCall call, List<String> pairs) {

@@ -54,7 +54,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private final ProxyLoop loop;
 
   /** What the client brings from another process; null for one that has just connected. */
-  private final SessionSnapshot brought;
+  private final SessionSnapshot handoffSnapshot;
 
   private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
   private Channel channel;
@@ -82,9 +82,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   /** Since when nothing is read, because the connection is about to move; 0: it is not. */
   private long stoppedMs;
 
-  ProxyConnection(ProxyLoop loop, SessionSnapshot brought) {
+  ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot) {
     this.loop = loop;
-    this.brought = brought;
+    this.handoffSnapshot = handoffSnapshot;
   }
 
   @Override
@@ -92,36 +92,36 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     channel = context.channel();
     ClientRegistry registry = loop.registry();
     if (!registry.tryEnter()) {
-      loop.facts().rejected().increment();
+      loop.processInfo().rejected().increment();
       append(TOO_MANY, 0, TOO_MANY.length);
       closeAfterOutput();
       return;
     }
-    loop.clock();
+    loop.updateClock();
     ProxyClientInfo info =
         new ProxyClientInfo(
-            brought == null ? registry.nextId() : brought.id(),
+            handoffSnapshot == null ? registry.nextId() : handoffSnapshot.id(),
             text(channel.remoteAddress()),
             text(channel.localAddress()),
-            loop.core().nowMs() - (brought == null ? 0 : brought.ageMs()),
+            loop.core().nowMs() - (handoffSnapshot == null ? 0 : handoffSnapshot.ageMs()),
             channel::close,
             this::inLoop);
     session = new ProxySession(loop.core(), loop.router(), this, info);
-    loop.users().opened(info);
+    loop.users().onConnected(info);
     registry.add(info);
     loop.add(this);
-    if (brought != null) {
+    if (handoffSnapshot != null) {
       unpack();
     }
   }
 
   private void unpack() {
-    session.info().active(loop.core().nowMs());
-    Account account = loop.users().users().find(brought.user());
+    session.info().markActive(loop.core().nowMs());
+    Account account = loop.users().users().find(handoffSnapshot.user());
     if (account == null) {
       channel.close();
     } else {
-      brought.unpack(session, account);
+      handoffSnapshot.restoreInto(session, account);
     }
   }
 
@@ -136,7 +136,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         .eventLoop()
         .execute(
             () -> {
-              loop.clock();
+              loop.updateClock();
               task.run();
             });
   }
@@ -148,8 +148,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       bytes.release();
       return;
     }
-    loop.clock();
-    session.info().active(loop.core().nowMs());
+    loop.updateClock();
+    session.info().markActive(loop.core().nowMs());
     CommandBatch input = batch != null ? batch : loop.takeBatch();
     ReceiveBuffers.read(bytes, input);
     bytes.release();
@@ -173,13 +173,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       awaitsLogin = e.needsLogin() && input.size() > 0;
       violated = !awaitsLogin;
     }
-    loop.facts().commands().add(input.size() - before);
+    loop.processInfo().commands().add(input.size() - before);
     boolean done = session.isPaused() ? false : input.size() == 0 || session.run(input);
     if (done) {
       keepPartial(input);
     } else {
       batch = input;
-      reading(false);
+      setReading(false);
     }
     if (violated) {
       session.onProtocolError(violation);
@@ -200,19 +200,19 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   private void keepPartial(CommandBatch input) {
     if (violated || !input.hasPartial()) {
       batch = null;
-      loop.giveBatch(input);
+      loop.recycleBatch(input);
     } else if (input.size() == 0) {
       batch = input;
     } else {
       CommandBatch rest = new CommandBatch();
       input.movePartialTo(rest);
       batch = rest;
-      loop.giveBatch(input);
+      loop.recycleBatch(input);
     }
   }
 
   @Override
-  public void reading(boolean on) {
+  public void setReading(boolean on) {
     if (on && batch != null) {
       keepPartial(batch);
     }
@@ -245,7 +245,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         context.close();
         return;
       }
-      loop.clock();
+      loop.updateClock();
       session.onInputEnded();
       endIfDone();
     }
@@ -253,7 +253,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   private void endOutput() {
     takesNothing = true;
-    untaken.giveBack();
+    untaken.release();
     if (out != null) {
       out.release();
       out = null;
@@ -263,7 +263,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable()) {
-      untaken.giveBack();
+      untaken.release();
       if (session != null) {
         session.onWritable();
       }
@@ -274,7 +274,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   public void channelInactive(ChannelHandlerContext context) {
     endOutput();
     if (session != null) {
-      loop.clock();
+      loop.updateClock();
       loop.registry().leave(session.info());
       loop.remove(this);
       session.onClosed();
@@ -311,7 +311,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
    * @param nowIfIdle whether to close it now if it asks nothing
    * @return whether that was done
    */
-  boolean leave(boolean nowIfIdle) {
+  boolean closeForShutdown(boolean nowIfIdle) {
     leaving = true;
     readAgain();
     if (!nowIfIdle
@@ -381,7 +381,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     }
     if (out == null) {
       out = channel.alloc().directBuffer(Math.max(INITIAL_OUT_BYTES, to - from));
-      loop.touch(this);
+      loop.markForFlush(this);
     }
     out.writeBytes(bytes, from, to - from);
   }
@@ -392,7 +392,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       return;
     }
     if (out == null) {
-      loop.touch(this);
+      loop.markForFlush(this);
     } else {
       channel.write(out, channel.voidPromise());
     }
@@ -414,7 +414,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
         channel.writeAndFlush(bytes, channel.voidPromise());
       }
       if (channel.isWritable()) {
-        untaken.giveBack();
+        untaken.release();
       }
     }
   }

@@ -127,7 +127,7 @@ public final class ProxyDirectives {
    * @throws ConfigException if an address among them is none
    * @throws IOException if members have to tell where the sentinels are, and none does
    */
-  public static ProxyConfig config(ConfigSet values, PeerAuthentication admission)
+  public static ProxyConfig config(ConfigSet values, PeerAuthentication peerAuthentication)
       throws ConfigException, IOException {
     Endpoint control = new Endpoint(host(values), values.get(CONTROL_PORT));
     Optional<Path> directory =
@@ -135,7 +135,7 @@ public final class ProxyDirectives {
             ? Optional.empty()
             : Optional.of(Files.createDirectories(Path.of(values.get(DIR))));
     List<Endpoint> sentinels =
-        new SentinelDiscovery(new JoinQuery(control, admission), directory)
+        new SentinelDiscovery(new JoinQuery(control, peerAuthentication), directory)
             .sentinels(values, SENTINELS);
     try {
       return new ProxyConfig(
@@ -147,8 +147,8 @@ public final class ProxyDirectives {
           control,
           sentinels,
           values.get(PASSWORD),
-          () -> admission.login(values.get(MASTER_AUTH)),
-          admission::isMember,
+          () -> peerAuthentication.loginPassword(values.get(MASTER_AUTH)),
+          peerAuthentication::isMember,
           values.get(DATABASES),
           values.get(LoginDirectives.MAXCLIENTS),
           values.get(TIMEOUT),
@@ -164,7 +164,7 @@ public final class ProxyDirectives {
   }
 
   /** Who else may take part in the control plane. */
-  static PeerAuthentication admission(ConfigSet values) throws ConfigException {
+  static PeerAuthentication peerAuthentication(ConfigSet values) throws ConfigException {
     return PeerAuthentication.of(
         values.get(ControlDirectives.SECRET_FILE),
         values.get(ControlDirectives.OPEN),

@@ -57,15 +57,15 @@ public final class ProxyGuardian {
   public static ActorSystem<Void> start(List<String> arguments)
       throws ConfigException, IOException {
     ConfigSet values = ProxyDirectives.parse(arguments);
-    PeerAuthentication admission = ProxyDirectives.admission(values);
-    ProxyConfig config = ProxyDirectives.config(values, admission);
-    Tls.ofProcess().follow(values, () -> Tls.Entry.PLAIN);
+    PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
+    ProxyConfig config = ProxyDirectives.config(values, peerAuthentication);
+    Tls.ofProcess().configure(values, () -> Tls.Entry.PLAIN);
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
-    ControlTransport wire = join(config, port, admission, web.users());
-    web.join(wire.questions());
-    SharedConfiguration.offer(
-        wire.questions(), config.host(), ProxyDirectives.line(arguments).file());
+    ControlTransport wire = join(config, port, peerAuthentication, web.users());
+    web.join(wire.queries());
+    SharedConfiguration.registerQuery(
+        wire.queries(), config.host(), ProxyDirectives.line(arguments).file());
     boolean takesOver = values.get(ProxyDirectives.TAKE_OVER);
     if (!takesOver) {
       listen(config, port, web, wire);
@@ -83,7 +83,7 @@ public final class ProxyGuardian {
             () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
     // Last, since the running process hears of no new masters from then on.
     Optional<ProxyTakeover> former =
-        takesOver ? ProxyTakeover.begin(config, admission) : Optional.empty();
+        takesOver ? ProxyTakeover.begin(config, peerAuthentication) : Optional.empty();
     if (former.isPresent()) {
       wire.listen(config.bind());
       former.get().complete(port, web);
@@ -92,7 +92,7 @@ public final class ProxyGuardian {
     }
     MembershipAdapter.join(
         system, wire, config.name(), List.of(ControlPlane.PROXY_ACTOR), config.sentinels());
-    wire.yieldAfter(
+    wire.allowTakeover(
         takeoverListener -> {
           port.share(takeoverListener);
           web.share();
@@ -108,7 +108,7 @@ public final class ProxyGuardian {
     List<Executor> threads = new ArrayList<>(port.threads());
     threads.add(wire.thread());
     Watchdog.ofProcess().watch(threads, values.get(Watchdog.EXIT));
-    Systemd.serves(System.getenv(), threads);
+    Systemd.notifyReady(System.getenv(), threads);
     return system;
   }
 
@@ -128,7 +128,7 @@ public final class ProxyGuardian {
   private static Done end(ProxyPort port, ProxyHttpRoutes web, ControlTransport wire) {
     if (wire.hasYielded()) {
       web.close();
-      port.closeAfterSuccession();
+      port.closeAfterTakeover();
       LOG.info("Handoff to the new proxy process is complete");
       // The cluster's members know that one under this process's address by now.
       Runtime.getRuntime().halt(0);
@@ -156,13 +156,13 @@ public final class ProxyGuardian {
   }
 
   private static ControlTransport join(
-      ProxyConfig config, ProxyPort port, PeerAuthentication admission, WebUsers users) {
+      ProxyConfig config, ProxyPort port, PeerAuthentication peerAuthentication, WebUsers users) {
     ControlTransport wire =
-        ControlTransport.create(config.control(), new SecureRandom().nextLong(), admission);
+        ControlTransport.create(config.control(), new SecureRandom().nextLong(), peerAuthentication);
     wire.users().join(config.sentinels(), LwwStore.NONE);
     wire.settings().join(config.sentinels(), LwwStore.NONE);
     port.join(wire);
-    wire.users().follow(users::heard);
+    wire.users().subscribe(users::applyRemoteChanges);
     return wire;
   }
 

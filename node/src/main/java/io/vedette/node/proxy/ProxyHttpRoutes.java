@@ -53,16 +53,16 @@ final class ProxyHttpRoutes {
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
             WebHealth.ready(
-                proxy::isEnding, () -> CompletableFuture.completedFuture(proxy.troubles())))
+                proxy::isShuttingDown, () -> CompletableFuture.completedFuture(proxy.readinessProblems())))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
-            _ -> proxy.tell(JvmMetrics.tell(new MetricSet())).thenApply(MetricSet::answer));
+            _ -> proxy.reportStats(JvmMetrics.collect(new MetricSet())).thenApply(MetricSet::answer));
   }
 
   /** Shows people the whole database, of which sentinels tell. */
   void join(PeerQueries questions) {
-    Dashboard.join(routes, config.name(), DashboardQueries.to(config.sentinels(), questions));
+    Dashboard.register(routes, config.name(), DashboardQueries.to(config.sentinels(), questions));
   }
 
   /** Who may read. */

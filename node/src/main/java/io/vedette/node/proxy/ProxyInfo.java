@@ -28,12 +28,12 @@ final class ProxyInfo {
   private static final byte[] INFO = {'I', 'N', 'F', 'O'};
 
   private final ProxyCore core;
-  private final ProxyProcessInfo facts;
+  private final ProxyProcessInfo processInfo;
   private final Scatter scatter;
 
-  ProxyInfo(ProxyCore core, ProxyProcessInfo facts) {
+  ProxyInfo(ProxyCore core, ProxyProcessInfo processInfo) {
     this.core = core;
-    this.facts = facts;
+    this.processInfo = processInfo;
     this.scatter = new Scatter(core);
   }
 
@@ -65,11 +65,11 @@ final class ProxyInfo {
   }
 
   private Map<String, Object> fields(String section) {
-    ProxyConfig config = facts.config();
+    ProxyConfig config = processInfo.config();
     Map<String, Object> fields = new LinkedHashMap<>();
     switch (section) {
       case "server" -> {
-        long uptimeSeconds = (core.wallMicros() - facts.startedAtMicros()) / 1_000_000;
+        long uptimeSeconds = (core.wallMicros() - processInfo.startedAtMicros()) / 1_000_000;
         fields.put("redis_version", RedisVersion.REPORTED);
         fields.put("redis_git_sha1", "00000000");
         fields.put("redis_git_dirty", 0);
@@ -79,10 +79,10 @@ final class ProxyInfo {
         fields.put("vedette_name", config.name());
         fields.put("vedette_database", config.database());
         fields.put("arch_bits", 64);
-        fields.put("multiplexing_api", facts.transport());
-        fields.put("process_id", facts.pid());
-        fields.put("run_id", facts.runId());
-        fields.put("tcp_port", facts.port().getAsInt());
+        fields.put("multiplexing_api", processInfo.transport());
+        fields.put("process_id", processInfo.pid());
+        fields.put("run_id", processInfo.runId());
+        fields.put("tcp_port", processInfo.port().getAsInt());
         fields.put("server_time_usec", core.wallMicros());
         fields.put("uptime_in_seconds", uptimeSeconds);
         fields.put("uptime_in_days", uptimeSeconds / 86_400);
@@ -91,11 +91,11 @@ final class ProxyInfo {
         fields.put("io_threads_active", 0);
       }
       case "clients" -> {
-        fields.put("connected_clients", facts.clients().count());
-        fields.put("maxclients", facts.clients().maxClients());
+        fields.put("connected_clients", processInfo.clients().count());
+        fields.put("maxclients", processInfo.clients().maxClients());
         fields.put(
             "tracking_clients",
-            facts.clients().all().stream().filter(ProxyClientInfo::tracks).count());
+            processInfo.clients().all().stream().filter(ProxyClientInfo::isTracking).count());
       }
       case "persistence" -> {
         if (core.routing().shards() == 0) {
@@ -103,12 +103,12 @@ final class ProxyInfo {
         }
       }
       case "stats" -> {
-        fields.put("total_connections_received", facts.clients().accepted());
-        fields.put("total_commands_processed", facts.commands().sum());
-        fields.put("instantaneous_ops_per_sec", facts.commands().perSecond());
-        fields.put("rejected_connections", facts.rejected().sum());
-        fields.put("proxy_parked_bytes", core.parking().bytes());
-        DenialLog refusals = facts.clients().refusals();
+        fields.put("total_connections_received", processInfo.clients().accepted());
+        fields.put("total_commands_processed", processInfo.commands().sum());
+        fields.put("instantaneous_ops_per_sec", processInfo.commands().perSecond());
+        fields.put("rejected_connections", processInfo.rejected().sum());
+        fields.put("proxy_parked_bytes", core.bufferLimit().bytes());
+        DenialLog refusals = processInfo.clients().denialLog();
         fields.put("acl_access_denied_auth", refusals.total("auth"));
         fields.put("acl_access_denied_cmd", refusals.total("command"));
         fields.put("acl_access_denied_key", refusals.total("key"));

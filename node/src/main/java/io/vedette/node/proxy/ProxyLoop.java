@@ -55,14 +55,14 @@ final class ProxyLoop implements ProxyCore.Shell {
   private final ProxyUsers users;
   private final UpstreamHandshake handshake;
   private final ClientRegistry registry;
-  private final ProxyProcessInfo facts;
+  private final ProxyProcessInfo processInfo;
   private final RequestParser parser = new RequestParser();
   private final Set<ProxyConnection> clients = new HashSet<>();
   private List<ProxyConnection> touched = new ArrayList<>();
   private List<ProxyConnection> flushing = new ArrayList<>();
 
   /** Empty between reads: most reads hold whole commands, and need no memory of their own. */
-  private CommandBatch batch = new CommandBatch().sharesLongValues();
+  private CommandBatch batch = new CommandBatch().enableLargeValues();
 
   private final Runnable flushTask = this::flush;
   private final Runnable tickTask = new PeriodicTask("proxy timer", this::tick);
@@ -81,21 +81,21 @@ final class ProxyLoop implements ProxyCore.Shell {
       Transport transport,
       EventLoop loop,
       ProxyConfig config,
-      ProxyProcessInfo facts,
+      ProxyProcessInfo processInfo,
       UpstreamHandshake handshake) {
     this.dialer = new Dialer(transport, loop);
     this.loop = loop;
     this.handshake = handshake;
-    this.facts = facts;
-    this.registry = facts.clients();
-    this.core = new ProxyCore(parking(config), this);
-    LocalCommands local = new LocalCommands(core, facts, loop);
+    this.processInfo = processInfo;
+    this.registry = processInfo.clients();
+    this.core = new ProxyCore(bufferLimit(config), this);
+    LocalCommands local = new LocalCommands(core, processInfo, loop);
     this.users = local.users();
     this.router = new CommandRouter(core, CommandTable.standard(), local);
     probeIn(UpstreamHeartbeat.AFTER_MS);
   }
 
-  private static FailoverBufferLimit parking(ProxyConfig config) {
+  private static FailoverBufferLimit bufferLimit(ProxyConfig config) {
     return new FailoverBufferLimit(
         config.parkMaxBytes() / config.eventLoops(), config.parkTimeoutMs());
   }
@@ -114,16 +114,16 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   /** See {@link ProxyPort#join}. From any thread. */
   void join(ControlTransport database) {
-    facts.settings().tellDatabaseBy(database.settings()::say);
-    facts
+    processInfo.settings().setPublisher(database.settings()::publish);
+    processInfo
         .settings()
-        .askSentinelsBy(new SentinelClient(database.questions(), facts.config().sentinels())::ask);
-    SettingsReplication exchange = database.users();
-    loop.execute(() -> users.tell(exchange::say));
-    exchange.follow(
+        .setSentinelClient(new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
+    SettingsReplication settingsReplication = database.users();
+    loop.execute(() -> users.setChangePublisher(settingsReplication::publish));
+    settingsReplication.subscribe(
         loop,
         rules -> {
-          if (users.heard(rules)) {
+          if (users.applyChanges(rules)) {
             List.copyOf(clients).forEach(ProxyConnection::closeIfForbidden);
           }
         });
@@ -137,8 +137,8 @@ final class ProxyLoop implements ProxyCore.Shell {
     return registry;
   }
 
-  ProxyProcessInfo facts() {
-    return facts;
+  ProxyProcessInfo processInfo() {
+    return processInfo;
   }
 
   UpstreamHandshake handshake() {
@@ -149,24 +149,24 @@ final class ProxyLoop implements ProxyCore.Shell {
   void onTopology(Topology topology) {
     loop.execute(
         () -> {
-          clock();
+          updateClock();
           core.onTopology(topology);
         });
   }
 
   /** Brings the core's clock up to date. */
-  void clock() {
-    core.clock(System.nanoTime());
+  void updateClock() {
+    core.updateClock(System.nanoTime());
   }
 
-  /** An empty batch; given back by {@link #giveBatch}. */
+  /** An empty batch; given back by {@link #recycleBatch}. */
   CommandBatch takeBatch() {
     CommandBatch taken = batch;
     batch = null;
-    return taken != null ? taken : new CommandBatch().sharesLongValues();
+    return taken != null ? taken : new CommandBatch().enableLargeValues();
   }
 
-  void giveBatch(CommandBatch given) {
+  void recycleBatch(CommandBatch given) {
     given.clear(KEEP_BATCH_BYTES);
     if (batch == null) {
       batch = given;
@@ -184,12 +184,12 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /** Says which event loops there are; before the first client comes. */
-  void among(Collection<ProxyLoop> loops) {
+  void setLoops(Collection<ProxyLoop> loops) {
     all = loops;
   }
 
   @Override
-  public List<ProxyLoop> neighbours() {
+  public List<ProxyLoop> siblingLoops() {
     if (all.size() < 2) {
       return List.of();
     }
@@ -211,7 +211,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   public void execute(Runnable task) {
     loop.execute(
         () -> {
-          clock();
+          updateClock();
           task.run();
         });
   }
@@ -228,7 +228,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   private void afterReading(int times, Runnable task) {
     loop.schedule(
         () -> {
-          clock();
+          updateClock();
           if (times > 1) {
             afterReading(times - 1, task);
           } else {
@@ -240,7 +240,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   /** The client has replies to be flushed. */
-  void touch(ProxyConnection client) {
+  void markForFlush(ProxyConnection client) {
     touched.add(client);
     scheduleFlush();
   }
@@ -279,7 +279,7 @@ final class ProxyLoop implements ProxyCore.Shell {
     Future<?> later =
         loop.schedule(
             () -> {
-              clock();
+              updateClock();
               guarded.run();
             },
             delayMs,
@@ -289,7 +289,7 @@ final class ProxyLoop implements ProxyCore.Shell {
 
   private void tick() {
     tickScheduled = false;
-    clock();
+    updateClock();
     boolean isComplete = false;
     try {
       core.tick();
@@ -313,7 +313,7 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   private void connect(Promise<Void> connected) {
-    clock();
+    updateClock();
     if (core.connect()) {
       connected.trySuccess(null);
     } else {
@@ -328,24 +328,24 @@ final class ProxyLoop implements ProxyCore.Shell {
    * @param way to the process that takes over; null if there is none
    * @return done when none is left
    */
-  Future<Void> letClientsGo(long idleOverMs, SocketHandoffChannel way) {
+  Future<Void> drainClients(long idleOverMs, SocketHandoffChannel way) {
     Promise<Void> gone = loop.newPromise();
     loop.execute(
         () -> {
-          clock();
+          updateClock();
           long idleAtATime = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
-          letClientsGo(new HandoffSender(idleAtATime, way, core.nowMs()), gone);
+          drainClients(new HandoffSender(idleAtATime, way, core.nowMs()), gone);
         });
     return gone;
   }
 
-  private void letClientsGo(HandoffSender handoff, Promise<Void> gone) {
-    clock();
+  private void drainClients(HandoffSender handoff, Promise<Void> gone) {
+    updateClock();
     new PeriodicTask("client connection handoff", () -> handoff.tick(clients, core.nowMs())).run();
     if (clients.isEmpty()) {
       gone.trySuccess(null);
     } else {
-      loop.schedule(() -> letClientsGo(handoff, gone), TICK_MS, TimeUnit.MILLISECONDS);
+      loop.schedule(() -> drainClients(handoff, gone), TICK_MS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -366,10 +366,10 @@ final class ProxyLoop implements ProxyCore.Shell {
   }
 
   private void probe() {
-    clock();
+    updateClock();
     probeAgainMs = core.probe();
-    facts.commands().sample(core.nowMs());
-    long timeoutMs = facts.settings().timeoutSeconds() * 1000L;
+    processInfo.commands().sample(core.nowMs());
+    long timeoutMs = processInfo.settings().timeoutSeconds() * 1000L;
     if (timeoutMs > 0 && core.nowMs() - idleCheckedMs >= IDLE_CHECK_MS) {
       idleCheckedMs = core.nowMs();
       closeIdle(timeoutMs);

@@ -14,30 +14,30 @@ final class ProxyMetrics {
    * @param parkedBytes of commands that wait for a master
    * @param times of all event loops
    */
-  static void tell(
+  static void report(
       MetricSet out,
-      ProxyProcessInfo facts,
+      ProxyProcessInfo processInfo,
       Topology topology,
       long parkedBytes,
       FamilyLatencies times) {
     out.gauge(
-        "vedette_proxy_connected_clients", "Number of connected clients", facts.clients().count());
+        "vedette_proxy_connected_clients", "Number of connected clients", processInfo.clients().count());
     out.gauge(
         "vedette_proxy_max_clients",
         "Maximum number of clients (maxclients)",
-        facts.clients().maxClients());
+        processInfo.clients().maxClients());
     out.counter(
         "vedette_proxy_connections_received_total",
         "Total number of client connections accepted",
-        facts.clients().accepted());
+        processInfo.clients().accepted());
     out.counter(
         "vedette_proxy_rejected_connections_total",
         "Total number of client connections rejected",
-        facts.rejected().sum());
+        processInfo.rejected().sum());
     out.counter(
         "vedette_proxy_commands_total",
         "Total number of commands received from clients",
-        facts.commands().sum());
+        processInfo.commands().sum());
     out.gauge(
         "vedette_proxy_parked_bytes",
         "Size in bytes of the commands queued until a master is available",

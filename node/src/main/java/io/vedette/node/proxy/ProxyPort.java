@@ -70,11 +70,11 @@ public final class ProxyPort implements AutoCloseable {
   private final List<Channel> channels = new ArrayList<>();
   private volatile int number;
   private volatile String takeoverListener = "";
-  private volatile boolean isEnding;
+  private volatile boolean isShuttingDown;
   private volatile Topology topology = Topology.none();
 
   /** Set before anybody else knows of the port. */
-  private ProxyProcessInfo facts;
+  private ProxyProcessInfo processInfo;
 
   private ProxyPort(ProxyConfig config) {
     this.config = config;
@@ -100,7 +100,7 @@ public final class ProxyPort implements AutoCloseable {
   /** Every loop is ready before the first client can come. */
   private void createLoops(Map<String, String> settings, String runId, boolean toVedette) {
     ClientRegistry clients = new ClientRegistry(config.maxClients());
-    facts =
+    processInfo =
         new ProxyProcessInfo(
             config,
             clients,
@@ -116,10 +116,10 @@ public final class ProxyPort implements AutoCloseable {
         new UpstreamHandshake(config.name(), config.masterAuth(), toVedette);
     for (int i = 0; i < config.eventLoops(); i++) {
       EventLoop loop = group.next();
-      loops.put(loop, new ProxyLoop(transport, loop, config, facts, handshake));
+      loops.put(loop, new ProxyLoop(transport, loop, config, processInfo, handshake));
     }
     List<ProxyLoop> all = List.copyOf(loops.values());
-    all.forEach(each -> each.among(all));
+    all.forEach(each -> each.setLoops(all));
   }
 
   /**
@@ -136,8 +136,8 @@ public final class ProxyPort implements AutoCloseable {
    * The same while another process listens there, which {@linkplain #share allows} it: clients come
    * here from now on.
    */
-  void listenInPlaceOfAnother() throws IOException {
-    facts.clients().idsFrom(facts.startedAtMicros());
+  void listenForTakeover() throws IOException {
+    processInfo.clients().idsFrom(processInfo.startedAtMicros());
     ServerBootstrap bootstrap = listener();
     SharedPort.share(transport, bootstrap);
     listen(bootstrap);
@@ -240,7 +240,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** All that are connected. */
   Collection<ProxyClientInfo> clients() {
-    return facts.clients().all();
+    return processInfo.clients().all();
   }
 
   /** On which its clients depend. */
@@ -257,17 +257,17 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /** Whether it lets its clients go. From any thread. */
-  boolean isEnding() {
-    return isEnding;
+  boolean isShuttingDown() {
+    return isShuttingDown;
   }
 
   /** Why clients would have to wait; empty if they would not. From any thread. */
-  public List<String> troubles() {
+  public List<String> readinessProblems() {
     return topology.isNone() ? List.of("the proxy has not received the topology yet") : List.of();
   }
 
   /** Adds the proxy's figures, and completes when that is done. From any thread. */
-  public CompletableFuture<MetricSet> tell(MetricSet out) {
+  public CompletableFuture<MetricSet> reportStats(MetricSet out) {
     LongAdder parked = new LongAdder();
     FamilyLatencies times = new FamilyLatencies();
     return CompletableFuture.allOf(
@@ -277,16 +277,16 @@ public final class ProxyPort implements AutoCloseable {
                         CompletableFuture.runAsync(
                             () -> {
                               ProxyCore core = loop.getValue().core();
-                              parked.add(core.parking().bytes());
+                              parked.add(core.bufferLimit().bytes());
                               synchronized (times) {
-                                core.replyTimes().tell(times);
+                                core.replyLatencies().addTo(times);
                               }
                             },
                             loop.getKey()))
                 .toArray(CompletableFuture[]::new))
         .thenApply(
             _ -> {
-              ProxyMetrics.tell(out, facts, topology, parked.sum(), times);
+              ProxyMetrics.report(out, processInfo, topology, parked.sum(), times);
               return out;
             });
   }
@@ -306,7 +306,7 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   /** The same when another process listens there, so that there is no hurry. */
-  void closeAfterSuccession() {
+  void closeAfterTakeover() {
     String door = takeoverListener;
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     if (!door.isEmpty()) {
@@ -323,11 +323,11 @@ public final class ProxyPort implements AutoCloseable {
   }
 
   private void close(long lastAnswersMs, long idleOverMs, SocketHandoffChannel way) {
-    isEnding = true;
+    isShuttingDown = true;
     channels.forEach(channel -> channel.close().awaitUninterruptibly());
     long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(lastAnswersMs);
     loops.values().stream()
-        .map(loop -> loop.letClientsGo(idleOverMs, way))
+        .map(loop -> loop.drainClients(idleOverMs, way))
         .toList()
         .forEach(gone -> gone.awaitUninterruptibly(untilNs - System.nanoTime(), NANOSECONDS));
     loops.values().forEach(ProxyLoop::closeClients);

@@ -38,16 +38,16 @@ final class ProxySettings {
   }
 
   /** Says who tells all processes of the settings that hold for the whole database. */
-  void tellDatabaseBy(BiConsumer<String, String> way) {
+  void setPublisher(BiConsumer<String, String> way) {
     database = way;
   }
 
-  void tellDatabase(String name, String value) {
+  void publishSetting(String name, String value) {
     database.accept(name, value);
   }
 
   /** Says who asks a sentinel. */
-  void askSentinelsBy(BiFunction<String, String, CompletableFuture<String>> way) {
+  void setSentinelClient(BiFunction<String, String, CompletableFuture<String>> way) {
     sentinel = way;
   }
 

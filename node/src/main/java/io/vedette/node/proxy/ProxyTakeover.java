@@ -70,10 +70,10 @@ final class ProxyTakeover {
               + former.pid()
               + " keeps running");
     }
-    port.listenInPlaceOfAnother();
+    port.listenForTakeover();
     web.listen(true);
     acceptor.ifPresent(open -> HandoffReceiver.expect(open, port));
-    Systemd.takesOver(System.getenv());
+    Systemd.notifyMainPid(System.getenv());
     former.destroy();
   }
 

@@ -33,10 +33,10 @@ final class ProxyUsers {
 
   /** Knows the cluster's other processes, and of users the one called {@code default}. */
   ProxyUsers(ProxyConfig config, ClientRegistry clients, ProxyCore core) {
-    this.authenticator = new Authenticator(users, clients.guesses());
+    this.authenticator = new Authenticator(users, clients.authRateLimiter());
     authenticator.password(config.requirePass());
-    authenticator.admit(config.members());
-    this.access = new AccessGuard(clients.refusals(), core::nowMs, () -> core.wallMicros() / 1000);
+    authenticator.admitMembers(config.members());
+    this.access = new AccessGuard(clients.denialLog(), core::nowMs, () -> core.wallMicros() / 1000);
     this.shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
@@ -52,28 +52,28 @@ final class ProxyUsers {
 
   /** Answers ACL. */
   AclReplies acl() {
-    return new AclReplies(users, access, spec -> !spec.isInternal(), shared::changed);
+    return new AclReplies(users, access, spec -> !spec.isInternal(), shared::publishChanges);
   }
 
   /** Tells of changes that are made here. */
-  void tell(BiConsumer<String, String> others) {
+  void setChangePublisher(BiConsumer<String, String> others) {
     outlet = others;
   }
 
   /** Takes over changes that were made anywhere; says whether there were any. */
-  boolean heard(Map<String, String> rules) {
-    return shared.heard(rules);
+  boolean applyChanges(Map<String, String> rules) {
+    return shared.applyRemoteChanges(rules);
   }
 
   /** A client that has said nothing yet. */
-  void opened(ProxyClientInfo client) {
-    authenticator.opened(client);
+  void onConnected(ProxyClientInfo client) {
+    authenticator.onConnected(client);
   }
 
   /** Changes the password of the user {@code default}. */
   void password(String latin1) {
     authenticator.password(latin1);
-    shared.changed();
+    shared.publishChanges();
   }
 
   /** The error for a command that the client's user may not run, else null. */
@@ -82,7 +82,7 @@ final class ProxyUsers {
     if (user.isUnlimited()) {
       return null;
     }
-    Denial denial = access.refused(client, spec, batch, command);
+    Denial denial = access.checkAndLog(client, spec, batch, command);
     return denial == null ? null : denial.toClient(user.name());
   }
 
@@ -90,24 +90,24 @@ final class ProxyUsers {
    * The command as a shard must get it that judges by the client's rights; null if the shard need
    * not, for the client may do everything.
    */
-  static CommandBatch judged(ProxyClientInfo client, CommandBatch batch, int command) {
+  static CommandBatch wrapForAclCheck(ProxyClientInfo client, CommandBatch batch, int command) {
     User user = client.account().user();
     if (user.isUnlimited()) {
       return null;
     }
     if (batch.hasPages()) {
-      batch.join(command);
+      batch.inlineLargeValues(command);
     }
-    CommandBatch judged = new CommandBatch();
-    judged.add(ProxyCommands.VEDETTE.getBytes(StandardCharsets.ISO_8859_1));
-    judged.add(ProxyCommands.FOR.getBytes(StandardCharsets.ISO_8859_1));
-    judged.add(user.name().getBytes(StandardCharsets.ISO_8859_1));
-    judged.add(user.rights().getBytes(StandardCharsets.ISO_8859_1));
+    CommandBatch wrapForAclCheck = new CommandBatch();
+    wrapForAclCheck.add(ProxyCommands.VEDETTE.getBytes(StandardCharsets.ISO_8859_1));
+    wrapForAclCheck.add(ProxyCommands.FOR.getBytes(StandardCharsets.ISO_8859_1));
+    wrapForAclCheck.add(user.name().getBytes(StandardCharsets.ISO_8859_1));
+    wrapForAclCheck.add(user.rights().getBytes(StandardCharsets.ISO_8859_1));
     for (int i = 0; i < batch.argumentCount(command); i++) {
       int from = batch.offset(command, i);
-      judged.add(Arrays.copyOfRange(batch.bytes(), from, from + batch.length(command, i)));
+      wrapForAclCheck.add(Arrays.copyOfRange(batch.bytes(), from, from + batch.length(command, i)));
     }
-    judged.complete();
-    return judged;
+    wrapForAclCheck.complete();
+    return wrapForAclCheck;
   }
 }

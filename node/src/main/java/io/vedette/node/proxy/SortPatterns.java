@@ -39,7 +39,7 @@ final class SortPatterns {
   }
 
   /** Whether it reads keys that it does not name. */
-  static boolean areIn(CommandBatch batch, int command) {
+  static boolean readsExternalKeys(CommandBatch batch, int command) {
     for (int i = FIRST_OPTION; i < batch.argumentCount(command); i++) {
       String word = CommandErrors.text(batch, command, i, 4);
       if (word.equalsIgnoreCase("BY") || word.equalsIgnoreCase("GET")) {

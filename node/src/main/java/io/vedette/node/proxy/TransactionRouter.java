@@ -143,11 +143,11 @@ final class TransactionRouter {
     int shard =
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
     boolean isJudgedThere =
-        spec.runsScript() || route == Route.SORT && SortPatterns.areIn(batch, command);
-    CommandBatch judged = isJudgedThere ? ProxyUsers.judged(session.info(), batch, command) : null;
+        spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
+    CommandBatch judged = isJudgedThere ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     transaction.publishes |= route == Route.PUBLISH;
     transaction.callsScripts |= spec.runsScript();
-    transaction.roams |= spec.runsScript() && core.roamingScripts().has(batch, command);
+    transaction.roams |= spec.runsScript() && core.crossShardScripts().has(batch, command);
     boolean writes = RouteTable.kindOf(spec) == Kind.WRITE;
     if (judged == null) {
       transaction.queue(batch, command, shard, writes);
@@ -155,7 +155,7 @@ final class TransactionRouter {
       transaction.queue(judged, 0, shard, writes);
     }
     if (spec.runsScript()) {
-      scripts.spread(batch, command, spec, shard, session);
+      scripts.broadcastIfNeeded(batch, command, spec, shard, session);
     }
   }
 
@@ -171,7 +171,7 @@ final class TransactionRouter {
     switch (routes.of(spec)) {
       case LOCAL -> local.run(session, batch, 0, spec);
       case ALL_SHARDS ->
-          scatter.all(session, batch, 0, spec, local.ownPart(session, batch, 0, spec));
+          scatter.all(session, batch, 0, spec, local.localContribution(session, batch, 0, spec));
       case SCAN -> scatter.scan(session, batch, 0);
       case WAIT -> scatter.await(session, withoutWaiting(batch), 0, spec);
       case TRANSACTION -> {

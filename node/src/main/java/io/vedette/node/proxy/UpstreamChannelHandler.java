@@ -89,7 +89,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void shakeHands() {
+  public void repeatHandshake() {
     ready = false;
     shakesAgain = true;
     refused = false;
@@ -101,7 +101,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   private void greet(ReplyBuffer lines) {
-    greetings = upstream.greet(lines);
+    greetings = upstream.writeSetup(lines);
     handshakeReplies += greetings;
     send(lines);
   }
@@ -114,7 +114,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
-    loop.clock();
+    loop.updateClock();
     try {
       if (arriving != null) {
         receiveLong(bytes);
@@ -195,8 +195,8 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
 
   private void onHandshakeReply(int from, int end) {
     boolean isOfUse =
-        handshakeReplies > greetings ? in[from] != '-' : upstream.onGreeted(in, from, end);
-    if (!isOfUse && shakesAgain && UpstreamHandshake.mayPass(in, from, end)) {
+        handshakeReplies > greetings ? in[from] != '-' : upstream.onSetupReply(in, from, end);
+    if (!isOfUse && shakesAgain && UpstreamHandshake.isTransientRefusal(in, from, end)) {
       refused = true;
     } else if (!isOfUse) {
       String error = new String(in, from + 1, end - from - 3, StandardCharsets.UTF_8);
@@ -237,7 +237,7 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    loop.clock();
+    loop.updateClock();
     if (ready) {
       upstream.onSocketLost(this);
     } else {
@@ -246,8 +246,8 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void failed(String reason) {
-    loop.clock();
+  public void onConnectFailed(String reason) {
+    loop.updateClock();
     upstream.onConnectFailed(this);
   }
 

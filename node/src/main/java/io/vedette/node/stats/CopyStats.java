@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class CopyStats {
   /** Distinct error codes that are counted; further ones are not told apart. */
-  private final DenialLog refusals = new DenialLog();
+  private final DenialLog denialLog = new DenialLog();
 
   private static final int MAX_ERROR_CODES = 128;
 
@@ -61,8 +61,8 @@ public final class CopyStats {
     histograms = now;
   }
 
-  /** A command was executed; its time follows with {@link #batchTook}. */
-  public void executed(CommandSpec spec) {
+  /** A command was executed; its time follows with {@link #recordBatchDuration}. */
+  public void recordCall(CommandSpec spec) {
     calls[spec.id()]++;
     counted(spec);
   }
@@ -82,7 +82,7 @@ public final class CopyStats {
   }
 
   /** A command that had to wait was executed, and took so long in all. */
-  public void waited(CommandSpec spec, long elapsedNs) {
+  public void recordBlockedCall(CommandSpec spec, long elapsedNs) {
     commands++;
     calls[spec.id()]++;
     nanos[spec.id()] += elapsedNs;
@@ -92,7 +92,7 @@ public final class CopyStats {
   }
 
   /** The commands executed since the last call took so long together. */
-  public void batchTook(long elapsedNs) {
+  public void recordBatchDuration(long elapsedNs) {
     cycles++;
     cycleNanos += elapsedNs;
     if (batchSize > 0) {
@@ -131,7 +131,7 @@ public final class CopyStats {
   }
 
   /** The same where the error has been counted before, at a command that this one called. */
-  public void failedAgain(CommandSpec spec) {
+  public void recordNestedFailure(CommandSpec spec) {
     failed[spec.id()]++;
   }
 
@@ -145,15 +145,15 @@ public final class CopyStats {
   }
 
   /** So many keys were changed. */
-  public void changed(long keys) {
+  public void recordChanges(long keys) {
     changes += keys;
   }
 
-  public void connected() {
+  public void recordConnection() {
     connections++;
   }
 
-  public void connectionRejected() {
+  public void recordRejectedConnection() {
     rejectedConnections++;
   }
 
@@ -185,12 +185,12 @@ public final class CopyStats {
   }
 
   /** A round of deleting expired keys took so long. */
-  public void expiryTook(long elapsedNs) {
+  public void recordExpiryCycle(long elapsedNs) {
     expiryNanos += elapsedNs;
   }
 
   /** What INFO says of the thread's work: a cycle is what one client's turn took. */
-  public void tellWork(StatsSink out) {
+  public void reportEventLoopStats(StatsSink out) {
     out.count("total_reads_processed", traffic.reads())
         .count("total_writes_processed", traffic.writes())
         .count("eventloop_cycles", cycles)
@@ -228,8 +228,8 @@ public final class CopyStats {
   }
 
   /** What clients' users may not do, and tried. */
-  public DenialLog refusals() {
-    return refusals;
+  public DenialLog denialLog() {
+    return denialLog;
   }
 
   /** How often each error code was answered. */
@@ -264,7 +264,7 @@ public final class CopyStats {
     commandRate.reset();
     cycleRate.reset();
     traffic.reset();
-    recent.countsBeginAgain();
+    recent.onCountersReset();
     cycles = 0;
     cycleNanos = 0;
     expiryNanos = 0;

@@ -30,7 +30,7 @@ public enum InfoSection {
   }
 
   /** What it is asked for by. */
-  public String word() {
+  public String argumentName() {
     return name().toLowerCase(Locale.ROOT);
   }
 

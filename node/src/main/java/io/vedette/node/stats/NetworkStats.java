@@ -37,7 +37,7 @@ public final class NetworkStats {
   }
 
   /** The link to the master brought so many bytes. */
-  public void fromMaster(long bytes) {
+  public void recordFromMaster(long bytes) {
     masterBytes += bytes;
   }
 
@@ -49,7 +49,7 @@ public final class NetworkStats {
   }
 
   /** What INFO's section Stats says of it; as in Redis the totals include replication. */
-  public void tell(StatsSink out) {
+  public void report(StatsSink out) {
     out.count("total_net_input_bytes", inputBytes + masterBytes)
         .count("total_net_output_bytes", outputBytes + replicaBytes)
         .count("total_net_repl_input_bytes", masterBytes)

@@ -76,7 +76,7 @@ public final class RecentStats {
   }
 
   /** All counts begin at 0 again; what was seen stays. */
-  void countsBeginAgain() {
+  void onCountersReset() {
     Arrays.fill(counted, 0);
   }
 

@@ -22,7 +22,7 @@ public interface StatsSink {
   }
 
   /** A number that INFO does not tell. */
-  default StatsSink beside(String name, double value) {
+  default StatsSink metricOnly(String name, double value) {
     return this;
   }
 
@@ -51,8 +51,8 @@ public interface StatsSink {
     text("db" + keys.database(), keys.toString());
   }
 
-  default void replica(int index, ReplicaPosition place) {
-    text("slave" + index, place.toString());
+  default void replica(int index, ReplicaPosition position) {
+    text("slave" + index, position.toString());
   }
 
   /** The last commands that took long, the latest first. INFO leaves them to SLOWLOG. */

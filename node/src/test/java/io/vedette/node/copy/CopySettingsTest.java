@@ -33,7 +33,7 @@ class CopySettingsTest {
   @Test
   void changesReachTheCopyOnItsThreadOnly() throws Exception {
     List<Integer> seen = new ArrayList<>();
-    settings.follow(LoginDirectives.MAXCLIENTS, seen::add);
+    settings.subscribe(LoginDirectives.MAXCLIENTS, seen::add);
     config.change(List.of("maxclients", "5", "replica-priority", "0"), true);
     assertThat(seen).containsExactly(10_000);
     tasks.forEach(Runnable::run);

@@ -19,19 +19,19 @@ class DatabaseSettingsTest {
 
   @Test
   void whatIsChangedHereStaysUntilTheDatabaseHasAnotherWord() throws Exception {
-    settings.heard(Map.of("slowlog-max-len", "7"));
+    settings.applySettings(Map.of("slowlog-max-len", "7"));
     assertThat(value("slowlog-max-len")).isEqualTo("7");
     config.change(List.of("slowlog-max-len", "8"), false);
-    settings.heard(Map.of("slowlog-max-len", "7", "appendfsync", "always"));
+    settings.applySettings(Map.of("slowlog-max-len", "7", "appendfsync", "always"));
     assertThat(value("slowlog-max-len")).isEqualTo("8");
     assertThat(value("appendfsync")).isEqualTo("always");
-    settings.heard(Map.of("slowlog-max-len", "9", "appendfsync", "always"));
+    settings.applySettings(Map.of("slowlog-max-len", "9", "appendfsync", "always"));
     assertThat(value("slowlog-max-len")).isEqualTo("9");
   }
 
   @Test
   void whatIsNotPossibleHereIsToldAndKeepsNothingElseAway() {
-    settings.heard(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
+    settings.applySettings(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
     assertThat(value("hll-sparse-max-bytes")).isEqualTo("100");
     assertThat(log).singleElement().asString().startsWith("of-a-later-release 1 is set for");
   }

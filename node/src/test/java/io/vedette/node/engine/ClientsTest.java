@@ -55,7 +55,7 @@ class ClientsTest {
     TestPeer replica = connect(HERE);
     replica.client.session().kind(ClientKind.REPLICA);
     TestPeer monitor = connect(HERE);
-    monitor.client.session().monitors(true);
+    monitor.client.session().setMonitor(true);
     TestPeer blocked = connect(HERE);
     clients.block(blocked.client.session());
     clients.closeIdleAndSlow(1_000_000);
@@ -81,7 +81,7 @@ class ClientsTest {
     assertThat(killed.client.isGone()).isTrue();
     assertThat(left).containsExactly(killed.client.session());
     assertThat(clients.sessions()).containsExactly(other.client.session());
-    clients.disconnected(killed.client);
+    clients.onDisconnected(killed.client);
     assertThat(clients.count()).isEqualTo(1);
     assertThat(other.aborted).isFalse();
   }
@@ -105,7 +105,7 @@ class ClientsTest {
 
   private TestPeer connect(String address) {
     TestPeer peer = new TestPeer(++nextId, address);
-    clients.connected(peer.client);
+    clients.onConnected(peer.client);
     return peer;
   }
 }

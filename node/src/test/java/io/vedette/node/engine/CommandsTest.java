@@ -15,7 +15,7 @@ class CommandsTest {
   private final List<String> made = new ArrayList<>();
 
   private void later(CommandCategory category, String name) {
-    commands.later(
+    commands.registerLazily(
         category,
         all -> {
           made.add(name);

@@ -13,7 +13,7 @@ class CrossProtocolDetectorTest {
       ShardRig.Connection client = rig.connect();
       assertThat(client.sendRaw(first + "\r\nSET injected 1\r\n")).isEmpty();
       assertThat(client.client.session().closeAfterReply()).isTrue();
-      rig.clients.disconnected(client.client);
+      rig.clients.onDisconnected(client.client);
     }
     assertThat(rig.connect().send("EXISTS injected")).isEqualTo(":0");
   }

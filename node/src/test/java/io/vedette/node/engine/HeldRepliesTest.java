@@ -21,12 +21,12 @@ class HeldRepliesTest {
     hold(first, "a", 10);
     hold(second, "b", 20);
     hold(first, "c", 30);
-    held.durable(9);
+    held.onDurable(9);
     assertThat(first.sent).isEmpty();
-    held.durable(20);
+    held.onDurable(20);
     assertThat(first.sent).isEqualTo("a");
     assertThat(second.sent).isEqualTo("b");
-    held.durable(30);
+    held.onDurable(30);
     assertThat(first.sent).isEqualTo("ac");
     assertThat(held.size()).isZero();
   }
@@ -39,10 +39,10 @@ class HeldRepliesTest {
     hold(peer, "b", 20);
     send(peer, "late");
     peer.client.session().socket().close();
-    held.durable(10);
+    held.onDurable(10);
     assertThat(peer.sent).isEqualTo("aread");
     assertThat(peer.closed).isFalse();
-    held.durable(20);
+    held.onDurable(20);
     assertThat(peer.sent).isEqualTo("areadblate");
     assertThat(peer.closed).isTrue();
   }
@@ -52,64 +52,64 @@ class HeldRepliesTest {
     TestPeer peer = new TestPeer(1, "here");
     hold(peer, "a", 10);
     held.drop();
-    held.durable(10);
+    held.onDurable(10);
     assertThat(peer.sent).isEmpty();
     assertThat(peer.aborted).isTrue();
     TestPeer leaseless = new TestPeer(2, "here");
     hold(leaseless, "a", 20);
     mayAcknowledge = false;
-    held.durable(20);
+    held.onDurable(20);
     assertThat(leaseless.sent).isEmpty();
     assertThat(leaseless.aborted).isTrue();
   }
 
   @Test
   void whatIsPushedWaitsForTheWriteBehindItUnlessNobodyWaitsAnyMore() {
-    held.confirmedBy(new ByReplicas());
+    held.setConfirmation(new ByReplicas());
     TestPeer peer = new TestPeer(1, "here");
     byte[] message = {'m'};
     held.holdPush(peer.client, message, 0, 1);
-    held.confirmed(ConfirmPolicy.REPLICA, Long.MAX_VALUE);
+    held.onConfirmed(ConfirmPolicy.REPLICA, Long.MAX_VALUE);
     assertThat(peer.sent).isEqualTo("m");
     held.settle(10);
-    held.confirmed(ConfirmPolicy.REPLICA, 10);
+    held.onConfirmed(ConfirmPolicy.REPLICA, 10);
     held.holdPush(peer.client, message, 0, 1);
     held.settle(20);
-    held.confirmed(ConfirmPolicy.REPLICA, 19);
+    held.onConfirmed(ConfirmPolicy.REPLICA, 19);
     assertThat(peer.sent).isEqualTo("m");
-    held.confirmed(ConfirmPolicy.REPLICA, 20);
+    held.onConfirmed(ConfirmPolicy.REPLICA, 20);
     assertThat(peer.sent).isEqualTo("mm");
   }
 
   @Test
   void nobodyWaitsForWhatOthersNeed() {
-    held.confirmedBy(new ByReplicas());
+    held.setConfirmation(new ByReplicas());
     TestPeer strict = new TestPeer(1, "here");
     TestPeer peer = new TestPeer(2, "here");
     hold(strict, "a", 10, ConfirmPolicy.MAJORITY);
     hold(peer, "b", 20, ConfirmPolicy.REPLICA);
     hold(strict, "c", 30, ConfirmPolicy.REPLICA);
-    held.confirmed(ConfirmPolicy.REPLICA, 30);
+    held.onConfirmed(ConfirmPolicy.REPLICA, 30);
     assertThat(peer.sent).isEqualTo("b");
     assertThat(strict.sent).as("in its own order").isEmpty();
     assertThat(held.unconfirmed()).isEqualTo(1);
-    held.confirmed(ConfirmPolicy.MAJORITY, 10);
+    held.onConfirmed(ConfirmPolicy.MAJORITY, 10);
     assertThat(strict.sent).isEqualTo("ac");
   }
 
   @Test
   void whoWaitsForAnotherPolicyNowWaitsAnew() {
-    held.confirmedBy(new ByReplicas());
+    held.setConfirmation(new ByReplicas());
     TestPeer moved = new TestPeer(1, "here");
     TestPeer left = new TestPeer(2, "here");
     hold(moved, "a", 10, ConfirmPolicy.MAJORITY);
     hold(left, "b", 10, ConfirmPolicy.MAJORITY);
-    held.pass(100);
+    held.advanceTime(100);
     held.move(
         ConfirmPolicy.MAJORITY, ConfirmPolicy.REPLICA, client -> client == moved.client.session());
     assertThat(held.isLate(ConfirmPolicy.MAJORITY, 100)).isTrue();
     assertThat(held.isLate(ConfirmPolicy.REPLICA, 100)).isFalse();
-    held.confirmed(ConfirmPolicy.REPLICA, 10);
+    held.onConfirmed(ConfirmPolicy.REPLICA, 10);
     assertThat(moved.sent).isEqualTo("a");
     assertThat(left.sent).isEmpty();
   }
@@ -120,11 +120,11 @@ class HeldRepliesTest {
     byte[] large = new byte[(int) OrderedSocket.MAX_HELD_BYTES];
     held.hold(peer.client, large, large.length, 10, true, ConfirmPolicy.NO);
     assertThat(peer.client.session().socket().isWritable()).isFalse();
-    assertThat(peer.client.session().socket().hasRoom()).isFalse();
+    assertThat(peer.client.session().socket().hasOutputCapacity()).isFalse();
     assertThat(peer.client.session().socket().outputBytes()).isEqualTo(large.length);
-    held.durable(10);
+    held.onDurable(10);
     assertThat(peer.client.session().socket().isWritable()).isTrue();
-    assertThat(peer.client.session().socket().hasRoom()).isTrue();
+    assertThat(peer.client.session().socket().hasOutputCapacity()).isTrue();
   }
 
   private void hold(TestPeer peer, String text, long offset) {
@@ -155,22 +155,22 @@ class HeldRepliesTest {
     }
 
     @Override
-    public ConfirmPolicy ofWrites(Session client) {
+    public ConfirmPolicy writePolicy(Session client) {
       return ConfirmPolicy.REPLICA;
     }
 
     @Override
-    public ConfirmPolicy ofReads(Session client) {
+    public ConfirmPolicy readPolicy(Session client) {
       return ConfirmPolicy.REPLICA;
     }
 
     @Override
-    public ConfirmPolicy ofPushes() {
+    public ConfirmPolicy pushPolicy() {
       return ConfirmPolicy.REPLICA;
     }
 
     @Override
-    public long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+    public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
       return Durability.NOTHING;
     }
 

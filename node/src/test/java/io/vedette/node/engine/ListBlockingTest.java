@@ -200,7 +200,7 @@ class ListBlockingTest {
     assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
     proxy.nextMayWait(9);
     assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
-    rig.blocking.proxied().end(first.client.session(), 8);
+    rig.blocking.proxied().cancelWait(first.client.session(), 8);
     assertThat(first.send("PING")).isEqualTo("+PONG");
     writer.send("RPUSH k a b c");
     assertThat(first.take()).isEqualTo(">3 $4 wait :7 *2 $1 k $1 a >3 $4 wait :9 *2 $1 k $1 c");
@@ -209,14 +209,14 @@ class ListBlockingTest {
     assertThat(first.send("RPUSH x v")).isEqualTo(":1 >3 $4 wait :10 $1 v");
     proxy.nextMayWait(12);
     first.send("BLPOP x 0");
-    ClientUnblocker waiting = rig.blocking.proxied().interruption(first.client.session(), 12);
-    waiting.end(true);
+    ClientUnblocker waiting = rig.blocking.proxied().unblocker(first.client.session(), 12);
+    waiting.unblock(true);
     assertThat(first.take())
         .isEqualTo(">3 $4 wait :12 -UNBLOCKED client unblocked via CLIENT UNBLOCK");
-    assertThat(rig.blocking.proxied().interruption(first.client.session(), 12)).isNull();
+    assertThat(rig.blocking.proxied().unblocker(first.client.session(), 12)).isNull();
     proxy.nextMayWait(13);
     first.send("BLPOP x 0");
-    rig.blocking.proxied().interruption(first.client.session(), 13).end(false);
+    rig.blocking.proxied().unblocker(first.client.session(), 13).unblock(false);
     assertThat(first.take()).isEqualTo(">3 $4 wait :13 *-1");
     assertThat(writer.send("RPUSH x v")).isEqualTo(":1");
     proxy.nextMayWait(11);
@@ -232,7 +232,7 @@ class ListBlockingTest {
     rig.state.holdsReplies = true;
     assertThat(writer.send("RPUSH k a")).isEmpty();
     assertThat(first.take()).isEmpty();
-    rig.held.durable(rig.log.offset());
+    rig.held.onDurable(rig.log.offset());
     assertThat(first.take()).isEqualTo("*2 $1 k $1 a");
     assertThat(writer.take()).isEqualTo(":1");
   }

@@ -154,7 +154,7 @@ public final class ShardRig {
     new KeyspaceSubsystem(copy);
     AccessGuard access = new AccessSubsystem(copy, port, accounts, () -> slotGuard).guard();
     ClientPause pause = new ClientSubsystem(copy, port, this::blockedClients).pause();
-    observation = new DiagnosticsSubsystem(copy).observation();
+    observation = new DiagnosticsSubsystem(copy).recorder();
     observe = observation.settings();
     confirm = new ConfirmSubsystem(copy);
     ReplicationSubsystem replicationSubsystem =
@@ -177,7 +177,7 @@ public final class ShardRig {
     CommandPipeline serving =
         new CommandPipeline(
             copy, replication, access, slotGuard, observation, confirm, isolation.hooks());
-    calls = serving.calls();
+    calls = serving.invoker();
     blocking = serving.blocking();
     ShardClock hasty = new HastyClock();
     ScriptSubsystem script =
@@ -235,8 +235,8 @@ public final class ShardRig {
       }
 
       @Override
-      public boolean guidesClients() {
-        return slots.guidesClients();
+      public boolean redirectsClients() {
+        return slots.redirectsClients();
       }
 
       @Override
@@ -312,10 +312,10 @@ public final class ShardRig {
   /** Does what the actor does when a connection opens, has input, and ends. */
   public void on(ShardMessage message) {
     switch (message) {
-      case ShardMessage.Connected connected -> clients.connected(connected.client());
+      case ShardMessage.Connected connected -> clients.onConnected(connected.client());
       case ShardMessage.Input input -> run(input.client());
       case ShardMessage.Ended ended -> run(ended.client().ended());
-      case ShardMessage.Disconnected gone -> run(clients.disconnected(gone.client()));
+      case ShardMessage.Disconnected gone -> run(clients.onDisconnected(gone.client()));
       default -> {}
     }
   }
@@ -332,9 +332,9 @@ public final class ShardRig {
   public void inTurn(Runnable task) {
     running = true;
     task.run();
-    confirm.behindEach().run();
+    confirm.afterMessageHook().run();
     if (transactions != null) {
-      transactions.behindEach().run();
+      transactions.afterMessageHook().run();
     }
     running = false;
     if (!resumed.isEmpty()) {
@@ -406,7 +406,7 @@ public final class ShardRig {
     private Connection(long id) {
       Session session = new Session(id, "127.0.0.1:" + (5000 + id), "127.0.0.1:6379", nowMs, this);
       client = new ClientInputQueue(session, batch -> {});
-      clients.connected(client);
+      clients.onConnected(client);
     }
 
     /** Sends one inline command and answers the replies, with spaces for line breaks. */
@@ -489,9 +489,9 @@ public final class ShardRig {
       if (!closed && !closesLate) {
         closed = true;
         if (transactions == null || running) {
-          clients.disconnected(client);
+          clients.onDisconnected(client);
         } else {
-          inTurn(() -> clients.disconnected(client));
+          inTurn(() -> clients.onDisconnected(client));
         }
       }
     }

@@ -39,12 +39,12 @@ class ReplicationLogTest {
   @Test
   void whatConcernsNoDataStandsBehindTheLastWrite() {
     byte[] aside = {'p', 'i', 'n', 'g'};
-    log.appendAside(aside);
+    log.appendControl(aside);
     assertThat(log.writtenOffset()).isZero();
     log.appendCommand(0, aside);
     long written = log.offset();
-    log.appendAside(aside);
-    log.appendAside(aside);
+    log.appendControl(aside);
+    log.appendControl(aside);
     assertThat(log.writtenOffset()).isEqualTo(written);
     assertThat(log.offset()).isEqualTo(written + 8);
   }
@@ -219,11 +219,11 @@ class ReplicationLogTest {
   @Test
   void oneWriteOfSeveralCommandsIsATransaction() {
     LogReader reader = log.read(0);
-    assertThat(log.beginSeveral()).isTrue();
+    assertThat(log.beginMultiCommand()).isTrue();
     write(0, "ab");
     log.endTransaction();
     assertThat(readAll(reader)).containsSubsequence("MULTI", "ab", "EXEC");
     log.beginTransaction();
-    assertThat(log.beginSeveral()).isFalse();
+    assertThat(log.beginMultiCommand()).isFalse();
   }
 }

@@ -43,7 +43,7 @@ class SurroundingsTest {
     try {
       listen(loop, socket, heard);
       SystemLog log = new SystemLog(socket.toString(), "redis", SystemLog.Facility.LOCAL1, 7);
-      assertThat(log.tell(LocalDateTime.of(2026, 2, 3, 4, 5, 6), '*', "grüß dich")).isTrue();
+      assertThat(log.log(LocalDateTime.of(2026, 2, 3, 4, 5, 6), '*', "grüß dich")).isTrue();
       assertThat(heard.poll(60, TimeUnit.SECONDS))
           .isEqualTo("<141>Feb  3 04:05:06 redis[7]: grüß dich");
       Supervision.SYSTEMD.ready(Map.of("NOTIFY_SOCKET", socket.toString()), List.of());

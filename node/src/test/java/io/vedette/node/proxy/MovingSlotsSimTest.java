@@ -75,7 +75,7 @@ class MovingSlotsSimTest {
       actor.hear(seed);
       assertThat(actor.isDone()).as("seed %s: %s", seed, actor).isTrue();
     }
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   private abstract class Actor {

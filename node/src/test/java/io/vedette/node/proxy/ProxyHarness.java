@@ -102,7 +102,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             1,
             CpuList.ANY);
     ProxySettings settings = new ProxySettings(config, Map.of("port", "6379"), registry);
-    settings.tellDatabaseBy(told::put);
+    settings.setPublisher(told::put);
     ProxyProcessInfo facts =
         new ProxyProcessInfo(
             config,
@@ -118,7 +118,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
     local = new LocalCommands(core, facts, Runnable::run);
     router = new CommandRouter(core, CommandTable.standard(), local);
-    core.clock(nowMs * 1_000_000);
+    core.updateClock(nowMs * 1_000_000);
   }
 
   /** A topology of so many shards, every master on the node of that number. */
@@ -182,7 +182,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   public void advance(long ms) {
     for (long i = 0; i < ms; i += 5) {
       nowMs += 5;
-      core.clock(nowMs * 1_000_000);
+      core.updateClock(nowMs * 1_000_000);
       if (tickWanted) {
         tickWanted = false;
         core.tick();
@@ -254,7 +254,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
   }
 
   @Override
-  public List<SiblingLoop> neighbours() {
+  public List<SiblingLoop> siblingLoops() {
     return neighbours;
   }
 
@@ -389,7 +389,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
 
     @Override
-    public void shakeHands() {
+    public void repeatHandshake() {
       ready = false;
       shakesAgain = true;
       target = upstream.target();
@@ -421,7 +421,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
       registry.add(info);
       session = new ProxySession(core, router, this, info);
       sessions.add(session);
-      local.users().opened(info);
+      local.users().onConnected(info);
     }
 
     /** Sends commands, one a line as typed inline, all in one read. */
@@ -467,7 +467,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
     }
 
     @Override
-    public void reading(boolean on) {
+    public void setReading(boolean on) {
       reading = on;
     }
 

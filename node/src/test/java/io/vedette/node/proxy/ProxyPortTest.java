@@ -68,9 +68,9 @@ class ProxyPortTest {
   void tellsItsFiguresToThoseWhoWatch() throws Exception {
     try (SocketClient client = new SocketClient(proxy.port())) {
       assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
-      assertThat(proxy.troubles()).isEmpty();
+      assertThat(proxy.readinessProblems()).isEmpty();
       String told =
-          new String(proxy.tell(new MetricSet()).get().answer().body(), StandardCharsets.UTF_8);
+          new String(proxy.reportStats(new MetricSet()).get().answer().body(), StandardCharsets.UTF_8);
       assertThat(told)
           .contains("vedette_proxy_connected_clients 1.0\n", "vedette_proxy_shards 2.0\n")
           .doesNotContain("vedette_proxy_commands_total 0.0\n");
@@ -154,12 +154,12 @@ class ProxyPortTest {
       young.onTopology(ProxyPorts.topology(shards, 2));
       assertThat(young.awaitMasters(10_000)).isTrue();
       old.share(acceptor.get().path().toString());
-      young.listenInPlaceOfAnother();
+      young.listenForTakeover();
       HandoffReceiver.expect(acceptor.get(), young);
       FutureTask<Void> ending =
           new FutureTask<>(
               () -> {
-                old.closeAfterSuccession();
+                old.closeAfterTakeover();
                 return null;
               });
       Thread.ofPlatform().start(ending);

@@ -65,12 +65,12 @@ class ProxyUsersTest {
   @Test
   void changesAreToldAndHeard() {
     Map<String, String> told = new HashMap<>();
-    proxy.users().tell(told::put);
+    proxy.users().setChangePublisher(told::put);
     operator.send("ACL SETUSER anna on nopass", "CONFIG SET requirepass new");
     assertThat(told).containsOnlyKeys("anna", "default");
     ProxyHarness other = new ProxyHarness();
-    assertThat(other.users().heard(told)).isTrue();
-    assertThat(other.users().heard(told)).isFalse();
+    assertThat(other.users().applyChanges(told)).isTrue();
+    assertThat(other.users().applyChanges(told)).isFalse();
     FakeClient client = other.client();
     client.send("PING", "AUTH new", "ACL USERS");
     assertThat(client.replies())

@@ -63,7 +63,7 @@ class RecentStatsTest {
     call("get", 1_000);
     pass(RecentStats.EVERY_MS);
     Arrays.fill(calls, 0);
-    use.countsBeginAgain();
+    use.onCountersReset();
     call("get", 200);
     pass(RecentStats.EVERY_MS);
     assertThat(last(Measure.READS, 2)).containsExactly(500, 100);

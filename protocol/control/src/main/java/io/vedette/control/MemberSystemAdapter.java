@@ -120,7 +120,7 @@ final class MemberSystemAdapter {
               context.spawn(
                   Behaviors.<ControlMessage>receiveMessage(
                       message -> {
-                        wire.hear(role, message);
+                        wire.deliver(role, message);
                         return Behaviors.same();
                       }),
                   role.actorName());

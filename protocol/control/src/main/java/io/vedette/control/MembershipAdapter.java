@@ -82,7 +82,7 @@ public final class MembershipAdapter {
   /** Belongs to the thread, as the next. */
   private JoinPlan plan;
 
-  private boolean isToldMember;
+  private boolean isMembershipLogged;
 
   private MembershipAdapter(
       ControlTransport wire, String name, Collection<String> roles, List<Endpoint> sentinels) {
@@ -106,12 +106,12 @@ public final class MembershipAdapter {
       Collection<String> roles,
       List<Endpoint> sentinels) {
     MembershipAdapter membership = new MembershipAdapter(wire, name, roles, sentinels);
-    wire.questions()
+    wire.queries()
         .answer(
             membership.subject(),
             requester -> CompletableFuture.completedFuture(membership.answer(requester)));
     String all = sentinels.stream().map(Endpoint::toString).collect(Collectors.joining(" "));
-    wire.questions()
+    wire.queries()
         .answer(SentinelDiscovery.SUBJECT, requester -> CompletableFuture.completedFuture(all));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
@@ -194,7 +194,7 @@ public final class MembershipAdapter {
   private CompletableFuture<Word> ask(Endpoint sentinel, String self) {
     return sentinel.equals(wire.control())
         ? CompletableFuture.completedFuture(Word.NOTHING)
-        : wire.questions()
+        : wire.queries()
             .ask(sentinel, subject(), self)
             .handle((text, failure) -> failure == null ? word(text) : Word.NOTHING);
   }
@@ -231,10 +231,10 @@ public final class MembershipAdapter {
 
   private void follow(MemberSystemAdapter member, List<Word> words) {
     boolean isMember = member.isMember();
-    if (isMember && !isToldMember) {
+    if (isMember && !isMembershipLogged) {
       LOG.info("Joined the cluster membership");
     }
-    isToldMember = isMember;
+    isMembershipLogged = isMember;
     if (isMember && plan.isLeading(words) && member.isAnybodyWaiting()) {
       Set<Endpoint> obstacles = new HashSet<>(history.unreachableSince(nowMs() - OBSTACLE_MS));
       obstacles.removeAll(wire.openPeers());
@@ -284,7 +284,7 @@ public final class MembershipAdapter {
     return CompletableFuture.anyOf(
             sentinels.stream()
                 .filter(sentinel -> !sentinel.equals(wire.control()))
-                .map(sentinel -> wire.questions().ask(sentinel, subject(), handoff))
+                .map(sentinel -> wire.queries().ask(sentinel, subject(), handoff))
                 .toArray(CompletableFuture[]::new))
         .orTimeout(FAREWELL_MS, TimeUnit.MILLISECONDS)
         .handle((heard, failure) -> Done.getInstance());

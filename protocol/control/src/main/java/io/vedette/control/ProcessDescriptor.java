@@ -22,9 +22,9 @@ public record ProcessDescriptor(
   private static final int FIELDS = 5;
 
   /** Tells sentinels' guests, who know the secret. */
-  public static void offer(
-      PeerQueries questions, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
-    questions.answerGuests(
+  public static void registerQuery(
+      PeerQueries queries, Supplier<CompletionStage<List<ProcessDescriptor>>> processes) {
+    queries.registerGuestHandler(
         SUBJECT,
         () ->
             processes

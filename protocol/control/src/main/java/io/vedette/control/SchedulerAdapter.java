@@ -80,7 +80,7 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
   @Override
   public void close() {
     clock.shutdownNow();
-    ringOnClose.forEach(Timer::ring);
+    ringOnClose.forEach(Timer::fire);
   }
 
   private final class Timer implements Cancellable {
@@ -104,10 +104,10 @@ public final class SchedulerAdapter extends AbstractScheduler implements Closeab
       dueNs = atNs;
       long inNs = atNs - System.nanoTime();
       long roundedNs = inNs <= 0 ? 0 : inNs + Math.floorMod(-atNs, tickNs);
-      next = clock.schedule(this::ring, roundedNs, TimeUnit.NANOSECONDS);
+      next = clock.schedule(this::fire, roundedNs, TimeUnit.NANOSECONDS);
     }
 
-    void ring() {
+    void fire() {
       if (intervalNs > 0) {
         executor.execute(this::runAndRepeat);
       } else if (state.compareAndSet(State.SET, State.RUNG)) {

@@ -44,14 +44,14 @@ public final class SentinelDiscovery {
 
   private static final long PAUSE_MS = 500;
 
-  private final JoinQuery inquiry;
+  private final JoinQuery query;
   private final Optional<Path> file;
 
   /**
    * @param directory where the process keeps what it has to remember; empty: it has none
    */
-  public SentinelDiscovery(JoinQuery inquiry, Optional<Path> directory) {
-    this.inquiry = inquiry;
+  public SentinelDiscovery(JoinQuery query, Optional<Path> directory) {
+    this.query = query;
     this.file = directory.map(path -> path.resolve(FILE));
   }
 
@@ -157,7 +157,7 @@ public final class SentinelDiscovery {
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     CompletionService<String> answers = new ExecutorCompletionService<>(threads);
     try {
-      members.forEach(member -> answers.submit(() -> inquiry.ask(member, SUBJECT, false)));
+      members.forEach(member -> answers.submit(() -> query.ask(member, SUBJECT, false)));
       for (int i = 0; i < members.size(); i++) {
         try {
           return Arrays.stream(answers.take().get().split(" ")).map(Endpoint::parse).toList();

@@ -21,8 +21,8 @@ public record SharedConfiguration(String host, Path directory, List<String> line
   public static final String SUBJECT = "configuration";
 
   /** Tells members' guests, who know the secret, what the file holds when they ask. */
-  public static void offer(PeerQueries questions, String host, Optional<Path> file) {
-    questions.answerGuests(
+  public static void registerQuery(PeerQueries queries, String host, Optional<Path> file) {
+    queries.registerGuestHandler(
         SUBJECT,
         () -> {
           if (file.isEmpty()) {

@@ -47,7 +47,7 @@ class SentinelDiscoveryTest {
 
   private ControlTransport openMember() throws Exception {
     ControlTransport wire = ControlTransport.open(member, BIND, 1, admission(SECRET, "db"));
-    wire.questions()
+    wire.queries()
         .answer(
             SentinelDiscovery.SUBJECT,
             requester -> CompletableFuture.completedFuture("10.0.0.1:36379 [::1]:36379"));

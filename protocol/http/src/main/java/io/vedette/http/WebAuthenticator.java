@@ -34,7 +34,7 @@ record WebAuthenticator(boolean open, WebUsers users) {
    */
   record Visitor(boolean isReader, Optional<User> user, boolean failed) {}
 
-  Visitor judge(InetAddress from, HttpHeaders headers) {
+  Visitor authenticate(InetAddress from, HttpHeaders headers) {
     boolean near = isNear(from, headers);
     String given = headers.get(HttpHeaderNames.AUTHORIZATION);
     if (given == null) {

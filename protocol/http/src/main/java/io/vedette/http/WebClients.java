@@ -45,7 +45,7 @@ final class WebClients {
     return guard;
   }
 
-  void opened(WebConnection client, Channel channel) {
+  void onOpened(WebConnection client, Channel channel) {
     if (channels.size() >= MAX_CONNECTIONS) {
       channels.entrySet().stream()
           .filter(other -> other.getKey().isWaiting())
@@ -57,7 +57,7 @@ final class WebClients {
     channels.put(client, channel);
   }
 
-  void answered(WebConnection client) {
+  void onResponded(WebConnection client) {
     Channel channel = channels.remove(client);
     if (channel != null) {
       channels.put(client, channel);

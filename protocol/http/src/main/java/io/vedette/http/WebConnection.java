@@ -53,7 +53,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    clients.opened(this, context.channel());
+    clients.onOpened(this, context.channel());
     begin(context);
   }
 
@@ -111,7 +111,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       return done(400, e.getMessage());
     }
     InetSocketAddress from = (InetSocketAddress) context.channel().remoteAddress();
-    WebAuthenticator.Visitor visitor = clients.guard().judge(from.getAddress(), request.headers());
+    WebAuthenticator.Visitor visitor = clients.guard().authenticate(from.getAddress(), request.headers());
     if (visitor.failed()) {
       return late(WebResponse.unauthorized("wrong user or password"));
     }
@@ -186,7 +186,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private void written(ChannelHandlerContext context) {
     answering = false;
-    clients.answered(this);
+    clients.onResponded(this);
     begin(context);
   }
 

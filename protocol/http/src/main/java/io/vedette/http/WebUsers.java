@@ -39,8 +39,8 @@ public final class WebUsers {
   }
 
   /** Takes over what was changed: the rules of users, or word that they are deleted. */
-  public synchronized void heard(Map<String, String> rules) {
-    shared.heard(rules);
+  public synchronized void applyRemoteChanges(Map<String, String> rules) {
+    shared.applyRemoteChanges(rules);
   }
 
   /** The user of this name if that is its password. */

@@ -83,7 +83,7 @@ class WebClientsTest {
 
   private void user(String name, String... rules) throws AccessRuleException {
     Users changed = new Users();
-    known.heard(Map.of(name, changed.set(name, List.of(rules)).user().rules()));
+    known.applyRemoteChanges(Map.of(name, changed.set(name, List.of(rules)).user().rules()));
   }
 
   @Test

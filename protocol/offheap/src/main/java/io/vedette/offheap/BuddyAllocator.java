@@ -35,7 +35,7 @@ final class BuddyAllocator {
   private long leastTouchedFreePages;
 
   /** So many used and touched pages are to be told. */
-  private long toldAtPages;
+  private long reportedAtPages;
 
   /**
    * @param system gives memory
@@ -48,7 +48,7 @@ final class BuddyAllocator {
   }
 
   /** Some pages in a row, but perhaps fewer than wanted: then more are to be asked for. */
-  synchronized Extent take(int wantedPages) {
+  synchronized Extent allocate(int wantedPages) {
     int wanted = Math.min(wantedPages, 1 << MAX_ORDER);
     int order = Integer.SIZE - Integer.numberOfLeadingZeros(wanted - 1);
     int at = find(order);
@@ -65,8 +65,8 @@ final class BuddyAllocator {
     free(slab, page + pages, (1 << found) - pages, touched);
     usedPages += pages;
     leastTouchedFreePages = Math.min(leastTouchedFreePages, touchedFreePages);
-    if (usedPages + touchedFreePages >= toldAtPages) {
-      toldAtPages = Long.MAX_VALUE;
+    if (usedPages + touchedFreePages >= reportedAtPages) {
+      reportedAtPages = Long.MAX_VALUE;
       grown.run();
     }
     return new Extent(at, pages, slab.slice(page, pages));
@@ -102,7 +102,7 @@ final class BuddyAllocator {
   }
 
   /** Takes pages back. */
-  synchronized void giveBack(Extent extent) {
+  synchronized void deallocate(Extent extent) {
     Slab slab = slab(extent.firstPage());
     free(slab, extent.firstPage() - slab.firstPage, extent.pages(), true);
     usedPages -= extent.pages();
@@ -165,7 +165,7 @@ final class BuddyAllocator {
       other.next[previous - other.firstPage] = next;
     }
     touchedFreePages -= slab.isTouched(page) ? 1 << order : 0;
-    slab.taken(page);
+    slab.markAllocated(page);
   }
 
   /** Bytes that belong to values. */
@@ -181,14 +181,14 @@ final class BuddyAllocator {
   /** Bytes behind which there is memory; says so once more when they have grown by so many. */
   synchronized long memoryBytes(long untoldBytes) {
     long pages = usedPages + touchedFreePages;
-    toldAtPages = pages + untoldBytes / PAGE_BYTES;
+    reportedAtPages = pages + untoldBytes / PAGE_BYTES;
     return pages * PAGE_BYTES;
   }
 
   /**
    * The largest free block behind which there is memory, if more than so many bytes of such were
    * free ever since this was asked with an answer of null; else null. Belongs to the caller until
-   * {@link #discarded}.
+   * {@link #onDiscarded}.
    */
   synchronized Extent takeUnused(long keptBytes) {
     if (leastTouchedFreePages * PAGE_BYTES > keptBytes) {
@@ -209,7 +209,7 @@ final class BuddyAllocator {
   }
 
   /** The memory behind a block was given back to the system. */
-  synchronized void discarded(Extent extent) {
+  synchronized void onDiscarded(Extent extent) {
     Slab slab = slab(extent.firstPage());
     free(slab, extent.firstPage() - slab.firstPage, extent.pages(), false);
   }

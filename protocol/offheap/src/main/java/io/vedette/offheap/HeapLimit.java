@@ -13,12 +13,12 @@ public final class HeapLimit {
   HeapLimit() {}
 
   /** Has the heap's owner told, on a thread of its own, how much memory is behind the pages. */
-  public static void follow(LongConsumer told) {
-    owner = told;
+  public static void setListener(LongConsumer listener) {
+    owner = listener;
   }
 
   /** Says how much memory is behind the pages now. */
-  void leave(long pageBytes) {
+  void reportOffHeapBytes(long pageBytes) {
     owner.accept(pageBytes);
   }
 }

@@ -43,13 +43,13 @@ final class PageLeakTracker {
       if (count == extents.length) {
         extents = Arrays.copyOf(extents, Math.max(1, 2 * count));
       }
-      Extent taken = pool.take(pages);
+      Extent taken = pool.allocate(pages);
       extents[count++] = taken;
       return taken;
     }
 
     /** Gives all pages back, once. */
-    void end() {
+    void release() {
       synchronized (PageLeakTracker.this) {
         if (previous == this) {
           return;
@@ -67,13 +67,13 @@ final class PageLeakTracker {
       }
       clear();
       for (int i = 0; i < count; i++) {
-        pool.giveBack(extents[i]);
+        pool.deallocate(extents[i]);
       }
     }
   }
 
-  Claim begin(PagedBytes owner) {
-    endForgotten();
+  Claim track(PagedBytes owner) {
+    releaseLeaked();
     Claim claim = new Claim(owner);
     synchronized (this) {
       claim.next = first;
@@ -87,9 +87,9 @@ final class PageLeakTracker {
 
   /** Takes back what belongs to values that the garbage collector has found. */
   @SuppressWarnings("unchecked")
-  void endForgotten() {
+  void releaseLeaked() {
     for (Object found = forgotten.poll(); found != null; found = forgotten.poll()) {
-      ((Claim) found).end();
+      ((Claim) found).release();
     }
   }
 }

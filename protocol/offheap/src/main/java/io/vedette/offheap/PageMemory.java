@@ -25,7 +25,7 @@ public final class PageMemory {
   private final BuddyAllocator pool =
       new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread));
   private final HeapLimit heap = new HeapLimit();
-  private final PageLeakTracker claims = new PageLeakTracker(pool);
+  private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private PageMemory() {}
@@ -46,8 +46,8 @@ public final class PageMemory {
     return Process.MEMORY;
   }
 
-  PageLeakTracker claims() {
-    return claims;
+  PageLeakTracker leakTracker() {
+    return leakTracker;
   }
 
   /** Bytes that values of this process take outside of the heap. */
@@ -61,14 +61,14 @@ public final class PageMemory {
   }
 
   /** Has a lot of values let go by another thread than the caller's, within a second. */
-  public static void later(Runnable release) {
+  public static void releaseLater(Runnable release) {
     ofProcess().tasks.add(release);
   }
 
   private void giveBackForEver() {
     Runnable look = new PeriodicTask("off-heap memory release", this::look);
-    Runnable tellHeap =
-        new PeriodicTask("heap sizing", () -> heap.leave(pool.memoryBytes(UNTOLD_BYTES)));
+    Runnable notifyHeap =
+        new PeriodicTask("heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(UNTOLD_BYTES)));
     long lookAt = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, lookAt - System.nanoTime());
@@ -76,7 +76,7 @@ public final class PageMemory {
         lookAt = System.nanoTime() + LOOK_EVERY_NS;
         look.run();
       }
-      tellHeap.run();
+      notifyHeap.run();
     }
   }
 
@@ -85,7 +85,7 @@ public final class PageMemory {
     while (!tasks.isEmpty()) {
       release.run();
     }
-    claims.endForgotten();
+    leakTracker.releaseLeaked();
     giveBackUnused();
   }
 
@@ -93,7 +93,7 @@ public final class PageMemory {
     long kept = KEPT_BYTES + pool.usedBytes() / KEPT_PART;
     for (Extent unused = pool.takeUnused(kept); unused != null; unused = pool.takeUnused(kept)) {
       SystemMemory.discard(unused.memory());
-      pool.discarded(unused);
+      pool.onDiscarded(unused);
     }
   }
 }

@@ -57,12 +57,12 @@ public final class PagedBytes {
 
   PagedBytes(int length, PageLeakTracker claims) {
     this.length = length;
-    this.claim = claims.begin(this);
+    this.claim = claims.track(this);
   }
 
   /** One that is to be filled with so many bytes; takes memory only as they come. */
   public static PagedBytes expecting(int length) {
-    return new PagedBytes(length, PageMemory.ofProcess().claims());
+    return new PagedBytes(length, PageMemory.ofProcess().leakTracker());
   }
 
   /** A copy of bytes of an array. */
@@ -97,7 +97,7 @@ public final class PagedBytes {
    * Where the next bytes are to be put. There may be room for more than are missing: who reads from
    * a socket finds what follows the value there.
    */
-  public ByteBuffer room() {
+  public ByteBuffer writeBuffer() {
     if (filled == capacity) {
       long wanted = Math.max(FIRST_BYTES, filled);
       long missing = (long) length + spareBytes - filled;
@@ -112,7 +112,7 @@ public final class PagedBytes {
     return last.slice(at, last.capacity() - at);
   }
 
-  /** Says that so many bytes were put into the {@link #room}. */
+  /** Says that so many bytes were put into the {@link #writeBuffer}. */
   public void filled(int bytes) {
     filled += bytes;
   }
@@ -121,9 +121,9 @@ public final class PagedBytes {
   public void fill(byte[] source, int offset, int count) {
     int done = 0;
     while (done < count) {
-      ByteBuffer room = room();
-      int part = Math.min(count - done, room.capacity());
-      room.put(0, source, offset + done, part);
+      ByteBuffer writeBuffer = writeBuffer();
+      int part = Math.min(count - done, writeBuffer.capacity());
+      writeBuffer.put(0, source, offset + done, part);
       filled += part;
       done += part;
     }
@@ -132,9 +132,9 @@ public final class PagedBytes {
   /** Appends what a buffer holds; no more than is missing. */
   public void fill(ByteBuffer source) {
     while (source.hasRemaining()) {
-      ByteBuffer room = room();
-      int part = Math.min(room.capacity(), source.remaining());
-      room.put(0, source, source.position(), part);
+      ByteBuffer writeBuffer = writeBuffer();
+      int part = Math.min(writeBuffer.capacity(), source.remaining());
+      writeBuffer.put(0, source, source.position(), part);
       source.position(source.position() + part);
       filled += part;
     }
@@ -233,7 +233,7 @@ public final class PagedBytes {
   public void release() {
     int before = (int) REFERENCES.getAndAdd(this, -1);
     if (before == 1) {
-      claim.end();
+      claim.release();
     } else if (before < 1) {
       REFERENCES.getAndAdd(this, 1);
       throw new IllegalStateException("the bytes have already been released");

@@ -47,7 +47,7 @@ final class Slab {
     touched[page] = wasTouched ? UNUSED : 0;
   }
 
-  void taken(int page) {
+  void markAllocated(int page) {
     free[page] = 0;
   }
 

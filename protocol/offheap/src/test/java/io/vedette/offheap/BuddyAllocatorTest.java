@@ -26,8 +26,8 @@ class BuddyAllocatorTest {
 
   @Test
   void restOfABlockIsUsedByOthers() {
-    Extent first = pool.take(13);
-    Extent second = pool.take(2);
+    Extent first = pool.allocate(13);
+    Extent second = pool.allocate(2);
     assertThat(first.pages()).isEqualTo(13);
     assertThat(second.firstPage()).isEqualTo(first.firstPage() + 14);
     assertThat(pool.usedBytes()).isEqualTo(15 * BuddyAllocator.PAGE_BYTES);
@@ -35,23 +35,23 @@ class BuddyAllocatorTest {
 
   @Test
   void whatWasFreedLastIsUsedFirst() {
-    pool.take(13);
-    Extent freed = pool.take(13);
-    pool.take(13);
-    pool.giveBack(freed);
-    assertThat(pool.take(13).firstPage()).isEqualTo(freed.firstPage());
+    pool.allocate(13);
+    Extent freed = pool.allocate(13);
+    pool.allocate(13);
+    pool.deallocate(freed);
+    assertThat(pool.allocate(13).firstPage()).isEqualTo(freed.firstPage());
   }
 
   @Test
   void halvesBecomeWholeAgain() {
     List<Extent> all = new ArrayList<>();
     for (int i = 0; i < Slab.PAGES; i++) {
-      all.add(pool.take(1));
+      all.add(pool.allocate(1));
     }
     assertThat(slabs).isEqualTo(1);
-    all.forEach(pool::giveBack);
+    all.forEach(pool::deallocate);
     for (int i = 0; i < Slab.PAGES / LARGEST; i++) {
-      assertThat(pool.take(LARGEST).pages()).isEqualTo(LARGEST);
+      assertThat(pool.allocate(LARGEST).pages()).isEqualTo(LARGEST);
     }
     assertThat(slabs).isEqualTo(1);
   }
@@ -67,7 +67,7 @@ class BuddyAllocatorTest {
     long pages = 0;
     for (int i = 0; i < 300; i++) {
       if (random.nextInt(3) > 0 || taken.isEmpty()) {
-        Extent extent = many.take(1 + random.nextInt(random.nextBoolean() ? 600 : 20));
+        Extent extent = many.allocate(1 + random.nextInt(random.nextBoolean() ? 600 : 20));
         for (int page = 0; page < extent.pages(); page++) {
           assertThat(used[extent.firstPage() + page]).isFalse();
           used[extent.firstPage() + page] = true;
@@ -82,7 +82,7 @@ class BuddyAllocatorTest {
           used[extent.firstPage() + page] = false;
         }
         pages -= extent.pages();
-        many.giveBack(extent);
+        many.deallocate(extent);
       }
       assertThat(many.usedBytes()).isEqualTo(pages * BuddyAllocator.PAGE_BYTES);
     }
@@ -90,31 +90,31 @@ class BuddyAllocatorTest {
 
   @Test
   void onlyWhatWasUnusedForAWhileIsGivenBack() {
-    Extent one = pool.take(LARGEST);
-    Extent other = pool.take(LARGEST);
+    Extent one = pool.allocate(LARGEST);
+    Extent other = pool.allocate(LARGEST);
     assertThat(pool.takeUnused(0)).isNull();
-    pool.giveBack(one);
+    pool.deallocate(one);
     assertThat(pool.takeUnused(0)).as("it was in use since the last look").isNull();
     Extent unused = pool.takeUnused(0);
     assertThat(unused.firstPage()).isEqualTo(one.firstPage());
-    pool.discarded(unused);
+    pool.onDiscarded(unused);
     assertThat(pool.takeUnused(0)).as("nothing is left").isNull();
     assertThat(pool.unusedBytes()).isZero();
-    pool.giveBack(other);
+    pool.deallocate(other);
     assertThat(pool.unusedBytes()).isEqualTo((long) LARGEST * BuddyAllocator.PAGE_BYTES);
   }
 
   @Test
   void growthIsToldOnceForEveryQuestion() {
-    pool.take(1);
-    pool.take(LARGEST);
+    pool.allocate(1);
+    pool.allocate(LARGEST);
     assertThat(told).isEqualTo(1);
     long bytes = pool.memoryBytes(10 * BuddyAllocator.PAGE_BYTES);
     assertThat(bytes).isEqualTo((LARGEST + 1L) * BuddyAllocator.PAGE_BYTES);
-    pool.take(9);
+    pool.allocate(9);
     assertThat(told).isEqualTo(1);
-    pool.take(1);
-    pool.take(1);
+    pool.allocate(1);
+    pool.allocate(1);
     assertThat(told).isEqualTo(2);
   }
 }

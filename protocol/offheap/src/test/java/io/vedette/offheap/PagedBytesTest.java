@@ -74,7 +74,7 @@ class PagedBytesTest {
     assertThat(pool.usedBytes()).isPositive();
     for (int i = 0; pool.usedBytes() > 0 && i < 200; i++) {
       System.gc();
-      claims.endForgotten();
+      claims.releaseLeaked();
     }
     assertThat(pool.usedBytes()).isZero();
   }

@@ -45,7 +45,7 @@ public final class AofCommandSplitter implements AofVisitor {
   }
 
   @Override
-  public void commands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+  public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException {
     batch.append(bytes, offset, length);
     try {
@@ -79,12 +79,12 @@ public final class AofCommandSplitter implements AofVisitor {
   }
 
   @Override
-  public void history(AofAnnotation.History history) {
+  public void onHistory(AofAnnotation.History history) {
     database = history.database();
   }
 
   @Override
-  public void timestamp(long unixSeconds, long filePosition) {
+  public void onTimestamp(long unixSeconds, long filePosition) {
     listener.timestamp(unixSeconds);
   }
 }

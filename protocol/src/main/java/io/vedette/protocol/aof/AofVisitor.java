@@ -14,16 +14,16 @@ public interface AofVisitor {
    * @param streamOffset offset of the first byte in the replication stream
    * @throws AofException if they cannot be executed here; scanning ends
    */
-  void commands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+  void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException;
 
   /** The history that the stream belongs to from here on. */
-  void history(AofAnnotation.History history) throws AofException;
+  void onHistory(AofAnnotation.History onHistory) throws AofException;
 
   /**
    * What follows was written at this time or later; Redis's own annotation.
    *
    * @param filePosition where the annotation stands
    */
-  default void timestamp(long unixSeconds, long filePosition) throws AofException {}
+  default void onTimestamp(long unixSeconds, long filePosition) throws AofException {}
 }

@@ -55,12 +55,12 @@ final class ScannedRuns {
       int at = (int) (starts[i] - base);
       int length = (int) (ends[i] - starts[i]);
       if (isCommands[i]) {
-        visitor.commands(buffer, at, length, starts[i], offsets[i]);
+        visitor.onCommands(buffer, at, length, starts[i], offsets[i]);
         continue;
       }
       switch (AofAnnotation.parse(buffer, at, length)) {
-        case AofAnnotation.History history -> visitor.history(history);
-        case AofAnnotation.Timestamp time -> visitor.timestamp(time.unixSeconds(), starts[i]);
+        case AofAnnotation.History history -> visitor.onHistory(history);
+        case AofAnnotation.Timestamp time -> visitor.onTimestamp(time.unixSeconds(), starts[i]);
         case AofAnnotation.Checksum _ ->
             throw new IllegalStateException("unexpected entry type in the scanned AOF data");
       }

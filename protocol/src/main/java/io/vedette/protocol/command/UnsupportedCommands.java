@@ -29,7 +29,7 @@ public final class UnsupportedCommands {
   private UnsupportedCommands() {}
 
   /** The error, code word first, that such a command answers. */
-  public static String refusal(CommandSpec spec) {
+  public static String errorMessage(CommandSpec spec) {
     String family = spec.container() == null ? spec.name() : spec.container().name();
     String reason = REASONS.get(family);
     return reason == null

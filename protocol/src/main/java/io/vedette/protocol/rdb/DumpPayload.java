@@ -29,14 +29,14 @@ public final class DumpPayload {
   public static byte[] of(int type, boolean compresses, Consumer<RdbWriter> value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), compresses);
-    out.byte1(type);
+    out.writeByte(type);
     value.accept(out);
     out.flush();
-    return sealed(bytes.toByteArray(), RdbFormat.writtenVersion(type));
+    return withFooter(bytes.toByteArray(), RdbFormat.writtenVersion(type));
   }
 
   /** Adds version and checksum. */
-  static byte[] sealed(byte[] bytes, int version) {
+  static byte[] withFooter(byte[] bytes, int version) {
     int body = bytes.length;
     byte[] payload = Arrays.copyOf(bytes, body + FOOTER_BYTES);
     put(payload, body, version, VERSION_BYTES);

@@ -14,9 +14,9 @@ public final class FunctionPayload {
   public static byte[] of(Collection<byte[]> sources) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), true);
-    sources.forEach(out::function);
+    sources.forEach(out::writeFunction);
     out.flush();
-    return DumpPayload.sealed(bytes.toByteArray(), RdbFormat.WRITTEN_VERSION);
+    return DumpPayload.withFooter(bytes.toByteArray(), RdbFormat.WRITTEN_VERSION);
   }
 
   /**

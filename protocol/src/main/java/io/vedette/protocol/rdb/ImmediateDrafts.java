@@ -36,13 +36,13 @@ final class ImmediateDrafts implements RdbDraftSink {
   }
 
   @Override
-  public void filled(RdbDraft full) {
+  public void submit(RdbDraft full) {
     finisher.draft(full);
     finisher.flush();
   }
 
   @Override
-  public void end() {
-    finisher.end();
+  public void finish() {
+    finisher.finish();
   }
 }

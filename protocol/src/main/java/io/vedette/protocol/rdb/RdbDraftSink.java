@@ -6,8 +6,8 @@ public interface RdbDraftSink {
   RdbDraft take();
 
   /** The next draft, in order; the sink's from now on. */
-  void filled(RdbDraft draft);
+  void submit(RdbDraft draft);
 
   /** That was the last one: the RDB is complete but for its checksum. */
-  void end();
+  void finish();
 }

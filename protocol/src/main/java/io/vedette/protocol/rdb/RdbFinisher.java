@@ -121,7 +121,7 @@ public final class RdbFinisher {
   }
 
   /** Ends the RDB, whose last draft has been given, with its checksum. */
-  public void end() {
+  public void finish() {
     flush();
     byte[] sum = new byte[RdbFormat.CHECKSUM_BYTES];
     for (int i = 0; i < sum.length; i++) {

@@ -44,13 +44,13 @@ public final class RdbInput {
 
   void append(byte[] source, int offset, int length) {
     if (buffer.length - limit < length) {
-      makeRoom(length);
+      ensureCapacity(length);
     }
     System.arraycopy(source, offset, buffer, limit, length);
     limit += length;
   }
 
-  private void makeRoom(int length) {
+  private void ensureCapacity(int length) {
     int kept = limit - itemStart;
     byte[] target =
         kept + length <= buffer.length

@@ -128,9 +128,9 @@ public final class RdbReader {
     }
     if (unfinished != null) {
       if (valueBytes != null) {
-        valueBytes.goOn(in.position());
+        valueBytes.resumeAt(in.position());
       }
-      tell(unfinished.decode(in));
+      emitValue(unfinished.decode(in));
       unfinished = null;
       endEntry();
       return;
@@ -262,12 +262,12 @@ public final class RdbReader {
       if (valueBytes != null) {
         valueBytes.begin(typeByte, in.position());
       }
-      tell(decoding.decode(in));
+      emitValue(decoding.decode(in));
     }
     endEntry();
   }
 
-  private void tell(Object decoded) throws RdbException {
+  private void emitValue(Object decoded) throws RdbException {
     if (visitor instanceof RdbPayloadVisitor payloads) {
       valueBytes.keep(in, in.position());
       payloads.payload(key, valueBytes.payload(version), expireAtMs);

@@ -3,8 +3,8 @@ package io.vedette.protocol.rdb;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes an RDB. Call {@link #header}, then {@link #aux} for each auxiliary field, then {@link
- * #selectDatabase} and the entries for each database, and finally {@link #end}.
+ * Writes an RDB. Call {@link #writeHeader}, then {@link #writeAux} for each auxiliary field, then {@link
+ * #selectDatabase} and the entries for each database, and finally {@link #finish}.
  *
  * <p>The writer fills {@linkplain RdbDraft drafts}. Compression and the checksum are left to {@link
  * RdbFinisher}, which may run on another thread. A full draft is passed on automatically, and
@@ -52,16 +52,16 @@ public final class RdbWriter {
   }
 
   /** Starts the RDB. */
-  public void header() {
-    raw(ascii(RdbDialect.REDIS.header(RdbFormat.WRITTEN_VERSION)), 0, RdbFormat.HEADER_BYTES);
+  public void writeHeader() {
+    writeRaw(ascii(RdbDialect.REDIS.header(RdbFormat.WRITTEN_VERSION)), 0, RdbFormat.HEADER_BYTES);
   }
 
   /** Starts an RDB in which fields of hashes may expire, which each dialect says in its own way. */
-  public void headerWithFieldExpiry(RdbDialect of) {
+  public void writeHeaderWithFieldExpiry(RdbDialect of) {
     dialect = of;
     int version =
         of == RdbDialect.VALKEY ? RdbFormat.VALKEY_VERSION : RdbFormat.WRITTEN_VERSION_FIELD_EXPIRY;
-    raw(ascii(of.header(version)), 0, RdbFormat.HEADER_BYTES);
+    writeRaw(ascii(of.header(version)), 0, RdbFormat.HEADER_BYTES);
   }
 
   /** In whose form values are to be written. */
@@ -70,34 +70,34 @@ public final class RdbWriter {
   }
 
   /** An auxiliary field, such as {@code redis-ver}; readers skip the ones they do not know. */
-  public void aux(String name, String value) {
-    aux(name, ascii(value));
+  public void writeAux(String name, String value) {
+    writeAux(name, ascii(value));
   }
 
   /** The same of bytes. */
-  public void aux(String name, byte[] value) {
-    byte1(RdbFormat.OPCODE_AUX);
+  public void writeAux(String name, byte[] value) {
+    writeByte(RdbFormat.OPCODE_AUX);
     byte[] nameBytes = ascii(name);
-    stringValue(nameBytes, 0, nameBytes.length);
-    stringValue(value, 0, value.length);
+    writeString(nameBytes, 0, nameBytes.length);
+    writeString(value, 0, value.length);
   }
 
   /** A script that EVALSHA finds, as Redis up to 6 wrote and read them; later ones skip it. */
-  public void script(byte[] source) {
-    aux(RdbFormat.SCRIPT, source);
+  public void writeScript(byte[] source) {
+    writeAux(RdbFormat.SCRIPT, source);
   }
 
   /** A library of functions, as its source. */
-  public void function(byte[] source) {
-    byte1(RdbFormat.OPCODE_FUNCTION);
-    stringValue(source, 0, source.length);
+  public void writeFunction(byte[] source) {
+    writeByte(RdbFormat.OPCODE_FUNCTION);
+    writeString(source, 0, source.length);
   }
 
   /** Entries that follow belong to this database; the sizes are hints for the reader. */
   public void selectDatabase(int index, long entries, long expiringEntries) {
-    byte1(RdbFormat.OPCODE_SELECT_DB);
+    writeByte(RdbFormat.OPCODE_SELECT_DB);
     length(index);
-    byte1(RdbFormat.OPCODE_RESIZE_DB);
+    writeByte(RdbFormat.OPCODE_RESIZE_DB);
     length(entries);
     length(expiringEntries);
   }
@@ -116,13 +116,13 @@ public final class RdbWriter {
       int valueLength,
       long expireAtMs) {
     beginEntry(RdbFormat.TYPE_STRING, key, keyOffset, keyLength, expireAtMs);
-    stringValue(value, valueOffset, valueLength);
+    writeString(value, valueOffset, valueLength);
   }
 
   /** An entry whose value is a string with the text of an integer. */
   public void integer(byte[] key, int keyOffset, int keyLength, long value, long expireAtMs) {
     beginEntry(RdbFormat.TYPE_STRING, key, keyOffset, keyLength, expireAtMs);
-    integerValue(value);
+    writeInteger(value);
   }
 
   /**
@@ -133,18 +133,18 @@ public final class RdbWriter {
    */
   public void beginEntry(int type, byte[] key, int offset, int length, long expireAtMs) {
     if (expireAtMs != RdbFormat.NO_EXPIRY) {
-      byte1(RdbFormat.OPCODE_EXPIRE_MS);
-      littleEndian(expireAtMs, 8);
+      writeByte(RdbFormat.OPCODE_EXPIRE_MS);
+      writeLittleEndian(expireAtMs, 8);
     }
-    byte1(dialect.writtenByte(type));
-    stringValue(key, offset, length);
+    writeByte(dialect.writtenByte(type));
+    writeString(key, offset, length);
   }
 
   /** Ends the RDB; the checksum behind it is the finisher's. */
-  public void end() {
-    byte1(RdbFormat.OPCODE_EOF);
+  public void finish() {
+    writeByte(RdbFormat.OPCODE_EOF);
     flush();
-    drafts.end();
+    drafts.finish();
   }
 
   /** Hands over what was written so far. */
@@ -152,7 +152,7 @@ public final class RdbWriter {
     if (position > 0) {
       draft.length = position;
       position = 0;
-      drafts.filled(draft);
+      drafts.submit(draft);
       takeDraft();
     }
   }
@@ -160,19 +160,19 @@ public final class RdbWriter {
   /** A length or count in the shortest form; {@code n} is unsigned. */
   public void length(long n) {
     if (n < 0) {
-      byte1(RdbFormat.LENGTH_64_BITS_MARK);
-      bigEndian(n, 8);
+      writeByte(RdbFormat.LENGTH_64_BITS_MARK);
+      writeBigEndian(n, 8);
     } else if (n < 64) {
-      byte1((int) n);
+      writeByte((int) n);
     } else if (n < 1 << 14) {
-      byte1(RdbFormat.LENGTH_14_BITS << 6 | (int) (n >>> 8));
-      byte1((int) n);
+      writeByte(RdbFormat.LENGTH_14_BITS << 6 | (int) (n >>> 8));
+      writeByte((int) n);
     } else if (n <= 0xFFFFFFFFL) {
-      byte1(RdbFormat.LENGTH_32_BITS_MARK);
-      bigEndian(n, 4);
+      writeByte(RdbFormat.LENGTH_32_BITS_MARK);
+      writeBigEndian(n, 4);
     } else {
-      byte1(RdbFormat.LENGTH_64_BITS_MARK);
-      bigEndian(n, 8);
+      writeByte(RdbFormat.LENGTH_64_BITS_MARK);
+      writeBigEndian(n, 8);
     }
   }
 
@@ -182,7 +182,7 @@ public final class RdbWriter {
   }
 
   /** A string in its shortest form: as an integer, compressed, or as it is. */
-  public void stringValue(byte[] bytes, int offset, int length) {
+  public void writeString(byte[] bytes, int offset, int length) {
     if (length <= LONGEST_INT_BYTES && integer(bytes, offset, length)) {
       return;
     }
@@ -191,18 +191,18 @@ public final class RdbWriter {
       return;
     }
     length(length);
-    raw(bytes, offset, length);
+    writeRaw(bytes, offset, length);
   }
 
   /** The text of an integer as a string in its shortest form. */
-  public void integerValue(long n) {
+  public void writeInteger(long n) {
     if (n == (int) n) {
       encoded(n);
       return;
     }
     byte[] text = ascii(Long.toString(n));
     length(text.length);
-    raw(text, 0, text.length);
+    writeRaw(text, 0, text.length);
   }
 
   /** A string that stands in one draft together with its length, and is pointed out there. */
@@ -216,12 +216,12 @@ public final class RdbWriter {
       pointedOut(bytes, offset, length);
       draft.length = position;
       position = 0;
-      drafts.filled(draft);
+      drafts.submit(draft);
       draft = pooled;
       buffer = pooled.bytes;
       return;
     }
-    room(needed);
+    ensureCapacity(needed);
     pointedOut(bytes, offset, length);
   }
 
@@ -270,15 +270,15 @@ public final class RdbWriter {
   }
 
   private void encoded(int form, long n, int width) {
-    byte1(RdbFormat.LENGTH_ENCODED << 6 | form);
-    littleEndian(n, width);
+    writeByte(RdbFormat.LENGTH_ENCODED << 6 | form);
+    writeLittleEndian(n, width);
   }
 
   /** Bytes as they are, however many: over as many drafts as they need. */
-  public void raw(byte[] bytes, int offset, int length) {
+  public void writeRaw(byte[] bytes, int offset, int length) {
     int done = 0;
     while (done < length) {
-      room(1);
+      ensureCapacity(1);
       int part = Math.min(length - done, buffer.length - position);
       System.arraycopy(bytes, offset + done, buffer, position, part);
       position += part;
@@ -287,27 +287,27 @@ public final class RdbWriter {
   }
 
   /** One byte. */
-  public void byte1(int value) {
-    room(1);
+  public void writeByte(int value) {
+    ensureCapacity(1);
     buffer[position++] = (byte) value;
   }
 
   /** The low {@code width} bytes, lowest first. */
-  public void littleEndian(long value, int width) {
-    room(width);
+  public void writeLittleEndian(long value, int width) {
+    ensureCapacity(width);
     for (int i = 0; i < width; i++) {
       buffer[position++] = (byte) (value >>> 8 * i);
     }
   }
 
-  private void bigEndian(long value, int width) {
-    room(width);
+  private void writeBigEndian(long value, int width) {
+    ensureCapacity(width);
     for (int i = width - 1; i >= 0; i--) {
       buffer[position++] = (byte) (value >>> 8 * i);
     }
   }
 
-  private void room(int bytes) {
+  private void ensureCapacity(int bytes) {
     if (buffer.length - position < bytes) {
       flush();
     }

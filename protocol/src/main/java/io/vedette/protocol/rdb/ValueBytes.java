@@ -15,7 +15,7 @@ final class ValueBytes {
   }
 
   /** The input has moved its bytes; the value goes on here. */
-  void goOn(int position) {
+  void resumeAt(int position) {
     from = position;
   }
 
@@ -25,6 +25,6 @@ final class ValueBytes {
   }
 
   byte[] payload(int version) {
-    return DumpPayload.sealed(bytes.toByteArray(), version);
+    return DumpPayload.withFooter(bytes.toByteArray(), version);
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * {@linkplain #clear cleared}, so code that keeps a key or value must copy it. Reusable, and
  * confined to one thread at a time.
  *
- * <p>If the batch {@linkplain #sharesLongValues shares large values}, a large value that its
+ * <p>If the batch {@linkplain #enableLargeValues shares large values}, a large value that its
  * command stores unchanged is received off-heap instead of into the array. {@link #pages} then
  * returns the value, and {@link #offset} is the position where it would have started.
  */
@@ -59,7 +59,7 @@ public final class CommandBatch {
   private PagedBytes arriving;
 
   /** Has long values received outside of the heap, where a command is known to take them so. */
-  public CommandBatch sharesLongValues() {
+  public CommandBatch enableLargeValues() {
     sharesLong = true;
     return this;
   }
@@ -102,7 +102,7 @@ public final class CommandBatch {
   }
 
   /** Number of the first argument of a command that is a long value beside the bytes; else 0. */
-  public int longArgument(int command) {
+  public int largeArgument(int command) {
     if (pagedBytes > 0) {
       for (int i = 1; i < argumentCount(command); i++) {
         if (pages(command, i) != null) {
@@ -155,7 +155,7 @@ public final class CommandBatch {
   }
 
   /** Says that {@code n} bytes were put at {@link #writeIndex}. */
-  public void received(int n) {
+  public void advanceWriteIndex(int n) {
     limit += n;
   }
 
@@ -213,7 +213,7 @@ public final class CommandBatch {
   }
 
   /** More bytes of the {@link #incomplete} value are there, and perhaps some behind it. */
-  public void receivedLong() {
+  public void onLargeValueBytes() {
     int more = arriving.surplus();
     if (more > 0) {
       arriving.copyTo(arriving.length(), reserve(more), limit, more);
@@ -235,7 +235,7 @@ public final class CommandBatch {
   }
 
   /** Puts the long values of a command among the bytes, for one that is not what its name says. */
-  public void join(int command) {
+  public void inlineLargeValues(int command) {
     for (int i = firstArgument[command]; i < endArgument(command); i++) {
       PagedBytes value = pages(i);
       if (value != null) {
@@ -254,7 +254,7 @@ public final class CommandBatch {
   }
 
   /** Has the value that begins received outside of the heap, if its command takes it so. */
-  void beginLong() {
+  void beginLargeValue() {
     int argument = partialArguments();
     if (!sharesLong
         || argument == 0
@@ -270,7 +270,7 @@ public final class CommandBatch {
   }
 
   /** Adds the long value as an argument, if it is complete and its line has ended. */
-  boolean endLong() {
+  boolean endLargeValue() {
     if (!arriving.isComplete() || limit - position < 2) {
       return false;
     }

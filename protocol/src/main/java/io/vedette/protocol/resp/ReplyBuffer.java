@@ -45,7 +45,7 @@ public final class ReplyBuffer {
   private final boolean isLimited;
 
   /** Long values between the bytes; null where they are copied like all others. */
-  private LargeValueRefs longParts;
+  private LargeValueRefs largeValues;
 
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
@@ -70,23 +70,23 @@ public final class ReplyBuffer {
    * and {@link #visit} shows all.
    */
   public ReplyBuffer sharing() {
-    longParts = new LargeValueRefs();
+    largeValues = new LargeValueRefs();
     return this;
   }
 
   /** Whether long values stand between the bytes. */
-  public boolean hasLongParts() {
-    return longParts != null && longParts.bytes() > 0;
+  public boolean hasLargeValues() {
+    return largeValues != null && largeValues.bytes() > 0;
   }
 
   /** Bytes written so far, and those of the long values between them. */
   public long totalBytes() {
-    return longParts == null ? size : size + longParts.bytes();
+    return largeValues == null ? size : size + largeValues.bytes();
   }
 
-  /** Shows everything that was written, where there {@linkplain #hasLongParts are} long values. */
+  /** Shows everything that was written, where there {@linkplain #hasLargeValues are} long values. */
   public void visit(ReplyVisitor visitor) {
-    longParts.visit(bytes, size, visitor);
+    largeValues.visit(bytes, size, visitor);
   }
 
   /** The bytes written so far are the first {@link #size()} of this array. */
@@ -118,8 +118,8 @@ public final class ReplyBuffer {
   /** Takes back what was written after the buffer had the given size. */
   public void truncate(int toSize) {
     size = toSize;
-    if (hasLongParts()) {
-      longParts.truncate(toSize);
+    if (hasLargeValues()) {
+      largeValues.truncate(toSize);
     }
   }
 
@@ -134,7 +134,7 @@ public final class ReplyBuffer {
 
   /** Everything that was written, long values included. */
   public byte[] toByteArray() {
-    return hasLongParts() ? longParts.joined(bytes, size) : Arrays.copyOf(bytes, size);
+    return hasLargeValues() ? largeValues.joined(bytes, size) : Arrays.copyOf(bytes, size);
   }
 
   /** Appends bytes that are RESP already. */
@@ -197,8 +197,8 @@ public final class ReplyBuffer {
     if (isOverfull()) {
       return;
     }
-    if (longParts != null) {
-      longParts.add(size, pages, from, length);
+    if (largeValues != null) {
+      largeValues.add(size, pages, from, length);
     } else if (ensure(length)) {
       pages.copyTo(from, bytes, size, length);
       size += length;
@@ -273,8 +273,8 @@ public final class ReplyBuffer {
       int from = begun + 2;
       System.arraycopy(bytes, from, bytes, from + more, size - from);
       size += more;
-      if (hasLongParts()) {
-        longParts.shift(begun, more);
+      if (hasLargeValues()) {
+        largeValues.shift(begun, more);
       }
     }
     Decimal.write(elements, bytes, begun + 1);

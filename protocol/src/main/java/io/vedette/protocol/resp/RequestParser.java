@@ -67,7 +67,7 @@ public final class RequestParser {
         return false;
       }
       if (batch.isReceivingLong()) {
-        if (!batch.endLong()) {
+        if (!batch.endLargeValue()) {
           return false;
         }
       } else {
@@ -114,7 +114,7 @@ public final class RequestParser {
     batch.position = end + 2;
     batch.bulkLength = (int) n;
     if (n >= PagedBytes.MIN_BYTES) {
-      batch.beginLong();
+      batch.beginLargeValue();
     }
     return true;
   }

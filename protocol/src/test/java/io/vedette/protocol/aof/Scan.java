@@ -60,7 +60,7 @@ final class Scan implements AofVisitor {
   }
 
   @Override
-  public void commands(byte[] bytes, int offset, int length, long filePosition, long offsetBytes) {
+  public void onCommands(byte[] bytes, int offset, int length, long filePosition, long offsetBytes) {
     if (nextOffset >= 0 && offsetBytes != nextOffset) {
       throw new AssertionError("a gap: " + nextOffset + " to " + offsetBytes);
     }
@@ -75,12 +75,12 @@ final class Scan implements AofVisitor {
   }
 
   @Override
-  public void history(AofAnnotation.History history) {
+  public void onHistory(AofAnnotation.History history) {
     annotations.add(history);
   }
 
   @Override
-  public void timestamp(long unixSeconds, long filePosition) {
+  public void onTimestamp(long unixSeconds, long filePosition) {
     annotations.add(new AofAnnotation.Timestamp(unixSeconds));
   }
 

@@ -17,6 +17,6 @@ class UnsupportedCommandsTest {
         "readonly = ERR This instance has cluster support disabled",
       })
   void theReasonIsTold(String name, String error) {
-    assertThat(UnsupportedCommands.refusal(CommandTable.standard().find(name))).isEqualTo(error);
+    assertThat(UnsupportedCommands.errorMessage(CommandTable.standard().find(name))).isEqualTo(error);
   }
 }

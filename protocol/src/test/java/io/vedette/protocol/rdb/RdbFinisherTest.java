@@ -39,7 +39,7 @@ class RdbFinisherTest {
           }
 
           @Override
-          public void filled(RdbDraft draft) {
+          public void submit(RdbDraft draft) {
             finisher.draft(draft);
             if (draft.capacity() == DRAFT_BYTES) {
               draft.clear();
@@ -48,8 +48,8 @@ class RdbFinisherTest {
           }
 
           @Override
-          public void end() {
-            finisher.end();
+          public void finish() {
+            finisher.finish();
           }
         };
     write(new RdbWriter(sink, compress), new Random(seed));
@@ -57,8 +57,8 @@ class RdbFinisherTest {
   }
 
   private static void write(RdbWriter out, Random random) {
-    out.header();
-    out.aux("name", "value");
+    out.writeHeader();
+    out.writeAux("name", "value");
     out.selectDatabase(0, 100, 0);
     for (int i = 0; i < 100; i++) {
       byte[] key = ("key:" + random.nextInt(1_000_000)).getBytes();
@@ -66,7 +66,7 @@ class RdbFinisherTest {
       int offset = random.nextInt(value.length + 1);
       out.string(key, 0, key.length, value, offset, value.length - offset, random.nextInt(3) - 1);
     }
-    out.end();
+    out.finish();
   }
 
   private static byte[] value(Random random, int i) {

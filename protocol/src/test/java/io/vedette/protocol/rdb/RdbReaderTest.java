@@ -40,8 +40,8 @@ class RdbReaderTest {
   private static byte[] sample(boolean compress) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     RdbWriter writer = new RdbWriter(out::write, compress);
-    writer.header();
-    writer.aux("redis-ver", "7.2.0");
+    writer.writeHeader();
+    writer.writeAux("redis-ver", "7.2.0");
     writer.selectDatabase(2, 70_000, 1);
     for (String value :
         new String[] {
@@ -70,9 +70,9 @@ class RdbReaderTest {
           value.equals("127") ? 4_102_444_800_000L : RdbFormat.NO_EXPIRY);
     }
     writer.beginEntry(1, bytes("typed"), 0, 5, RdbFormat.NO_EXPIRY);
-    writer.stringValue(bytes("pair"), 0, 4);
+    writer.writeString(bytes("pair"), 0, 4);
     writer.length(20_000);
-    writer.end();
+    writer.finish();
     return out.toByteArray();
   }
 
@@ -121,14 +121,14 @@ class RdbReaderTest {
   void passesOverWhatAClusterSaysOfItsSlots() throws RdbException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     RdbWriter writer = new RdbWriter(out::write, false);
-    writer.header();
+    writer.writeHeader();
     writer.selectDatabase(0, 1, 0);
-    writer.byte1(244);
+    writer.writeByte(244);
     writer.length(15_495);
     writer.length(1);
     writer.length(0);
     writer.string(bytes("a"), 0, 1, bytes("b"), 0, 1, RdbFormat.NO_EXPIRY);
-    writer.end();
+    writer.finish();
     for (int step : new int[] {1, 100}) {
       assertThat(read(out.toByteArray(), step).entries).contains("0 a=b @-1");
     }

@@ -118,7 +118,7 @@ class LongValuesTest {
   private void read(boolean inPlace, int... ends) throws ProtocolException {
     seen.clear();
     shared = 0;
-    CommandBatch batch = new CommandBatch().sharesLongValues();
+    CommandBatch batch = new CommandBatch().enableLargeValues();
     int at = 0;
     for (int end : ends) {
       while (at < end) {
@@ -126,7 +126,7 @@ class LongValuesTest {
         parser.parse(batch, RespLimits.AUTHENTICATED);
       }
       take(batch);
-      CommandBatch next = new CommandBatch().sharesLongValues();
+      CommandBatch next = new CommandBatch().enableLargeValues();
       batch.movePartialTo(next);
       batch.clear(0);
       batch = next;
@@ -142,16 +142,16 @@ class LongValuesTest {
       return n;
     }
     if (inPlace) {
-      ByteBuffer room = value.room();
+      ByteBuffer room = value.writeBuffer();
       int n = Math.min(maximum, room.capacity());
       room.put(0, STREAM, at, n);
       value.filled(n);
-      batch.receivedLong();
+      batch.onLargeValueBytes();
       return n;
     }
     int n = Math.min(maximum, value.missing());
     value.fill(ByteBuffer.wrap(STREAM, at, n));
-    batch.receivedLong();
+    batch.onLargeValueBytes();
     return n;
   }
 
@@ -168,7 +168,7 @@ class LongValuesTest {
 
   @Test
   void anAnnouncedValueTakesMemoryAsItComes() throws ProtocolException {
-    CommandBatch batch = new CommandBatch().sharesLongValues();
+    CommandBatch batch = new CommandBatch().enableLargeValues();
     byte[] head =
         "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$100000000\r\nabc".getBytes(StandardCharsets.US_ASCII);
     batch.append(head, 0, head.length);

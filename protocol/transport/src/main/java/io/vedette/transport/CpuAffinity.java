@@ -32,7 +32,7 @@ public final class CpuAffinity {
   }
 
   /** Why the calling thread cannot be kept to these processors, or null if it can. */
-  public static String refusal(CpuList processors) {
+  public static String rejectionReason(CpuList processors) {
     if (processors.isAny()) {
       return null;
     }
@@ -49,7 +49,7 @@ public final class CpuAffinity {
   }
 
   /** Keeps the calling thread to these processors; without effect where that is refused. */
-  static void keepTo(CpuList processors) {
+  static void pinTo(CpuList processors) {
     if (!processors.isAny() && CpuCalls.find() instanceof CpuCalls calls) {
       MemorySegment set = CpuCalls.newSet();
       byte[] bytes = processors.numbers().toByteArray();

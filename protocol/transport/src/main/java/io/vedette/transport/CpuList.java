@@ -24,7 +24,7 @@ public record CpuList(String text, BitSet numbers) {
 
   /** Where a process keeps its event loops; refused if it may use none of these processors. */
   public static final Directive<CpuList> SERVER_CPULIST =
-      Directive.of("server_cpulist", TYPE, ANY).immutable().unless(CpuAffinity::refusal);
+      Directive.of("server_cpulist", TYPE, ANY).immutable().unless(CpuAffinity::rejectionReason);
 
   /** Whether nothing is asked for. */
   public boolean isAny() {

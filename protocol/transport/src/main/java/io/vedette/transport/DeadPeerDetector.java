@@ -22,7 +22,7 @@ final class DeadPeerDetector implements Runnable {
   private static final int CUT_MS = 2_000;
 
   private final Channel channel;
-  private final TcpAckTimeout unacknowledged = new TcpAckTimeout(nowMs());
+  private final TcpAckTimeout ackTimeout = new TcpAckTimeout(nowMs());
   private final EpollTcpInfo epoll = new EpollTcpInfo();
   private final IoUringTcpInfo uring = new IoUringTcpInfo();
 
@@ -33,7 +33,7 @@ final class DeadPeerDetector implements Runnable {
   /**
    * Guards a connection for as long as it is open; without effect where the kernel is not asked.
    */
-  static void stand(Channel channel) {
+  static void monitor(Channel channel) {
     if (channel instanceof EpollSocketChannel || channel instanceof IoUringSocketChannel) {
       ScheduledFuture<?> looks =
           channel
@@ -63,9 +63,9 @@ final class DeadPeerDetector implements Runnable {
   private long silentMs() {
     if (channel instanceof IoUringSocketChannel socket) {
       socket.tcpInfo(uring);
-      return unacknowledged.look(uring.unacked(), uring.lastAckRecv(), nowMs());
+      return ackTimeout.check(uring.unacked(), uring.lastAckRecv(), nowMs());
     }
     ((EpollSocketChannel) channel).tcpInfo(epoll);
-    return unacknowledged.look(epoll.unacked(), epoll.lastAckRecv(), nowMs());
+    return ackTimeout.check(epoll.unacked(), epoll.lastAckRecv(), nowMs());
   }
 }

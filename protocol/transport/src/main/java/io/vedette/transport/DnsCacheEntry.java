@@ -33,7 +33,7 @@ final class DnsCacheEntry {
   }
 
   /** Whether to ask for the address now; then somebody must, and tell the outcome. */
-  boolean begins(long nowMs) {
+  boolean tryBeginLookup(long nowMs) {
     if (isAsked || nowMs < askAgainMs) {
       return false;
     }

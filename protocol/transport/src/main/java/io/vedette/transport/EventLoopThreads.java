@@ -25,7 +25,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
       public Thread newThread(Runnable loop) {
         return super.newThread(
             () -> {
-              CpuAffinity.keepTo(processors);
+              CpuAffinity.pinTo(processors);
               loop.run();
             });
       }
@@ -51,7 +51,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     /** Tasks that bring forth others keep the sockets waiting for no longer. */
     private static final long TASKS_NS = 100_000_000;
 
-    private final LoopTimer alarm = new LoopTimer(this);
+    private final LoopTimer timer = new LoopTimer(this);
     private final RequestCoalescing coalescing = new RequestCoalescing();
 
     /** Whether the sockets are only looked at, and not waited for. */
@@ -61,7 +61,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
 
     Loop(EventLoopThreads group, Executor thread, IoHandlerFactory handlers) {
       super(group, thread, handlers);
-      terminationFuture().addListener(_ -> alarm.end());
+      terminationFuture().addListener(_ -> timer.stop());
     }
 
     /**
@@ -112,7 +112,7 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     @Override
     protected long deadlineNanos() {
       long deadline = nextScheduledTaskDeadlineNanos();
-      boolean none = deadline == -1 || alarm.wakesIn(delayNanos(System.nanoTime()), deadline);
+      boolean none = deadline == -1 || timer.trySchedule(delayNanos(System.nanoTime()), deadline);
       return none ? -1 : deadline;
     }
   }

@@ -101,10 +101,10 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
     CompletableFuture<Void> answer = name.ask();
     long timeoutMs = name.timeoutMs();
     if (timeoutMs == 0) {
-      name.tell(found, port);
+      name.complete(found, port);
     } else {
-      answer.thenRun(() -> name.tell(found, port));
-      loop.schedule(() -> name.tell(found, port), timeoutMs, TimeUnit.MILLISECONDS);
+      answer.thenRun(() -> name.complete(found, port));
+      loop.schedule(() -> name.complete(found, port), timeoutMs, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -120,7 +120,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
     private final String host;
     private final DnsCacheEntry known = new DnsCacheEntry();
     private CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
-    private boolean isToldMissing;
+    private boolean isMissingLogged;
 
     Name(String host) {
       this.host = host;
@@ -128,7 +128,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
     /** Begins a look-up where one is due; completes with the last that was begun. */
     synchronized CompletableFuture<Void> ask() {
-      if (known.begins(nowMs())) {
+      if (known.tryBeginLookup(nowMs())) {
         try {
           answer = CompletableFuture.runAsync(this::lookUp, threads);
         } catch (OutOfMemoryError _) {
@@ -157,7 +157,7 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
     private synchronized void onAnswer(Optional<InetAddress> address) {
       address.ifPresentOrElse(
           found -> known.onFound(found, nowMs()), () -> known.onMissing(nowMs()));
-      if (address.isEmpty() && !isToldMissing) {
+      if (address.isEmpty() && !isMissingLogged) {
         LOG.warn(
             "Cannot resolve host name {}{}",
             host,
@@ -166,11 +166,11 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
                 .map(last -> "; its last known address is " + last.getHostAddress())
                 .orElse(""));
       }
-      isToldMissing = address.isEmpty();
+      isMissingLogged = address.isEmpty();
     }
 
     /** Tells what is known by now, unless something was told before. */
-    void tell(Promise<InetSocketAddress> found, int port) {
+    void complete(Promise<InetSocketAddress> found, int port) {
       lastAddress()
           .ifPresentOrElse(
               address -> found.trySuccess(new InetSocketAddress(address, port)),

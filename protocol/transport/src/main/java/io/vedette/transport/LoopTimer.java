@@ -49,7 +49,7 @@ final class LoopTimer {
   }
 
   /** Wakes nobody any more; called on the loop's thread, or when that has gone. */
-  void end() {
+  void stop() {
     Future<?> set = next;
     if (set != null) {
       set.cancel(false);
@@ -63,7 +63,7 @@ final class LoopTimer {
    * @param atNanos the time itself, by a clock that only serves to compare with other calls
    * @return whether it will be
    */
-  boolean wakesIn(long inNanos, long atNanos) {
+  boolean trySchedule(long inNanos, long atNanos) {
     waits = atNanos == awaited ? Math.min(waits + 1, FEW_WAITS) : 0;
     awaited = atNanos;
     boolean isInTime = isSet && setFor <= atNanos;
@@ -73,7 +73,7 @@ final class LoopTimer {
     if (!isInTime) {
       isSet = true;
       setFor = atNanos;
-      end();
+      stop();
       next = CLOCK.schedule(() -> loop.execute(() -> isSet = false), inNanos, TimeUnit.NANOSECONDS);
     }
     return true;

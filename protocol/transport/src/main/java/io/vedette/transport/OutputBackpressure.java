@@ -58,7 +58,7 @@ public final class OutputBackpressure {
     }
 
     /** The client took its replies, or has gone. */
-    public void giveBack() {
+    public void release() {
       if (bytes > 0) {
         granted.addAndGet(-bytes);
         bytes = 0;

@@ -29,7 +29,7 @@ public final class PagesBuf extends UnpooledUnsafeDirectByteBuf {
 
   /** Where the next bytes of a value go. */
   static PagesBuf toFill(ByteBufAllocator allocator, PagedBytes pages) {
-    PagesBuf room = new PagesBuf(allocator, pages, pages.room());
+    PagesBuf room = new PagesBuf(allocator, pages, pages.writeBuffer());
     room.clear();
     return room;
   }

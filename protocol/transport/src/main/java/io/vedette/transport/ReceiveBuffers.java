@@ -46,12 +46,12 @@ public final class ReceiveBuffers implements RecvByteBufAllocator {
     PagedBytes value = into.incomplete();
     if (value != null) {
       fill(bytes, value);
-      into.receivedLong();
+      into.onLargeValueBytes();
     }
     int n = bytes.readableBytes();
     byte[] array = into.reserve(n);
     bytes.readBytes(array, into.writeIndex(), n);
-    into.received(n);
+    into.advanceWriteIndex(n);
   }
 
   /**

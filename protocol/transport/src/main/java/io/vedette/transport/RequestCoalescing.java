@@ -46,7 +46,7 @@ public final class RequestCoalescing {
   }
 
   /** Sets the longest pause; 0: there are none. */
-  public void atMost(long longestNs) {
+  public void setMaxPause(long longestNs) {
     allowedSteps = (int) Math.min(MAX_STEPS, longestNs / SHORTEST_NS);
     pauseNs = 0;
   }
@@ -56,7 +56,7 @@ public final class RequestCoalescing {
    *
    * @param formerNs what this answered when it did so the last time
    */
-  public long heard(long formerNs) {
+  public long onRequests(long formerNs) {
     hasHeard = true;
     affording[Math.clamp((nowNs - formerNs) / (PART_OF_INTERVAL * SHORTEST_NS), 0, MAX_STEPS)]++;
     if (++requests == WINDOW) {

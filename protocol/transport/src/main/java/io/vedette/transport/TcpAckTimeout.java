@@ -20,7 +20,7 @@ final class TcpAckTimeout {
    * @param lastAckMs how long ago the last acknowledgement came
    * @return for how long there has been none although one was due, as far as seen
    */
-  long look(long segments, long lastAckMs, long nowMs) {
+  long check(long segments, long lastAckMs, long nowMs) {
     long sinceMs = nowMs - lookedMs;
     lookedMs = nowMs;
     silentMs = segments > 0 && lastAckMs >= sinceMs ? silentMs + sinceMs : 0;

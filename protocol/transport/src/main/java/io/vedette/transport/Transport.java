@@ -197,9 +197,9 @@ public enum Transport {
    * Closes a connection that this process made once its path is cut, so that a new one takes its
    * place; TCP by itself tries ever more seldom. A peer that is only busy keeps its connection.
    */
-  public void guard(Channel connected) {
+  public void detectDeadPeer(Channel connected) {
     if (this != NIO) {
-      DeadPeerDetector.stand(connected);
+      DeadPeerDetector.monitor(connected);
     }
   }
 

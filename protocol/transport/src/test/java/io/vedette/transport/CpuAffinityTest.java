@@ -59,10 +59,10 @@ class CpuAffinityTest {
   void refusesProcessorsThatAreNotThere() throws Exception {
     BitSet none = new BitSet();
     none.set(CpuList.MAX - 1);
-    assertThat(CpuAffinity.refusal(new CpuList("1023", none)))
+    assertThat(CpuAffinity.rejectionReason(new CpuList("1023", none)))
         .contains("allowed CPUs: " + allowed());
-    assertThat(CpuAffinity.refusal(CpuList.ANY)).isNull();
-    assertThat(CpuAffinity.refusal(new CpuList("all", allowed()))).isNull();
+    assertThat(CpuAffinity.rejectionReason(CpuList.ANY)).isNull();
+    assertThat(CpuAffinity.rejectionReason(new CpuList("all", allowed()))).isNull();
   }
 
   /** Where the kernel says that the calling thread may run. */

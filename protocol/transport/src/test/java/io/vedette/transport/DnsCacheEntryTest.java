@@ -13,12 +13,12 @@ class DnsCacheEntryTest {
 
   @Test
   void anAddressIsAskedForOnceASecondAndMayChange() {
-    assertThat(known.begins(0)).isTrue();
-    assertThat(known.begins(1)).as("while the answer is due").isFalse();
+    assertThat(known.tryBeginLookup(0)).isTrue();
+    assertThat(known.tryBeginLookup(1)).as("while the answer is due").isFalse();
     known.onFound(FIRST, 2);
     assertThat(known.timeoutMs(1_001)).isZero();
-    assertThat(known.begins(1_001)).isFalse();
-    assertThat(known.begins(1_002)).isTrue();
+    assertThat(known.tryBeginLookup(1_001)).isFalse();
+    assertThat(known.tryBeginLookup(1_002)).isTrue();
     assertThat(known.timeoutMs(1_002)).isEqualTo(DnsCacheEntry.GRACE_MS);
     known.onFound(SECOND, 1_003);
     assertThat(known.last()).contains(SECOND);
@@ -26,9 +26,9 @@ class DnsCacheEntryTest {
 
   @Test
   void theLastAddressServesOnWhenNobodyAnswers() {
-    known.begins(0);
+    known.tryBeginLookup(0);
     known.onFound(FIRST, 0);
-    known.begins(5_000);
+    known.tryBeginLookup(5_000);
     assertThat(known.timeoutMs(5_010)).isEqualTo(DnsCacheEntry.GRACE_MS - 10);
     assertThat(known.timeoutMs(5_060)).as("nobody waits for a silent name server twice").isZero();
     known.onMissing(15_000);
@@ -38,12 +38,12 @@ class DnsCacheEntryTest {
 
   @Test
   void aMissingNameIsAskedForAgainSoon() {
-    known.begins(0);
+    known.tryBeginLookup(0);
     assertThat(known.timeoutMs(0)).isEqualTo(DnsCacheEntry.LIMIT_MS);
     known.onMissing(1);
     assertThat(known.last()).isEmpty();
     assertThat(known.timeoutMs(2)).as("it fails at once").isZero();
-    assertThat(known.begins(100)).isFalse();
-    assertThat(known.begins(201)).isTrue();
+    assertThat(known.tryBeginLookup(100)).isFalse();
+    assertThat(known.tryBeginLookup(201)).isTrue();
   }
 }

@@ -17,8 +17,8 @@ class OutputBackpressureTest {
     assertThat(other.covers(2 * MB)).as("what is left").isTrue();
     assertThat(slow.covers(8 * MB)).as("what it has").isTrue();
     assertThat(slow.covers(9 * MB)).isFalse();
-    other.giveBack();
-    other.giveBack();
+    other.release();
+    other.release();
     assertThat(slow.covers(10 * MB)).isTrue();
     assertThat(other.covers(1)).isFalse();
   }

@@ -13,13 +13,13 @@ class RequestCoalescingTest {
 
   @BeforeEach
   void allowPauses() {
-    coalescing.atMost(100_000);
+    coalescing.setMaxPause(100_000);
   }
 
   @Test
   void aCrowdWaitsNoLongerThanIsAllowed() {
     assertThat(pauseUs(10, request -> request % 1000)).isEqualTo(100);
-    coalescing.atMost(0);
+    coalescing.setMaxPause(0);
     assertThat(pauseUs(10, request -> request % 1000)).isZero();
   }
 
@@ -48,7 +48,7 @@ class RequestCoalescingTest {
   @Test
   void whoComesLongAfterACrowdDoesNotWait() {
     assertThat(pauseUs(10, request -> request % 1000)).isPositive();
-    coalescing.heard(heardNs[0]);
+    coalescing.onRequests(heardNs[0]);
     assertThat(coalescing.pauseNs(nowNs + 1_000_000_000)).isZero();
   }
 
@@ -57,7 +57,7 @@ class RequestCoalescingTest {
     long pauseNs = 0;
     for (int request = 0; request < 10 * RequestCoalescing.WINDOW; request++) {
       int from = connection.applyAsInt(request);
-      heardNs[from] = coalescing.heard(heardNs[from]);
+      heardNs[from] = coalescing.onRequests(heardNs[from]);
       nowNs += everyUs * 1000L;
       pauseNs = coalescing.pauseNs(nowNs);
     }

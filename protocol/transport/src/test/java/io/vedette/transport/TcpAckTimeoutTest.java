@@ -9,23 +9,23 @@ class TcpAckTimeoutTest {
 
   @Test
   void growsWhileNothingIsAcknowledged() {
-    assertThat(path.look(1, 480, 500)).isZero();
-    assertThat(path.look(2, 980, 1_000)).isEqualTo(500);
-    assertThat(path.look(2, 1_480, 1_500)).isEqualTo(1_000);
-    assertThat(path.look(2, 10, 2_000)).isZero();
+    assertThat(path.check(1, 480, 500)).isZero();
+    assertThat(path.check(2, 980, 1_000)).isEqualTo(500);
+    assertThat(path.check(2, 1_480, 1_500)).isEqualTo(1_000);
+    assertThat(path.check(2, 10, 2_000)).isZero();
   }
 
   @Test
   void aPathThatWasIdleForLongIsNotCut() {
-    assertThat(path.look(0, 600_000, 500)).isZero();
-    assertThat(path.look(1, 600_500, 1_000)).isEqualTo(500);
-    assertThat(path.look(0, 499, 1_500)).isZero();
+    assertThat(path.check(0, 600_000, 500)).isZero();
+    assertThat(path.check(1, 600_500, 1_000)).isEqualTo(500);
+    assertThat(path.check(0, 499, 1_500)).isZero();
   }
 
   @Test
   void aPeerThatReadsNothingAcknowledgesWhatItGot() {
     for (int i = 1; i <= 100; i++) {
-      assertThat(path.look(0, 500L * i, 500L * i)).isZero();
+      assertThat(path.check(0, 500L * i, 500L * i)).isZero();
     }
   }
 }

@@ -17,19 +17,19 @@ public interface RedisSentinelBackend {
    * @param args with both names
    * @param protocol RESP version of the reply
    */
-  void ask(List<String> args, int protocol, Consumer<byte[]> answer);
+  void executeSubcommand(List<String> args, int protocol, Consumer<byte[]> answer);
 
   /** Tells the names of the masters. */
-  void names(Consumer<List<String>> answer);
+  void queryMasterNames(Consumer<List<String>> answer);
 
   /** Tells what INFO has to say of it. */
-  void stats(Consumer<Figures> answer);
+  void queryStats(Consumer<Figures> answer);
 
   /** Another sentinel says hello here. */
-  void heard(String hello);
+  void onHello(String hello);
 
   /** The users are now those of these lines of a configuration. */
-  void usersChanged(List<String> lines);
+  void onUsersChanged(List<String> lines);
 
   /** Ends the process in good order. */
   void shutdown();

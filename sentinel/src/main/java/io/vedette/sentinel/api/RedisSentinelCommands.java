@@ -60,7 +60,7 @@ final class RedisSentinelCommands {
   private void ask(SentinelSession session, String[] args, ReplyBuffer out) {
     List<String> words = Stream.of(args).map(RedisSentinelCommands::bytes).toList();
     session.defer();
-    watch.ask(words, session.protocol(), session.wire::answer);
+    watch.executeSubcommand(words, session.protocol(), session.wire::answer);
   }
 
   private static String bytes(String text) {
@@ -75,7 +75,7 @@ final class RedisSentinelCommands {
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     int protocol = session.protocol();
     session.defer();
-    watch.stats(
+    watch.queryStats(
         stats -> {
           ReplyBuffer reply = new ReplyBuffer();
           reply.protocol(protocol);
@@ -86,7 +86,7 @@ final class RedisSentinelCommands {
 
   private void role(SentinelSession session, String[] args, ReplyBuffer out) {
     session.defer();
-    watch.names(
+    watch.queryMasterNames(
         names -> {
           ReplyBuffer reply = new ReplyBuffer();
           reply.array(2);
@@ -102,7 +102,7 @@ final class RedisSentinelCommands {
       out.error("ERR Only HELLO messages are accepted by Sentinel instances.");
       return;
     }
-    watch.heard(bytes(args[2]));
+    watch.onHello(bytes(args[2]));
     out.integer(1);
   }
 

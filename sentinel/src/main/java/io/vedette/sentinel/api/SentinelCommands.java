@@ -46,7 +46,7 @@ final class SentinelCommands {
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
     add(
         ApiCommand.container(
-            "acl", new SentinelAclCommands(context, this::has, context.users()::changed).all()));
+            "acl", new SentinelAclCommands(context, this::has, context.users()::publishChanges).all()));
     add(ApiCommand.container("config", new SentinelConfigCommands(context).all()));
     add(ApiCommand.container("sentinel", new SentinelSubcommands(context).all()));
   }
@@ -58,7 +58,7 @@ final class SentinelCommands {
     new SentinelPubSubCommands(context).all().forEach(this::add);
     add(new ServerCommands(context, commands.values()).describing());
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
-    Runnable keep = () -> watch.usersChanged(context.users().all().lines());
+    Runnable keep = () -> watch.onUsersChanged(context.users().all().lines());
     add(
         ApiCommand.container(
             "acl", new SentinelAclCommands(context, this::has, keep).ofOwnUsers()));
@@ -83,7 +83,7 @@ final class SentinelCommands {
     String[] args = arguments(batch);
     String name = args[0].toLowerCase(Locale.ROOT);
     ApiCommand command = commands.get(name);
-    session.active(context.clockMs().getAsLong());
+    session.markActive(context.clockMs().getAsLong());
     context.traffic().commands++;
     if (command != null && args.length > 1 && !command.subcommands().isEmpty()) {
       if (name.equals("sentinel")) {
@@ -130,7 +130,7 @@ final class SentinelCommands {
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
       return "NOAUTH Authentication required.";
     }
-    Denial denial = context.users().access().refused(session, spec, batch, 0);
+    Denial denial = context.users().access().checkAndLog(session, spec, batch, 0);
     if (denial != null) {
       return denial.toClient(session.account().user().name());
     }

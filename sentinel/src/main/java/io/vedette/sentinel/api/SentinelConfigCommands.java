@@ -61,7 +61,7 @@ final class SentinelConfigCommands {
       isOfSize |= DatabaseSize.NAMES.contains(args[i].toLowerCase(Locale.ROOT));
     }
     if (!isOfSize) {
-      ask(session, toDatabase(args), reply -> told(args, reply));
+      ask(session, toDatabase(args), reply -> broadcastAccepted(args, reply));
     } else if (args.length != FIRST_VALUE + 1) {
       out.error(
           "ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
@@ -88,14 +88,14 @@ final class SentinelConfigCommands {
   }
 
   /** All others hear of what a master has taken. */
-  private byte[] told(String[] args, byte[] reply) {
+  private byte[] broadcastAccepted(String[] args, byte[] reply) {
     if (reply[0] == '-') {
       return reply;
     }
     String names = new String(reply, 1, reply.length - 1, StandardCharsets.US_ASCII);
     int value = FIRST_VALUE;
     for (String name : names.strip().split(" ")) {
-      context.control().tellSetting(name, args[value]);
+      context.control().broadcastSetting(name, args[value]);
       value += 2;
     }
     return OK;
@@ -114,7 +114,7 @@ final class SentinelConfigCommands {
               if (endpoint.isPresent()) {
                 context
                     .control()
-                    .ask(
+                    .queryCopy(
                         endpoint.get(),
                         protocol,
                         request,

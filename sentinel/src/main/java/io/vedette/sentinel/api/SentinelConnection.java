@@ -66,7 +66,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
   public void channelActive(ChannelHandlerContext handler) {
     channel = handler.channel();
     session = new SentinelSession(id, this, context.clockMs().getAsLong());
-    context.users().authenticator().opened(session);
+    context.users().authenticator().onConnected(session);
     context.clients().add(session);
   }
 
@@ -83,7 +83,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
     try {
       int length = in.readableBytes();
       in.readBytes(batch.reserve(length), batch.writeIndex(), length);
-      batch.received(length);
+      batch.advanceWriteIndex(length);
       context.traffic().inputBytes += length;
     } finally {
       ReferenceCountUtil.release(in);

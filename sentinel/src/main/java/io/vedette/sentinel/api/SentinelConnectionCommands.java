@@ -50,7 +50,7 @@ final class SentinelConnectionCommands {
     session.name("");
     session.evictable(true);
     session.protocol(2);
-    context.users().authenticator().opened(session);
+    context.users().authenticator().onConnected(session);
     out.protocol(2);
     out.simple("RESET");
   }

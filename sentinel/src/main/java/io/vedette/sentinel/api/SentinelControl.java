@@ -46,10 +46,10 @@ public interface SentinelControl {
    * @param protocol RESP version of the reply
    * @param answer gets the reply, or an error that says why there is none
    */
-  void ask(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer);
+  void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer);
 
   /** Tells all processes of a setting that holds for the whole database. */
-  void tellSetting(String directive, String value);
+  void broadcastSetting(String directive, String value);
 
   /** Control addresses that do not answer this sentinel, and for how many milliseconds. */
   Map<Endpoint, Long> silentPeers();

@@ -90,7 +90,7 @@ public final class SentinelPort implements AutoCloseable {
    *
    * @throws AccessRuleException if one of the rules is wrong
    */
-  public void user(String name, List<String> rules) throws AccessRuleException {
+  public void addUser(String name, List<String> rules) throws AccessRuleException {
     List<String> all = new ArrayList<>(rules);
     all.addFirst("reset");
     context.users().all().set(name, all);
@@ -102,9 +102,9 @@ public final class SentinelPort implements AutoCloseable {
    * @param protectedMode whether other machines are kept out as long as no password is asked for
    * @param maxRefusals that ACL LOG keeps
    */
-  public void guard(boolean protectedMode, long maxRefusals) {
+  public void configureProtection(boolean protectedMode, long maxRefusals) {
     isProtected = protectedMode;
-    context.users().keepRefusals(maxRefusals);
+    context.users().setMaxDenials(maxRefusals);
   }
 
   /**
@@ -168,20 +168,20 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   /** Has the clients be those users that all processes of the database know. */
-  public void follow(SettingsReplication exchange) {
-    loop.execute(() -> context.users().tell(exchange::say));
-    exchange.follow(
+  public void replicateUsers(SettingsReplication replication) {
+    loop.execute(() -> context.users().setChangeListener(replication::publish));
+    replication.subscribe(
         loop,
         rules -> {
-          if (context.users().heard(rules)) {
+          if (context.users().applyRemoteChanges(rules)) {
             context.closeForbidden();
           }
         });
   }
 
   /** Lets other processes of the cluster in, by passwords of their own. */
-  public void admit(Predicate<byte[]> members) {
-    loop.execute(() -> context.users().authenticator().admit(members));
+  public void admitMembers(Predicate<byte[]> members) {
+    loop.execute(() -> context.users().authenticator().admitMembers(members));
   }
 
   /** Tells an event to everybody who listens to its channel. */

@@ -83,7 +83,7 @@ final class SentinelSession extends ClientState {
   }
 
   @Override
-  protected boolean overhears(User user) {
+  protected boolean hasForbiddenSubscription(User user) {
     return !channels.stream().allMatch(channel -> user.allowsChannel(channel, false))
         || !patterns.stream().allMatch(pattern -> user.allowsChannel(pattern, true));
   }

@@ -195,7 +195,7 @@ final class SentinelSubcommands {
             },
             found -> {
               if (found.charAt(0) == '+') {
-                context.control().tellSetting(LeavingNodes.SETTING, found.substring(1));
+                context.control().broadcastSetting(LeavingNodes.SETTING, found.substring(1));
               }
               session.wire.answer(reply(found.charAt(0) == '+' ? "+OK" : found));
             });
@@ -216,7 +216,7 @@ final class SentinelSubcommands {
               boolean isLeaving = leaving.incarnations().containsKey(args[2]);
               if (isLeaving) {
                 String without = leaving.without(args[2]).toString();
-                context.control().tellSetting(LeavingNodes.SETTING, without);
+                context.control().broadcastSetting(LeavingNodes.SETTING, without);
               }
               session.wire.answer(reply(isLeaving ? "+OK" : "-ERR " + args[2] + " is not leaving"));
             });

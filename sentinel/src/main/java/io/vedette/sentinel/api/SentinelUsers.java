@@ -22,7 +22,7 @@ final class SentinelUsers {
 
   private final Users users = new Users();
   private final Authenticator authenticator = new Authenticator(users, new AuthRateLimiter());
-  private final DenialLog refusals = new DenialLog();
+  private final DenialLog denials = new DenialLog();
   private final UserReplication shared;
   private final AccessGuard access;
   private BiConsumer<String, String> outlet = (name, rules) -> {};
@@ -34,15 +34,15 @@ final class SentinelUsers {
    * @param clockMs monotonic clock
    */
   SentinelUsers(String password, LongSupplier clockMs, LongSupplier unixClockMs) {
-    refusals.maxEntries(MAX_REFUSALS);
-    access = new AccessGuard(refusals, clockMs, unixClockMs);
+    denials.maxEntries(MAX_REFUSALS);
+    access = new AccessGuard(denials, clockMs, unixClockMs);
     authenticator.password(password);
     // From now on, for the password is nobody else's business.
     shared = new UserReplication(users, (name, rules) -> outlet.accept(name, rules));
   }
 
-  void keepRefusals(long maximum) {
-    refusals.maxEntries(maximum);
+  void setMaxDenials(long maximum) {
+    denials.maxEntries(maximum);
   }
 
   Users all() {
@@ -58,19 +58,19 @@ final class SentinelUsers {
   }
 
   /** Tells of changes that are made here. */
-  void tell(BiConsumer<String, String> others) {
+  void setChangeListener(BiConsumer<String, String> others) {
     outlet = others;
   }
 
   /** Users were changed here. */
-  void changed() {
-    shared.changed();
+  void publishChanges() {
+    shared.publishChanges();
   }
 
   /** Takes over changes that were made anywhere; says whether there were any. */
-  boolean heard(Map<String, String> rules) {
+  boolean applyRemoteChanges(Map<String, String> rules) {
     Map<String, String> others = new HashMap<>(rules);
     others.remove(User.DEFAULT);
-    return shared.heard(others);
+    return shared.applyRemoteChanges(others);
   }
 }

@@ -26,8 +26,8 @@ public final class SizeSettings {
   }
 
   /** Answers the other processes, which have judged who asks them. */
-  public void answer(PeerQueries questions) {
-    questions.answer(
+  public void answer(PeerQueries queries) {
+    queries.answer(
         DatabaseSize.TELL,
         _ -> {
           CompletableFuture<String> told = new CompletableFuture<>();
@@ -40,7 +40,7 @@ public final class SizeSettings {
               });
           return told;
         });
-    questions.answer(
+    queries.answer(
         DatabaseSize.CHANGE,
         text -> {
           CompletableFuture<String> answer = new CompletableFuture<>();
@@ -87,7 +87,7 @@ public final class SizeSettings {
                         + nodes
                         + " nodes: add a node first");
               } else {
-                control.tellSetting(REPLICAS, Integer.toString(number));
+                control.broadcastSetting(REPLICAS, Integer.toString(number));
                 answer.accept(OK);
               }
             });

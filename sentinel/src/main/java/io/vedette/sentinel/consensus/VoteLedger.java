@@ -78,7 +78,7 @@ public final class VoteLedger {
   }
 
   /** Why {@link #vote} may not grant; the same candidate may ask twice in an epoch. */
-  public Optional<VoteRejection> refusal(
+  public Optional<VoteRejection> rejection(
       long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     if (state.accepted().version().isNewerThan(candidateAccepted)) {
       return Optional.of(VoteRejection.OLD_TOPOLOGY);
@@ -97,11 +97,11 @@ public final class VoteLedger {
    * Grants a vote.
    *
    * @return what to persist before the vote leaves; empty when that is under way or done
-   * @throws IllegalStateException if {@link #refusal} has a reason against it
+   * @throws IllegalStateException if {@link #rejection} has a reason against it
    */
   public Optional<LedgerEvent> vote(
       long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
-    refuse(refusal(epoch, candidate, candidateAccepted), "vote for " + candidate, epoch);
+    refuse(rejection(epoch, candidate, candidateAccepted), "vote for " + candidate, epoch);
     observe(epoch);
     return hasVoted(epoch, candidate)
         ? Optional.empty()
@@ -116,7 +116,7 @@ public final class VoteLedger {
   }
 
   /** Why {@link #accept} may not take a proposal of this version. */
-  public Optional<VoteRejection> refusal(TopologyVersion version) {
+  public Optional<VoteRejection> rejection(TopologyVersion version) {
     if (version.epoch() < state.epoch()) {
       return Optional.of(VoteRejection.OLD_EPOCH);
     }
@@ -129,10 +129,10 @@ public final class VoteLedger {
    * Accepts a proposal.
    *
    * @return what to persist before the acceptance leaves; empty when that is under way or done
-   * @throws IllegalStateException if {@link #refusal(TopologyVersion)} has a reason against it
+   * @throws IllegalStateException if {@link #rejection(TopologyVersion)} has a reason against it
    */
   public Optional<LedgerEvent> accept(Topology topology) {
-    refuse(refusal(topology.version()), "acceptance", topology.version());
+    refuse(rejection(topology.version()), "acceptance", topology.version());
     observe(topology.version().epoch());
     return topology.version().equals(state.accepted().version())
         ? Optional.empty()

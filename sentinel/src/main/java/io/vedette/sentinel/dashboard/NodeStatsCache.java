@@ -27,8 +27,8 @@ public final class NodeStatsCache {
   private static final class Node {
     private CompletableFuture<Void> asking = CompletableFuture.completedFuture(null);
     private long askedMs;
-    private long toldMs;
-    private String told;
+    private long respondedMs;
+    private String response;
   }
 
   private final Function<Endpoint, CompletableFuture<String>> question;
@@ -74,14 +74,14 @@ public final class NodeStatsCache {
     }
     Node asked = node;
     asked.askedMs = clockMs.getAsLong();
-    asked.asking = question.apply(control).handle((text, _) -> tell(asked, text));
+    asked.asking = question.apply(control).handle((text, _) -> storeResponse(asked, text));
     return asked.asking;
   }
 
-  private synchronized Void tell(Node node, String text) {
+  private synchronized Void storeResponse(Node node, String text) {
     if (text != null) {
-      node.told = text;
-      node.toldMs = clockMs.getAsLong();
+      node.response = text;
+      node.respondedMs = clockMs.getAsLong();
     }
     return null;
   }
@@ -90,8 +90,8 @@ public final class NodeStatsCache {
     Map<String, Json.Written> known = new LinkedHashMap<>();
     nodes.forEach(
         (name, node) -> {
-          if (node.told != null && clockMs.getAsLong() - node.toldMs < OUTDATED_MS) {
-            known.put(name, new Json.Written(node.told));
+          if (node.response != null && clockMs.getAsLong() - node.respondedMs < OUTDATED_MS) {
+            known.put(name, new Json.Written(node.response));
           }
         });
     return known;

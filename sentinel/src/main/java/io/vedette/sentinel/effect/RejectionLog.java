@@ -10,14 +10,14 @@ public final class RejectionLog {
 
   /**
    * @param what was asked for, such as {@code vote in epoch 7}
-   * @param refusal the reason against it; empty when it was granted
+   * @param rejection the reason against it; empty when it was granted
    */
-  public void explain(String what, Endpoint from, Optional<VoteRejection> refusal, Outbox out) {
-    if (refusal.isEmpty()) {
+  public void explain(String what, Endpoint from, Optional<VoteRejection> rejection, Outbox out) {
+    if (rejection.isEmpty()) {
       last = "";
       return;
     }
-    String text = "Rejected a request from " + from + " (" + what + "): " + refusal.get();
+    String text = "Rejected a request from " + from + " (" + what + "): " + rejection.get();
     if (!text.equals(last)) {
       last = text;
       out.explain(text);

@@ -130,7 +130,7 @@ public final class WriteAhead {
   }
 
   /** What keeps this sentinel from promising anything; empty when nothing does. */
-  public String stall(long nowMs) {
+  public String stallReason(long nowMs) {
     return stalled
         ? "a disk write has been pending for "
             + (nowMs - waitingSinceMs) / 1_000

@@ -80,9 +80,9 @@ public final class Election {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final LeaseGrants promises;
+  private final LeaseGrants leaseGrants;
   private final RandomGenerator random;
-  private final RejectionLog refusals = new RejectionLog();
+  private final RejectionLog rejections = new RejectionLog();
   private ElectionState state = new Following(Long.MIN_VALUE);
   private final ElectionBackoff backoff = new ElectionBackoff();
   private int failedCandidacies;
@@ -94,12 +94,12 @@ public final class Election {
       SentinelConfig config,
       VoteLedger ledger,
       HealthMonitor monitor,
-      LeaseGrants promises,
+      LeaseGrants leaseGrants,
       RandomGenerator random) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.promises = promises;
+    this.leaseGrants = leaseGrants;
     this.random = random;
   }
 
@@ -167,7 +167,7 @@ public final class Election {
         && nowMs - votedMs < LONGEST_YIELD_MS
         && monitor.peers().stream()
             .filter(peer -> ledger.state().votedFor().equals(Optional.of(peer.control())))
-            .anyMatch(peer -> nowMs - peer.heardMs() < SILENT_LEADER_MS);
+            .anyMatch(peer -> nowMs - peer.lastSeenMs() < SILENT_LEADER_MS);
   }
 
   private void insist(
@@ -248,7 +248,7 @@ public final class Election {
 
   private void holdOff(List<String> shards, long epoch, long nowMs) {
     for (String name : shards) {
-      promises.holdOff(name, ledger.committed().shard(name), epoch, nowMs + HOLD_OFF_MS);
+      leaseGrants.suspendAfterVote(name, ledger.committed().shard(name), epoch, nowMs + HOLD_OFF_MS);
     }
   }
 
@@ -289,12 +289,12 @@ public final class Election {
    */
   public void onRequestVote(
       RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
-    Optional<VoteRejection> refusal = unfit.or(() -> refusal(request, nowMs));
+    Optional<VoteRejection> rejection = unfit.or(() -> rejection(request, nowMs));
     if (state instanceof Candidate candidate && candidate.epoch() == request.epoch()) {
       candidate.candidacy().onRival(request.from(), nowMs);
     }
-    refusals.explain("vote in epoch " + request.epoch(), request.from(), refusal, out);
-    if (refusal.isEmpty()) {
+    rejections.explain("vote in epoch " + request.epoch(), request.from(), rejection, out);
+    if (rejection.isEmpty()) {
       boolean news = request.epoch() > ledger.state().votedEpoch();
       out.persist(ledger.vote(request.epoch(), request.from(), request.accepted()));
       holdOff(request.shards(), request.epoch(), nowMs);
@@ -305,22 +305,22 @@ public final class Election {
       }
       transitionTo(new Following(nowMs + YIELD_MS + random.nextInt(YIELD_MS / 2)));
     }
-    if (refusal.equals(Optional.of(VoteRejection.VOTED))
+    if (rejection.equals(Optional.of(VoteRejection.VOTED))
         && state instanceof Following(long holdUntilMs)
         && request.from().compareTo(config.control()) < 0) {
       transitionTo(new Following(Math.max(holdUntilMs, nowMs + GIVE_WAY_MS)));
     }
     out.toSentinel(
         request.from(),
-        new Vote(config.control(), request.epoch(), refusal.isEmpty(), ledger.epoch()));
+        new Vote(config.control(), request.epoch(), rejection.isEmpty(), ledger.epoch()));
   }
 
-  private Optional<VoteRejection> refusal(RequestVote request, long nowMs) {
+  private Optional<VoteRejection> rejection(RequestVote request, long nowMs) {
     if (!config.sentinels().contains(request.from())) {
       return Optional.of(VoteRejection.STRANGER);
     }
     return ledger
-        .refusal(request.epoch(), request.from(), request.accepted())
+        .rejection(request.epoch(), request.from(), request.accepted())
         .or(
             () ->
                 request.shards().stream().anyMatch(shard -> isPromised(shard, nowMs))

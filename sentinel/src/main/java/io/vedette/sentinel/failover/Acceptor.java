@@ -33,15 +33,15 @@ public final class Acceptor {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final LeaseGrants promises;
-  private final RejectionLog refusals = new RejectionLog();
+  private final LeaseGrants leaseGrants;
+  private final RejectionLog rejections = new RejectionLog();
 
   public Acceptor(
-      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, LeaseGrants promises) {
+      SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, LeaseGrants leaseGrants) {
     this.config = config;
     this.ledger = ledger;
     this.monitor = monitor;
-    this.promises = promises;
+    this.leaseGrants = leaseGrants;
   }
 
   /** True when a live promise stands against the proposal. */
@@ -75,27 +75,27 @@ public final class Acceptor {
       Propose proposal, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
     Topology topology = proposal.topology();
     ledger.observe(topology.version().epoch());
-    Optional<VoteRejection> refusal = unfit.or(() -> refusal(proposal));
-    if (refusal.isEmpty()) {
+    Optional<VoteRejection> rejection = unfit.or(() -> rejection(proposal));
+    if (rejection.isEmpty()) {
       List<Shard> blocked = blocked(topology, proposal.released(), nowMs);
       for (Shard shard : blocked) {
-        promises.letLapse(shard, nowMs + config.downAfterMs() + PROPOSE_AGAIN_MS, nowMs);
+        leaseGrants.suspendRenewal(shard, nowMs + config.downAfterMs() + PROPOSE_AGAIN_MS, nowMs);
       }
-      refusal = blocked.isEmpty() ? Optional.empty() : Optional.of(VoteRejection.LEASE_PROMISED);
+      rejection = blocked.isEmpty() ? Optional.empty() : Optional.of(VoteRejection.LEASE_PROMISED);
     }
-    if (refusal.isEmpty()) {
+    if (rejection.isEmpty()) {
       out.persist(ledger.accept(topology));
     }
-    refusals.explain("proposal " + topology.version(), proposal.from(), refusal, out);
+    rejections.explain("proposal " + topology.version(), proposal.from(), rejection, out);
     out.toSentinel(
         proposal.from(),
-        new Accepted(config.control(), topology.version(), refusal.isEmpty(), ledger.epoch()));
-    return refusal.isEmpty();
+        new Accepted(config.control(), topology.version(), rejection.isEmpty(), ledger.epoch()));
+    return rejection.isEmpty();
   }
 
-  private Optional<VoteRejection> refusal(Propose proposal) {
+  private Optional<VoteRejection> rejection(Propose proposal) {
     return config.sentinels().contains(proposal.from())
-        ? ledger.refusal(proposal.topology().version())
+        ? ledger.rejection(proposal.topology().version())
         : Optional.of(VoteRejection.STRANGER);
   }
 }

@@ -27,8 +27,8 @@ import java.util.Optional;
  * it. The other copies must then reach the master's offset at that moment.
  *
  * <pre>
- * SEALING --fenced, or disconnected from its master--> CATCHING_UP --all caught up--> READY
- * SEALING, CATCHING_UP --timeout--> FAILED
+ * FENCING --fenced, or disconnected from its master--> CATCHING_UP --all caught up--> READY
+ * FENCING, CATCHING_UP --timeout--> FAILED
  * READY --committed--> DONE
  * </pre>
  *
@@ -37,7 +37,7 @@ import java.util.Optional;
  */
 final class CopyRemoval {
   enum State {
-    SEALING,
+    FENCING,
     CATCHING_UP,
     READY,
     DONE,
@@ -53,7 +53,7 @@ final class CopyRemoval {
   private final CopyLocation copy;
   private final long epoch;
   private final long sinceMs;
-  private State state = State.SEALING;
+  private State state = State.FENCING;
   private ReplicationProgress held;
   private long askedMs;
 
@@ -82,7 +82,7 @@ final class CopyRemoval {
   }
 
   boolean isActive() {
-    return state == State.SEALING || state == State.CATCHING_UP || state == State.READY;
+    return state == State.FENCING || state == State.CATCHING_UP || state == State.READY;
   }
 
   boolean hasFailed() {
@@ -94,36 +94,36 @@ final class CopyRemoval {
     out.toNode(copy.control(), new Fence(config.control(), shard.name(), epoch, false));
   }
 
-  void onFenceAck(FenceAck sealed) {
-    if (state == State.SEALING
-        && sealed.shard().equals(shard.name())
-        && sealed.node().equals(copy.node())
-        && sealed.epoch() == epoch) {
-      held = sealed.progress();
+  void onFenceAck(FenceAck ack) {
+    if (state == State.FENCING
+        && ack.shard().equals(shard.name())
+        && ack.node().equals(copy.node())
+        && ack.epoch() == epoch) {
+      held = ack.progress();
       state = State.CATCHING_UP;
     }
   }
 
   void tick(long nowMs, Outbox out) {
-    if (state == State.SEALING) {
-      withoutItsWord();
+    if (state == State.FENCING) {
+      useMasterReportIfDown();
     }
     if (state == State.CATCHING_UP && shard.copies().stream().allMatch(this::hasWhatItHeld)) {
       state = State.READY;
     }
-    if (state != State.SEALING && state != State.CATCHING_UP) {
+    if (state != State.FENCING && state != State.CATCHING_UP) {
       return;
     }
     if (nowMs - sinceMs >= GIVE_UP_MS) {
       state = State.FAILED;
       out.emit("-slave-removal-timeout", MemberNames.replica(shard, copy));
-    } else if (state == State.SEALING && nowMs - askedMs >= ASK_AGAIN_MS) {
+    } else if (state == State.FENCING && nowMs - askedMs >= ASK_AGAIN_MS) {
       ask(nowMs, out);
     }
   }
 
   /** What a copy that is down had is known by its master, from when it had lost it. */
-  private void withoutItsWord() {
+  private void useMasterReportIfDown() {
     boolean isDown =
         monitor.copy(shard.name(), copy.node()).map(CopyObservation::isDown).orElse(true);
     Optional<HealthReport> master = report(shard.masterCopy());

@@ -120,26 +120,26 @@ public final class FailoverStateMachine {
         .orElse(false);
   }
 
-  public void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
-    if (!(state instanceof Fencing sealing) || sealed.asked() != epoch) {
+  public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
+    if (!(state instanceof Fencing sealing) || ack.asked() != epoch) {
       return;
     }
-    if (sealed.epoch() > epoch) {
-      transitionTo(new Aborted("a shard copy is already fenced at epoch " + sealed.epoch()), out);
+    if (ack.epoch() > epoch) {
+      transitionTo(new Aborted("a shard copy is already fenced at epoch " + ack.epoch()), out);
       return;
     }
-    if (shard.copy(sealed.node()).isEmpty() || isReplacedProcess(sealed)) {
+    if (shard.copy(ack.node()).isEmpty() || isReplacedProcess(ack)) {
       return;
     }
     Map<String, FenceAck> answers = new HashMap<>(sealing.answers());
-    answers.put(sealed.node(), sealed);
+    answers.put(ack.node(), ack);
     long first = sealing.firstAnswerMs() < 0 ? nowMs : sealing.firstAnswerMs();
     state = new Fencing(sealing.sinceMs(), sealing.sentMs(), first, answers);
     decide(nowMs, out);
   }
 
-  private boolean isReplacedProcess(FenceAck sealed) {
-    return !planned && shard.isMaster(sealed.node(), sealed.incarnation());
+  private boolean isReplacedProcess(FenceAck ack) {
+    return !planned && shard.isMaster(ack.node(), ack.incarnation());
   }
 
   public void tick(long nowMs, Outbox out) {
@@ -176,12 +176,12 @@ public final class FailoverStateMachine {
       boolean down = seen.map(CopyObservation::isDown).orElse(false);
       boolean answered = sealing.answers().containsKey(copy.node());
       boolean gone = refused && !answered;
-      boolean leftFiles = gone && seen.get().keepsFiles();
+      boolean leftFiles = gone && seen.get().isPersistent();
       dead += gone && !leftFiles ? 1 : 0;
       asleep += leftFiles ? 1 : 0;
       expected += answered || (isAsked(copy) && !down) ? 1 : 0;
     }
-    long downSince = monitor.verdicts().sinceMs(shard);
+    long downSince = monitor.failureDetector().sinceMs(shard);
     boolean patient = downSince >= 0 && nowMs - downSince >= config.failoverTimeoutMs();
     boolean late = sealing.firstAnswerMs() >= 0 && nowMs - sealing.firstAnswerMs() >= LATECOMERS_MS;
     boolean ready =
@@ -246,7 +246,7 @@ public final class FailoverStateMachine {
         monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::report);
     return master.isPresent()
         && master.get().incarnation() == shard.masterIncarnation()
-        && !monitor.verdicts().isDown(shard);
+        && !monitor.failureDetector().isDown(shard);
   }
 
   /** Copies that were sealed in vain are released by appointing the living master again. */

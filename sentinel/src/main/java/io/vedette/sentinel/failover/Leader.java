@@ -37,7 +37,7 @@ public final class Leader {
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
   private final Acceptor acceptor;
-  private final Reconciler needs;
+  private final Reconciler reconciler;
   private final long epoch;
   private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
   private final List<SlotHandover> slotHandovers = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class Leader {
       VoteLedger ledger,
       HealthMonitor monitor,
       Acceptor acceptor,
-      Reconciler needs,
+      Reconciler reconciler,
       long epoch,
       long nowMs) {
     this.workedMs = nowMs;
@@ -63,7 +63,7 @@ public final class Leader {
     this.ledger = ledger;
     this.monitor = monitor;
     this.acceptor = acceptor;
-    this.needs = needs;
+    this.reconciler = reconciler;
     this.epoch = epoch;
   }
 
@@ -81,10 +81,10 @@ public final class Leader {
   }
 
   /** Nothing under way, and nothing left that this epoch could do. */
-  public boolean isIdle(Plan agenda) {
+  public boolean isIdle(Plan plan) {
     return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
         && awaitsNoAnswer()
-        && !hasStartable(agenda);
+        && !hasStartable(plan);
   }
 
   private boolean awaitsNoAnswer() {
@@ -95,16 +95,16 @@ public final class Leader {
     return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
   }
 
-  private boolean hasStartable(Plan agenda) {
-    return agenda.placement()
+  private boolean hasStartable(Plan plan) {
+    return plan.placement()
         || isUncommitted()
-        || agenda.failovers().stream().anyMatch(this::isStartable)
-        || agenda.handovers().stream().anyMatch(this::isStartable)
-        || agenda.reappointments().stream().anyMatch(this::isStartable)
-        || agenda.reshaping()
-        || agenda.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
-        || !agenda.placed().isEmpty()
-        || agenda.dropped().filter(this::isStartable).isPresent();
+        || plan.failovers().stream().anyMatch(this::isStartable)
+        || plan.handovers().stream().anyMatch(this::isStartable)
+        || plan.reappointments().stream().anyMatch(this::isStartable)
+        || plan.reshaping()
+        || plan.ready().stream().anyMatch(move -> isStartable(move, ledger.committed()))
+        || !plan.placed().isEmpty()
+        || plan.dropped().filter(this::isStartable).isPresent();
   }
 
   private boolean isStartable(CopyPlacement.Drop drop) {
@@ -125,21 +125,21 @@ public final class Leader {
     return ledger.accepted().version().isNewerThan(ledger.committed().version());
   }
 
-  public void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
-    machine(sealed.shard()).ifPresent(machine -> machine.onFenceAck(sealed, nowMs, out));
-    slotHandovers.forEach(handover -> handover.onFenceAck(sealed, nowMs, out));
-    removals.forEach(removal -> removal.onFenceAck(sealed));
+  public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
+    machine(ack.shard()).ifPresent(machine -> machine.onFenceAck(ack, nowMs, out));
+    slotHandovers.forEach(handover -> handover.onFenceAck(ack, nowMs, out));
+    removals.forEach(removal -> removal.onFenceAck(ack));
   }
 
-  public void onCaughtUp(CaughtUp told) {
-    slotHandovers.forEach(handover -> handover.onCaughtUp(told));
+  public void onCaughtUp(CaughtUp caughtUp) {
+    slotHandovers.forEach(handover -> handover.onCaughtUp(caughtUp));
   }
 
   /**
    * Takes everything that can be done now a step further; returns a topology when one got
    * committed.
    */
-  public Optional<Topology> advance(Plan agenda, long nowMs, Outbox out) {
+  public Optional<Topology> advance(Plan plan, long nowMs, Outbox out) {
     // Whatever keeps it from its work for longer than any lease: in a new epoch all can be begun.
     if (!awaitsNoAnswer()) {
       workedMs = nowMs;
@@ -153,10 +153,10 @@ public final class Leader {
       return propose(ledger.accepted(), List.of(), nowMs, out);
     }
     adopted = true;
-    for (Shard shard : agenda.failovers()) {
+    for (Shard shard : plan.failovers()) {
       start(shard, false, nowMs, out);
     }
-    for (Shard shard : agenda.handovers()) {
+    for (Shard shard : plan.handovers()) {
       start(shard, true, nowMs, out);
     }
     for (FailoverStateMachine machine : machines.values()) {
@@ -165,14 +165,14 @@ public final class Leader {
         forgetFailedHandover(machine);
       }
     }
-    handOverSlots(agenda, nowMs, out);
-    removeCopies(agenda, nowMs, out);
-    return proposeWhatIsReady(agenda, nowMs, out);
+    handOverSlots(plan, nowMs, out);
+    removeCopies(plan, nowMs, out);
+    return proposeWhatIsReady(plan, nowMs, out);
   }
 
-  private void handOverSlots(Plan agenda, long nowMs, Outbox out) {
+  private void handOverSlots(Plan plan, long nowMs, Outbox out) {
     Topology committed = ledger.committed();
-    for (SlotMove move : agenda.ready()) {
+    for (SlotMove move : plan.ready()) {
       if (isStartable(move, committed)) {
         Shard from = committed.shard(move.from()).orElseThrow();
         Shard to = committed.shard(move.to()).orElseThrow();
@@ -183,13 +183,13 @@ public final class Leader {
       boolean released = handover.isReleasing();
       handover.tick(nowMs, out);
       if (handover.isReleasing() && !released) {
-        needs.reshape().failed(handover.move(), nowMs);
+        reconciler.reshardRequests().onMoveFailed(handover.move(), nowMs);
       }
     }
   }
 
-  private void removeCopies(Plan agenda, long nowMs, Outbox out) {
-    agenda
+  private void removeCopies(Plan plan, long nowMs, Outbox out) {
+    plan
         .dropped()
         .filter(this::isStartable)
         .ifPresent(
@@ -201,7 +201,7 @@ public final class Leader {
       if (removal.isActive()) {
         removal.tick(nowMs, out);
         if (removal.hasFailed()) {
-          needs.copyPlan().failed(nowMs);
+          reconciler.copyPlacement().onRemovalFailed(nowMs);
         }
       }
     }
@@ -217,7 +217,7 @@ public final class Leader {
               shard,
               epoch,
               planned,
-              planned ? needs.successor(shard.name()) : Optional.empty(),
+              planned ? reconciler.successor(shard.name()) : Optional.empty(),
               nowMs,
               out));
     }
@@ -225,14 +225,14 @@ public final class Leader {
 
   private void forgetFailedHandover(FailoverStateMachine machine) {
     if (machine.isPlanned() && machine.state() instanceof FailoverState.Aborted) {
-      needs.endHandover(machine.shard().name());
+      reconciler.clearHandoverRequest(machine.shard().name());
     }
   }
 
-  private Optional<Topology> proposeWhatIsReady(Plan agenda, long nowMs, Outbox out) {
+  private Optional<Topology> proposeWhatIsReady(Plan plan, long nowMs, Outbox out) {
     Topology base = ledger.committed();
     if (base.isNone()) {
-      return agenda.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
+      return plan.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
     }
     Topology next = base;
     List<String> released = new ArrayList<>();
@@ -249,12 +249,12 @@ public final class Leader {
         }
       }
     }
-    for (Shard shard : agenda.reappointments()) {
+    for (Shard shard : plan.reappointments()) {
       if (isStartable(shard)) {
         next = next.with(shard.withMaster(shard.master(), shard.masterIncarnation(), epoch));
       }
     }
-    next = place(next, agenda);
+    next = place(next, plan);
     for (SlotHandover handover : slotHandovers) {
       if (handover.isDecided()) {
         next = handover.decide(next);
@@ -263,14 +263,14 @@ public final class Leader {
     for (CopyRemoval removal : removals) {
       next = removal.decide(next);
     }
-    next = needs.reshape().next(next, epoch, nowMs);
+    next = reconciler.reshardRequests().next(next, epoch, nowMs);
     released.addAll(ReshardRequests.gone(base, next));
     return next.equals(base) ? Optional.empty() : propose(next, released, nowMs, out);
   }
 
-  private static Topology place(Topology topology, Plan agenda) {
+  private static Topology place(Topology topology, Plan plan) {
     Topology next = topology;
-    for (Map.Entry<String, List<CopyLocation>> placed : agenda.placed().entrySet()) {
+    for (Map.Entry<String, List<CopyLocation>> placed : plan.placed().entrySet()) {
       Shard shard = next.shard(placed.getKey()).orElseThrow();
       for (CopyLocation copy : placed.getValue()) {
         shard = shard.withCopy(copy);
@@ -325,12 +325,12 @@ public final class Leader {
         Optional<Shard> shard = committed.shard(machine.shard().name());
         if (shard.isEmpty() || shard.get().epoch() == epoch) {
           machine.onCommitted(out);
-          needs.endHandover(machine.shard().name());
+          reconciler.clearHandoverRequest(machine.shard().name());
         }
       }
       slotHandovers.forEach(handover -> handover.onCommitted(committed));
       removals.forEach(removal -> removal.onCommitted(committed, out));
-      needs.reshape().committed(committed);
+      reconciler.reshardRequests().committed(committed);
       return Optional.of(committed);
     }
     if (pending.ageMs(nowMs) >= GIVE_UP_MS) {
@@ -342,7 +342,7 @@ public final class Leader {
   }
 
   /** The epoch is over. */
-  public void end(Outbox out) {
+  public void abortFailovers(Outbox out) {
     for (FailoverStateMachine machine : machines.values()) {
       machine.abort("leadership ended", out);
     }

@@ -50,7 +50,7 @@ public record Plan(
   }
 
   /** Names of the shards whose master is to be replaced without its consent. */
-  public List<String> replaced() {
+  public List<String> shardsToFailOver() {
     return failovers.stream().map(Shard::name).toList();
   }
 }

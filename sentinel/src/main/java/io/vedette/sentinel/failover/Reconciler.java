@@ -41,8 +41,8 @@ public final class Reconciler {
   private final Map<String, Request> handovers = new HashMap<>();
   private final Map<String, Long> fencedSinceMs = new HashMap<>();
   private final Resharding resharding;
-  private final ReshardRequests reshape;
-  private final CopyPlacement copyPlan;
+  private final ReshardRequests reshardRequests;
+  private final CopyPlacement copyPlacement;
 
   /** What is to be done next about where copies are. */
   private Optional<CopyPlacement.Step> step = Optional.empty();
@@ -57,8 +57,8 @@ public final class Reconciler {
     this.ledger = ledger;
     this.monitor = monitor;
     this.resharding = new Resharding(config, monitor);
-    this.reshape = new ReshardRequests(resharding);
-    this.copyPlan = new CopyPlacement(config, monitor);
+    this.reshardRequests = new ReshardRequests(resharding);
+    this.copyPlacement = new CopyPlacement(config, monitor);
   }
 
   /** Other numbers of shards. */
@@ -67,18 +67,18 @@ public final class Reconciler {
   }
 
   /** Where copies should be. */
-  public CopyPlacement copyPlan() {
-    return copyPlan;
+  public CopyPlacement copyPlacement() {
+    return copyPlacement;
   }
 
   /** Whether somebody wants something of this very sentinel. */
   public boolean isAsked() {
-    return !handovers.isEmpty() || reshape.isRequested();
+    return !handovers.isEmpty() || reshardRequests.isRequested();
   }
 
   /** What is asked for, and can be done, about shards and their slots. */
-  public ReshardRequests reshape() {
-    return reshape;
+  public ReshardRequests reshardRequests() {
+    return reshardRequests;
   }
 
   /**
@@ -105,7 +105,7 @@ public final class Reconciler {
   }
 
   /** The request has been met or given up. */
-  void endHandover(String shard) {
+  void clearHandoverRequest(String shard) {
     handovers.remove(shard);
   }
 
@@ -130,7 +130,7 @@ public final class Reconciler {
     List<Shard> planned = new ArrayList<>();
     List<Shard> reappointments = new ArrayList<>();
     for (Shard shard : committed.shards()) {
-      if (monitor.verdicts().isDown(shard)) {
+      if (monitor.failureDetector().isDown(shard)) {
         failovers.add(shard);
         fencedSinceMs.remove(shard.name());
       } else if (isToHandOver(shard)) {
@@ -145,8 +145,8 @@ public final class Reconciler {
         reappointments,
         false,
         adoption,
-        reshape.isDue(committed, nowMs),
-        reshape.ready(committed, nowMs),
+        reshardRequests.isDue(committed, nowMs),
+        reshardRequests.ready(committed, nowMs),
         placed,
         step.filter(CopyPlacement.Drop.class::isInstance).map(CopyPlacement.Drop.class::cast));
   }
@@ -161,7 +161,7 @@ public final class Reconciler {
   /** Asked at each tick, and nobody waits for it. */
   private void lookAtCopies(Topology committed, long nowMs) {
     if (committed != placedIn || nowMs - placedAtMs >= PLACE_MS) {
-      step = copyPlan.next(committed, nowMs);
+      step = copyPlacement.next(committed, nowMs);
       placed = placed(committed, nowMs);
       placedIn = committed;
       placedAtMs = nowMs;
@@ -172,14 +172,14 @@ public final class Reconciler {
    * What decides whether an election for this agenda can lead to anything: equal to the last one
    * while another try would end as the last did.
    */
-  public Object circumstances(Plan agenda, long nowMs) {
-    if (agenda.isEmpty()) {
-      return agenda;
+  public Object circumstances(Plan plan, long nowMs) {
+    if (plan.isEmpty()) {
+      return plan;
     }
     List<Object> seen = new ArrayList<>();
-    seen.add(agenda);
-    for (Shard shard : agenda.failovers()) {
-      seen.add(nowMs - monitor.verdicts().sinceMs(shard) >= config.failoverTimeoutMs());
+    seen.add(plan);
+    for (Shard shard : plan.failovers()) {
+      seen.add(nowMs - monitor.failureDetector().sinceMs(shard) >= config.failoverTimeoutMs());
       for (CopyLocation copy : shard.copies()) {
         monitor.copy(shard.name(), copy.node()).ifPresent(c -> seen.add(c.condition()));
       }
@@ -208,16 +208,16 @@ public final class Reconciler {
   }
 
   private boolean isLeftFenced(Shard shard, long nowMs) {
-    boolean sealed = false;
+    boolean fenced = false;
     boolean masterUp = false;
     for (CopyLocation copy : shard.copies()) {
       Optional<CopyObservation> seen = monitor.copy(shard.name(), copy.node());
       if (seen.isPresent() && seen.get().report().isPresent() && !seen.get().isDown()) {
-        sealed |= seen.get().report().get().epoch() > shard.epoch();
+        fenced |= seen.get().report().get().epoch() > shard.epoch();
         masterUp |= copy.node().equals(shard.master());
       }
     }
-    if (!sealed || !masterUp) {
+    if (!fenced || !masterUp) {
       fencedSinceMs.remove(shard.name());
       return false;
     }

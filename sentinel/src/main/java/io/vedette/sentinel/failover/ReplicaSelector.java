@@ -28,14 +28,14 @@ public final class ReplicaSelector {
 
   private ReplicaSelector() {}
 
-  public static Optional<FenceAck> select(Collection<FenceAck> sealed) {
-    Optional<FenceAck> best = sealed.stream().filter(s -> s.priority() != 0).max(BEST);
-    Optional<ReplicationProgress> maximum = sealed.stream().map(FenceAck::progress).max(MAX_DATA);
-    return best.filter(s -> holdsAsMuch(s.progress(), maximum.orElseThrow()));
+  public static Optional<FenceAck> select(Collection<FenceAck> acks) {
+    Optional<FenceAck> best = acks.stream().filter(s -> s.priority() != 0).max(BEST);
+    Optional<ReplicationProgress> maximum = acks.stream().map(FenceAck::progress).max(MAX_DATA);
+    return best.filter(s -> isAtLeastAsUpToDate(s.progress(), maximum.orElseThrow()));
   }
 
   /** At least the same history up to the same offset. */
-  static boolean holdsAsMuch(ReplicationProgress one, ReplicationProgress other) {
+  static boolean isAtLeastAsUpToDate(ReplicationProgress one, ReplicationProgress other) {
     if (one.dataEpoch() != other.dataEpoch()) {
       return one.dataEpoch() > other.dataEpoch();
     }

@@ -78,7 +78,7 @@ public final class ReshardRequests {
   }
 
   /** The slots could not change hands in time. */
-  void failed(SlotMove move, long nowMs) {
+  void onMoveFailed(SlotMove move, long nowMs) {
     pauses.merge(
         move.since(),
         new Pause(FIRST_PAUSE_MS, nowMs + FIRST_PAUSE_MS),

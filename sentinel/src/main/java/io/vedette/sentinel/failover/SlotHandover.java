@@ -20,8 +20,8 @@ import io.vedette.sentinel.effect.Outbox;
  * new epoch, so requests based on the old topology are rejected for their stale epoch.
  *
  * <pre>
- * SEALING --source fenced--> CATCHING_UP --target caught up--> READY --committed--> DONE
- * SEALING, CATCHING_UP --timeout--> RELEASING --committed--> DONE
+ * FENCING --source fenced--> CATCHING_UP --target caught up--> READY --committed--> DONE
+ * FENCING, CATCHING_UP --timeout--> RELEASING --committed--> DONE
  * </pre>
  *
  * <p>The fenced master accepts writes again when a committed topology reappoints it, with or
@@ -29,7 +29,7 @@ import io.vedette.sentinel.effect.Outbox;
  */
 final class SlotHandover {
   enum State {
-    SEALING,
+    FENCING,
     CATCHING_UP,
     READY,
     RELEASING,
@@ -45,7 +45,7 @@ final class SlotHandover {
   private final Shard to;
   private final long epoch;
   private final long sinceMs;
-  private State state = State.SEALING;
+  private State state = State.FENCING;
   private ReplicationProgress fencedAt;
   private long askedMs;
 
@@ -90,7 +90,7 @@ final class SlotHandover {
 
   private void ask(long nowMs, Outbox out) {
     askedMs = nowMs;
-    if (state == State.SEALING) {
+    if (state == State.FENCING) {
       out.toNode(
           from.masterCopy().control(), new Fence(config.control(), from.name(), epoch, true));
     } else if (state == State.CATCHING_UP) {
@@ -106,29 +106,29 @@ final class SlotHandover {
     }
   }
 
-  void onFenceAck(FenceAck sealed, long nowMs, Outbox out) {
-    if (state == State.SEALING
-        && sealed.shard().equals(from.name())
-        && from.isMaster(sealed.node(), sealed.incarnation())
-        && sealed.epoch() == epoch) {
-      fencedAt = sealed.progress();
+  void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
+    if (state == State.FENCING
+        && ack.shard().equals(from.name())
+        && from.isMaster(ack.node(), ack.incarnation())
+        && ack.epoch() == epoch) {
+      fencedAt = ack.progress();
       state = State.CATCHING_UP;
       ask(nowMs, out);
     }
   }
 
-  void onCaughtUp(CaughtUp told) {
+  void onCaughtUp(CaughtUp caughtUp) {
     if (state == State.CATCHING_UP
-        && told.move().equals(move.since())
-        && to.isMaster(told.node(), told.incarnation())
-        && told.replicationId().equals(fencedAt.replId())
-        && told.offset() >= fencedAt.appliedOffset()) {
+        && caughtUp.move().equals(move.since())
+        && to.isMaster(caughtUp.node(), caughtUp.incarnation())
+        && caughtUp.replicationId().equals(fencedAt.replId())
+        && caughtUp.offset() >= fencedAt.appliedOffset()) {
       state = State.READY;
     }
   }
 
   void tick(long nowMs, Outbox out) {
-    if (state != State.SEALING && state != State.CATCHING_UP) {
+    if (state != State.FENCING && state != State.CATCHING_UP) {
       return;
     }
     if (nowMs - sinceMs >= GIVE_UP_MS) {

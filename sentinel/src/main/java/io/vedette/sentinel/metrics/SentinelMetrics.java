@@ -42,7 +42,7 @@ public final class SentinelMetrics {
   /** Looks at the state; to be called on the sentinel's own thread. */
   public static MetricSet of(SentinelViews views, EventCount events) {
     SentinelMetrics metrics = new SentinelMetrics();
-    metrics.tell(views);
+    metrics.collect(views);
     COUNTED.forEach(
         (event, text) -> {
           String[] word = text.split(" ", 2);
@@ -66,7 +66,7 @@ public final class SentinelMetrics {
     return troubles;
   }
 
-  private void tell(SentinelViews views) {
+  private void collect(SentinelViews views) {
     out.gauge("redis_up", "1 if the process is responding", 1);
     out.gauge(
         "redis_sentinel_masters", "Number of monitored shards", views.topology().shards().size());
@@ -76,7 +76,7 @@ public final class SentinelMetrics {
         "vedette_sentinel_disk_ok",
         "1 if the sentinel can persist votes, 0 if its disk is stalled",
         views.diskStall().isEmpty() ? 1 : 0);
-    views.topology().shards().forEach(shard -> tell(views, shard));
+    views.topology().shards().forEach(shard -> collect(views, shard));
     for (ProcessView process : views.processes()) {
       out.gauge(
           "vedette_process_up",
@@ -97,7 +97,7 @@ public final class SentinelMetrics {
     }
   }
 
-  private void tell(SentinelViews views, Shard shard) {
+  private void collect(SentinelViews views, Shard shard) {
     String name = shard.name();
     String[] labels = {
       "master_name", name, "master_address", shard.masterCopy().endpoint().toString()

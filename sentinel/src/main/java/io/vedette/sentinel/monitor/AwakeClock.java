@@ -25,7 +25,7 @@ public final class AwakeClock {
   }
 
   /** The next tick is in time after so long. */
-  public void sleeps(long ms) {
+  public void expectSleep(long ms) {
     sleepMs = ms;
   }
 

@@ -26,7 +26,7 @@ public final class CopyObservation {
   private long lastCheckMs = Long.MIN_VALUE;
 
   /** On the {@link AwakeClock}, as everything that measures silence. */
-  private long heardAwakeMs;
+  private long lastSeenAwakeMs;
 
   private Optional<HealthReport> report = Optional.empty();
   private long reportedMs = -1;
@@ -49,7 +49,7 @@ public final class CopyObservation {
   CopyObservation(String shard, CopyLocation copy, long awakeMs, long nowMs) {
     this.shard = shard;
     this.copy = copy;
-    this.heardAwakeMs = awakeMs;
+    this.lastSeenAwakeMs = awakeMs;
     this.roleSinceMs = nowMs;
   }
 
@@ -62,7 +62,7 @@ public final class CopyObservation {
   }
 
   /** A topology is committed, in which the shard may have other slots. */
-  void follows(SlotSet now, TopologyVersion since) {
+  void updateSlots(SlotSet now, TopologyVersion since) {
     if (!now.equals(slots)) {
       slots = now;
       weighedSince = since;
@@ -144,7 +144,7 @@ public final class CopyObservation {
       weight = news.weight();
     }
     reportedMs = nowMs;
-    heardAwakeMs = awakeMs;
+    lastSeenAwakeMs = awakeMs;
     return true;
   }
 
@@ -201,7 +201,7 @@ public final class CopyObservation {
    * The copy has had an append-only file, so that its data survive its process. The last report
    * alone would not tell: a process that is still reading its files has fsynced nothing.
    */
-  public boolean keepsFiles() {
+  public boolean isPersistent() {
     return keptFiles;
   }
 
@@ -219,7 +219,7 @@ public final class CopyObservation {
 
   boolean looksDown(Shard appointed, int downAfterMs, long awakeMs) {
     int timeoutMs = report.isPresent() ? downAfterMs : Math.max(downAfterMs, FIRST_REPORT_MS);
-    return refused || awakeMs - heardAwakeMs >= timeoutMs || isRestartedMaster(appointed);
+    return refused || awakeMs - lastSeenAwakeMs >= timeoutMs || isRestartedMaster(appointed);
   }
 
   /** Whether it is down or its port refuses, and which process was last heard of. */

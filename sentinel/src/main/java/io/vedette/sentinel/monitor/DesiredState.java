@@ -24,7 +24,7 @@ public final class DesiredState {
    *
    * @param settings the values by their names
    */
-  public void heard(Map<String, String> settings) {
+  public void applySettings(Map<String, String> settings) {
     replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""), config.replicas());
     leaving = LeavingNodes.parse(settings.getOrDefault(LeavingNodes.SETTING, ""));
   }

@@ -51,7 +51,7 @@ final class DownVoteSender {
     }
     sent = down;
     dueMs = nowMs + INTERVAL_MS;
-    DownVotes opinions =
+    DownVotes votes =
         new DownVotes(
             config.control(),
             config.database(),
@@ -66,7 +66,7 @@ final class DownVoteSender {
             ledger.state().votedEpoch(),
             down,
             true);
-    peers.forEach(peer -> out.toSentinel(peer, opinions));
+    peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 
   private List<DownVote> down(Collection<Map<String, CopyObservation>> copies) {

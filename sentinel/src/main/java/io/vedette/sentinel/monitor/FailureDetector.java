@@ -23,8 +23,8 @@ public final class FailureDetector {
 
   /** Returns how many sentinels agree. */
   static int agreeing(
-      Shard shard, boolean ownOpinion, Collection<PeerObservation> peers, long nowMs) {
-    int count = ownOpinion ? 1 : 0;
+      Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
+    int count = ownVote ? 1 : 0;
     for (PeerObservation peer : peers) {
       count += peer.findsMasterDown(shard, nowMs) ? 1 : 0;
     }
@@ -32,9 +32,9 @@ public final class FailureDetector {
   }
 
   void assess(
-      Shard shard, boolean ownOpinion, Collection<PeerObservation> peers, long nowMs, Outbox out) {
-    int agreeing = agreeing(shard, ownOpinion, peers, nowMs);
-    boolean down = ownOpinion && agreeing >= quorum;
+      Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs, Outbox out) {
+    int agreeing = agreeing(shard, ownVote, peers, nowMs);
+    boolean down = ownVote && agreeing >= quorum;
     boolean was = isDown(shard);
     if (down && !was) {
       verdicts.put(shard.name(), new Verdict(shard.epoch(), nowMs));

@@ -42,26 +42,26 @@ public final class HealthMonitor {
   private final Map<Endpoint, Told> told = new HashMap<>();
   private final SentinelConfig config;
   private final VoteLedger ledger;
-  private final LeaseGrants promises;
+  private final LeaseGrants leaseGrants;
   private final AwakeClock awake;
   private final Members members = new Members();
   private final Map<Endpoint, PeerObservation> peers = new LinkedHashMap<>();
   private final Map<String, Map<String, CopyObservation>> copies = new HashMap<>();
-  private final FailureDetector assessment;
-  private final DownVoteSender opinions;
-  private final AdvertisedProxy frontProxy;
+  private final FailureDetector detector;
+  private final DownVoteSender downVoteSender;
+  private final AdvertisedProxy advertisedProxy;
   private final Set<Endpoint> downedMembers = new HashSet<>();
-  private final DesiredState wishes;
+  private final DesiredState desiredState;
 
-  public HealthMonitor(SentinelConfig config, VoteLedger ledger, LeaseGrants promises, long nowMs) {
+  public HealthMonitor(SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
     this.config = config;
     this.ledger = ledger;
-    this.promises = promises;
+    this.leaseGrants = leaseGrants;
     this.awake = new AwakeClock(nowMs);
-    this.frontProxy = new AdvertisedProxy(config.database());
-    this.assessment = new FailureDetector(config.quorum());
-    this.opinions = new DownVoteSender(config, ledger);
-    this.wishes = new DesiredState(config);
+    this.advertisedProxy = new AdvertisedProxy(config.database());
+    this.detector = new FailureDetector(config.quorum());
+    this.downVoteSender = new DownVoteSender(config, ledger);
+    this.desiredState = new DesiredState(config);
     config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
   }
 
@@ -73,25 +73,25 @@ public final class HealthMonitor {
   public boolean isLeaving(String node) {
     Optional<Announce> told = members.node(node).map(Member::announce);
     return told.map(Announce::leaving).orElse(false)
-        || wishes.leaving().has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+        || desiredState.leaving().has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
   }
 
   /** What the settings of the database ask for. */
-  public DesiredState wishes() {
-    return wishes;
+  public DesiredState desiredState() {
+    return desiredState;
   }
 
   /** The proxy that stands for the database, alive or not; empty before the first. */
-  public Optional<Member> frontProxy() {
-    return frontProxy.member(members);
+  public Optional<Member> advertisedProxy() {
+    return advertisedProxy.member(members);
   }
 
   public Collection<PeerObservation> peers() {
     return peers.values();
   }
 
-  public FailureDetector verdicts() {
-    return assessment;
+  public FailureDetector failureDetector() {
+    return detector;
   }
 
   public Optional<CopyObservation> copy(String shard, String node) {
@@ -105,7 +105,7 @@ public final class HealthMonitor {
 
   /** A promise of this sentinel stands against replacing the shard's master. */
   public boolean isPromised(Shard shard, long nowMs) {
-    return promises.blocks(shard, isMasterDead(shard), nowMs);
+    return leaseGrants.blocksFailover(shard, isMasterDead(shard), nowMs);
   }
 
   public void onAnnounce(Announce announce, long nowMs, Outbox out) {
@@ -124,7 +124,7 @@ public final class HealthMonitor {
   }
 
   /** All copies of a node report that it knows an old topology: one answer is enough. */
-  private void tell(Endpoint node, long nowMs, Outbox out) {
+  private void sendTopology(Endpoint node, long nowMs, Outbox out) {
     Told before = told.get(node);
     TopologyVersion now = ledger.committed().version();
     if (before == null || !before.version.equals(now) || nowMs - before.atMs >= TELL_AGAIN_MS) {
@@ -160,7 +160,7 @@ public final class HealthMonitor {
           && copy.startsConversion(ledger.committed().version())) {
         out.emit("+convert-to-slave", MemberNames.replica(shard.get(), place));
       }
-      tell(place.control(), nowMs, out);
+      sendTopology(place.control(), nowMs, out);
     } else if (report.role() == CopyRole.MASTER
         && !report.leaseHeld()
         && (!wasMaster || copy.takeEagerCheck())) {
@@ -171,18 +171,18 @@ public final class HealthMonitor {
     }
   }
 
-  public void onOpinions(DownVotes news, long nowMs, Outbox out) {
+  public void onDownVotes(DownVotes news, long nowMs, Outbox out) {
     PeerObservation peer = peers.get(news.from());
     if (peer == null || !news.database().equals(config.database())) {
       return;
     }
     boolean first = peer.last().isEmpty();
-    peer.onOpinions(news, awake.at(nowMs), nowMs);
+    peer.onDownVotes(news, awake.at(nowMs), nowMs);
     if (first) {
       for (Shard shard : ledger.committed().shards()) {
         out.emit("+sentinel", MemberNames.sentinel(shard, news));
       }
-      opinions.sendSoon();
+      downVoteSender.sendSoon();
     }
     if (isOutdated(news.committed())) {
       out.toSentinel(news.from(), new TopologyUpdate(config.control(), ledger.committed()));
@@ -234,7 +234,7 @@ public final class HealthMonitor {
       byNode.keySet().removeIf(node -> shard.copy(node).isEmpty());
       for (CopyLocation place : shard.copies()) {
         follow(shard, place, byNode, nowMs, out);
-        byNode.get(place.node()).follows(shard.slots(), topology.version());
+        byNode.get(place.node()).updateSlots(shard.slots(), topology.version());
       }
     }
     copies.keySet().retainAll(names);
@@ -263,8 +263,8 @@ public final class HealthMonitor {
   }
 
   /** The next tick is wanted only after so long. */
-  public void sleeps(long ms) {
-    awake.sleeps(ms);
+  public void expectSleep(long ms) {
+    awake.expectSleep(ms);
   }
 
   /**
@@ -275,8 +275,8 @@ public final class HealthMonitor {
   public boolean tick(long nowMs, Outbox out) {
     boolean areWell = true;
     awake.tick(nowMs);
-    frontProxy.tick(members, nowMs, out);
-    if (!wishes.leaving().incarnations().isEmpty()) {
+    advertisedProxy.tick(members, nowMs, out);
+    if (!desiredState.leaving().incarnations().isEmpty()) {
       Topology topology = ledger.committed();
       members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);
     }
@@ -295,7 +295,7 @@ public final class HealthMonitor {
     long echoMs = -1;
     if (mayGrant(shard, copy, nowMs)) {
       echoMs = copy.report().orElseThrow().clockMs();
-      promises.promise(shard, copy.reportedMs() + config.downAfterMs(), nowMs);
+      leaseGrants.recordGrant(shard, copy.reportedMs() + config.downAfterMs(), nowMs);
     }
     out.toNode(
         copy.copy().control(),
@@ -306,7 +306,7 @@ public final class HealthMonitor {
             shard.epoch(),
             echoMs,
             config.downAfterMs(),
-            opinions.latest()));
+            downVoteSender.latest()));
   }
 
   /**
@@ -315,7 +315,7 @@ public final class HealthMonitor {
    */
   private boolean mayGrant(Shard shard, CopyObservation copy, long nowMs) {
     if (copy.report().isEmpty()
-        || !promises.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
+        || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
       return false;
     }
     Optional<Shard> accepted = ledger.accepted().shard(shard.name());
@@ -325,7 +325,7 @@ public final class HealthMonitor {
   }
 
   /** Judges everybody anew, and tells the other sentinels what has changed. */
-  public void judge(boolean tilted, long nowMs, Outbox out) {
+  public void evaluateHealth(boolean tilted, long nowMs, Outbox out) {
     if (!tilted) {
       for (Shard shard : ledger.committed().shards()) {
         for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
@@ -337,12 +337,12 @@ public final class HealthMonitor {
           }
         }
         boolean own = copy(shard.name(), shard.master()).map(CopyObservation::isDown).orElse(false);
-        assessment.assess(shard, own, peers.values(), nowMs, out);
+        detector.assess(shard, own, peers.values(), nowMs, out);
       }
       judgePeers(out);
       downDeadMembers(out);
     }
-    opinions.send(copies.values(), peers.keySet(), nowMs, out);
+    downVoteSender.send(copies.values(), peers.keySet(), nowMs, out);
   }
 
   /** After a cut the old connection may be dead without a word, and tell of no death any more. */

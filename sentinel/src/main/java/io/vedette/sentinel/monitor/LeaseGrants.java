@@ -43,7 +43,7 @@ public final class LeaseGrants {
   }
 
   /** A grant is being sent to the master of this shard. */
-  public void promise(Shard shard, long until, long nowMs) {
+  public void recordGrant(Shard shard, long until, long nowMs) {
     untilMs.merge(Master.of(shard), until, Math::max);
     if (untilMs.size() > tidyAbove) {
       untilMs.values().removeIf(end -> end <= nowMs);
@@ -56,7 +56,7 @@ public final class LeaseGrants {
    *
    * @param dead this sentinel has verified that the master's process is gone
    */
-  public boolean blocks(Shard shard, boolean dead, long nowMs) {
+  public boolean blocksFailover(Shard shard, boolean dead, long nowMs) {
     if (dead) {
       return false;
     }
@@ -70,7 +70,7 @@ public final class LeaseGrants {
    *
    * @param known the shard as far as it is known
    */
-  public void holdOff(String name, Optional<Shard> known, long epoch, long until) {
+  public void suspendAfterVote(String name, Optional<Shard> known, long epoch, long until) {
     heldOff.put(name, new HoldOff(known.map(Master::of), epoch, until));
   }
 
@@ -79,7 +79,7 @@ public final class LeaseGrants {
    * the promise runs out, or until it is appointed anew. Whoever comes in its place gets grants at
    * once.
    */
-  public void letLapse(Shard shard, long until, long nowMs) {
+  public void suspendRenewal(Shard shard, long until, long nowMs) {
     lapsing.values().removeIf(held -> held.untilMs <= nowMs);
     Master master = Master.of(shard);
     lapsing.put(master, new HoldOff(Optional.of(master), shard.epoch() + 1, until));

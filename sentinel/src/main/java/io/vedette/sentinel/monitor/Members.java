@@ -16,9 +16,9 @@ public final class Members {
   private static final int MAX_MEMBERS = 10_000;
 
   /** An announcement and when it came. */
-  public record Member(Announce announce, long heardMs) {
+  public record Member(Announce announce, long lastSeenMs) {
     public boolean isFresh(long nowMs) {
-      return nowMs - heardMs < FRESH_MS;
+      return nowMs - lastSeenMs < FRESH_MS;
     }
   }
 

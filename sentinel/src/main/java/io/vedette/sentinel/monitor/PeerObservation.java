@@ -13,8 +13,8 @@ public final class PeerObservation {
 
   private final Endpoint control;
   private Optional<DownVotes> last = Optional.empty();
-  private long heardMs = Long.MIN_VALUE / 2;
-  private long heardAwakeMs;
+  private long lastSeenMs = Long.MIN_VALUE / 2;
+  private long lastSeenAwakeMs;
   private boolean down;
 
   PeerObservation(Endpoint control) {
@@ -29,18 +29,18 @@ public final class PeerObservation {
     return last;
   }
 
-  public long heardMs() {
-    return heardMs;
+  public long lastSeenMs() {
+    return lastSeenMs;
   }
 
-  void onOpinions(DownVotes opinions, long awakeMs, long nowMs) {
-    last = Optional.of(opinions);
-    heardMs = nowMs;
-    heardAwakeMs = awakeMs;
+  void onDownVotes(DownVotes downVotes, long awakeMs, long nowMs) {
+    last = Optional.of(downVotes);
+    lastSeenMs = nowMs;
+    lastSeenAwakeMs = awakeMs;
   }
 
   public boolean isFresh(long nowMs) {
-    return nowMs - heardMs < FRESH_MS;
+    return nowMs - lastSeenMs < FRESH_MS;
   }
 
   /** Agrees, freshly, that the shard's present master is down. */
@@ -60,7 +60,7 @@ public final class PeerObservation {
 
   /** Returns true when the verdict on the sentinel itself changed. */
   boolean judge(int downAfterMs, long awakeMs) {
-    boolean silent = awakeMs - heardAwakeMs >= Math.max(downAfterMs, FRESH_MS);
+    boolean silent = awakeMs - lastSeenAwakeMs >= Math.max(downAfterMs, FRESH_MS);
     if (last.isEmpty() || silent == down) {
       return false;
     }

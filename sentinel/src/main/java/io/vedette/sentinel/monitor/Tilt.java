@@ -40,7 +40,7 @@ public final class Tilt {
   }
 
   /** True exactly once at the end of a tilt. */
-  public boolean endsNow(long nowMs) {
+  public boolean tryExit(long nowMs) {
     if (sinceMs >= 0 && nowMs >= untilMs) {
       sinceMs = -1;
       return true;

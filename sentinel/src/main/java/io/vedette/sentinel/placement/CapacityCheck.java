@@ -74,13 +74,13 @@ final class CapacityCheck {
         allArriving += arriving.getOrDefault(shard.name(), 0L);
       }
     }
-    if (node.roomBytes() > 0 && allArriving > 0 && all + allArriving > node.roomBytes()) {
+    if (node.capacityBytes() > 0 && allArriving > 0 && all + allArriving > node.capacityBytes()) {
       return Optional.of(
           String.format(
               Locale.ROOT,
               "%s has capacity for %s, stores %s, and would receive %s",
               node.name(),
-              text(node.roomBytes()),
+              text(node.capacityBytes()),
               text(all),
               text(allArriving)));
     }

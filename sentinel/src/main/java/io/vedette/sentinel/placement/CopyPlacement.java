@@ -68,7 +68,7 @@ public final class CopyPlacement {
   }
 
   /** A copy could not be dropped: others are not ready for it, and need some time. */
-  public void failed(long nowMs) {
+  public void onRemovalFailed(long nowMs) {
     pausedUntilMs = nowMs + PAUSE_MS;
   }
 
@@ -87,7 +87,7 @@ public final class CopyPlacement {
    *
    * @param name of the node
    */
-  public Optional<String> refusal(Topology topology, String name, long nowMs) {
+  public Optional<String> rejectionReason(Topology topology, String name, long nowMs) {
     Look look = new Look(topology, nowMs);
     for (Shard shard : topology.shardsOn(name)) {
       long others =
@@ -100,7 +100,7 @@ public final class CopyPlacement {
             "ERR removing "
                 + name
                 + " would leave too few nodes for "
-                + monitor.wishes().replicas()
+                + monitor.desiredState().replicas()
                 + " replicas per shard: add a node first, or run CONFIG SET replicas "
                 + (others - 1));
       }
@@ -112,7 +112,7 @@ public final class CopyPlacement {
   private final class Look {
     private final Topology topology;
     private final long nowMs;
-    private final int wanted = monitor.wishes().replicas() + 1;
+    private final int wanted = monitor.desiredState().replicas() + 1;
     private final List<Announce> nodes;
     private final Map<String, Integer> copies = new HashMap<>();
 
@@ -182,7 +182,7 @@ public final class CopyPlacement {
 
     /** Who only ends for a moment keeps its copies. */
     private boolean isAskedToLeave(String node) {
-      return monitor.wishes().leaving().incarnations().containsKey(node) && monitor.isLeaving(node);
+      return monitor.desiredState().leaving().incarnations().containsKey(node) && monitor.isLeaving(node);
     }
 
     private boolean isLost(CopyLocation copy, Shard shard) {

@@ -60,7 +60,7 @@ public final class MasterRebalancer {
     }
     lookedMs = nowMs;
     Topology topology = ledger.committed();
-    boolean isWell = stable.look(topology, nowMs) && !isBusy;
+    boolean isWell = stable.check(topology, nowMs) && !isBusy;
     if (move.isPresent()) {
       settle(topology, isWell, nowMs);
     } else if (!isWell || !topology.equals(known)) {

@@ -50,7 +50,7 @@ public final class Resharding {
    *
    * @param shards or {@link #SAME}
    */
-  public Optional<String> refusal(Topology topology, int shards, long nowMs) {
+  public Optional<String> rejectionReason(Topology topology, int shards, long nowMs) {
     if (topology.isNone()) {
       return Optional.of("ERR the database has no shards yet");
     }
@@ -222,7 +222,7 @@ public final class Resharding {
   private boolean hasItsCopies(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
-    return to.copies().size() >= Math.min(from.copies().size(), monitor.wishes().replicas() + 1);
+    return to.copies().size() >= Math.min(from.copies().size(), monitor.desiredState().replicas() + 1);
   }
 
   /** The last ones, as those after them would otherwise listen on other ports. */

@@ -148,27 +148,27 @@ final class SlotPlan {
 
   /** Slots of a piece that are no more than a small part of a shard, or a single one. */
   private long helping(Piece piece, int shard) {
-    return weights.areEqual() ? piece.size() : Math.max(1, room(piece, shard, 0) / HELPINGS);
+    return weights.areEqual() ? piece.size() : Math.max(1, headroom(piece, shard, 0) / HELPINGS);
   }
 
   /** How many slots like these a shard can have before it has too much of anything. */
-  private long room(Piece piece, int shard, double share) {
-    double room = Double.MAX_VALUE;
+  private long headroom(Piece piece, int shard, double share) {
+    double headroom = Double.MAX_VALUE;
     for (int kind = 0; kind < counts.length; kind++) {
       if (counts[kind] == 1 && piece.each[kind] > 0) {
-        room = Math.min(room, (part(shard) - share * has[shard][kind]) / piece.each[kind]);
+        headroom = Math.min(headroom, (part(shard) - share * has[shard][kind]) / piece.each[kind]);
       }
     }
-    return Math.max(0, Math.round(room));
+    return Math.max(0, Math.round(headroom));
   }
 
   private void give(int from, Piece piece) {
     while (piece.size() > 0) {
-      if (room(piece, taker, 1) == 0) {
+      if (headroom(piece, taker, 1) == 0) {
         taker = neediest(piece);
       }
-      long room = room(piece, taker, 1);
-      int count = (int) Math.min(piece.size(), room == 0 ? helping(piece, taker) : room);
+      long headroom = headroom(piece, taker, 1);
+      int count = (int) Math.min(piece.size(), headroom == 0 ? helping(piece, taker) : headroom);
       add(taker, piece.each, count);
       SlotSet some = piece.take(count);
       if (taker != from) {

@@ -46,7 +46,7 @@ public final class SlotRebalancer {
       return false;
     }
     lookedMs = nowMs;
-    boolean isWell = stable.look(topology, nowMs) && !isBusy && topology.moves().isEmpty();
+    boolean isWell = stable.check(topology, nowMs) && !isBusy && topology.moves().isEmpty();
     boolean lasts =
         isWell && topology == known && ShardImbalance.of(topology, monitor).isTooLarge();
     known = topology;

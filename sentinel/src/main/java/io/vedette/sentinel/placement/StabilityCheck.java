@@ -43,7 +43,7 @@ final class StabilityCheck {
   }
 
   /** Whether every sentinel is heard and every copy in step; to be asked once in a look. */
-  boolean look(Topology topology, long nowMs) {
+  boolean check(Topology topology, long nowMs) {
     boolean areHeard =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
     return areCopiesInSync(topology) && areHeard;

@@ -32,20 +32,20 @@ final class RedisSentinelActor {
   private static final Duration TICK = Duration.ofMillis(40);
   private static final int CRASH_STATUS = 99;
 
-  final RedisSentinelCore watch;
-  final NotificationScripts programs;
+  final RedisSentinelCore sentinelCore;
+  final NotificationScripts scripts;
   private final StateFile file;
   private final RedisSentinelAdapter outside;
   private final Map<Long, ServerLinkAdapter> links = new HashMap<>();
   private boolean isSaved = true;
 
   RedisSentinelActor(
-      RedisSentinelCore watch,
-      NotificationScripts programs,
+      RedisSentinelCore sentinelCore,
+      NotificationScripts scripts,
       StateFile file,
       RedisSentinelAdapter outside) {
-    this.watch = watch;
-    this.programs = programs;
+    this.sentinelCore = sentinelCore;
+    this.scripts = scripts;
     this.file = file;
     this.outside = outside;
   }
@@ -60,8 +60,8 @@ final class RedisSentinelActor {
           timers.startTimerWithFixedDelay(
               new Input(
                   (self, nowMs) -> {
-                    self.watch.tick(nowMs);
-                    self.programs.tick(nowMs);
+                    self.sentinelCore.tick(nowMs);
+                    self.scripts.tick(nowMs);
                   }),
               TICK);
           return Behaviors.receive(Input.class)
@@ -81,9 +81,9 @@ final class RedisSentinelActor {
     ReplyBuffer out = new ReplyBuffer();
     out.protocol(protocol);
     if (args.get(1).equalsIgnoreCase("pending-scripts")) {
-      programs.describe(nowMs, out);
+      scripts.describe(nowMs, out);
     } else {
-      watch.answer(args, nowMs, out);
+      sentinelCore.answer(args, nowMs, out);
     }
     if (!obey()) {
       out.clear();
@@ -93,21 +93,21 @@ final class RedisSentinelActor {
   }
 
   /** Keeps the users as they are now. */
-  void keepUsers(List<String> lines) {
+  void saveUsers(List<String> lines) {
     file.change(RedisSentinelSettings.USER, lines);
     save();
   }
 
   /** False if the state was to be saved, and is not. */
   private boolean obey() {
-    List<RedisSentinelEffect> orders = watch.takeOrders();
-    orders.forEach(this::carryOut);
-    return isSaved || orders.stream().noneMatch(RedisSentinelEffect.Save.class::isInstance);
+    List<RedisSentinelEffect> effects = sentinelCore.drainEffects();
+    effects.forEach(this::carryOut);
+    return isSaved || effects.stream().noneMatch(RedisSentinelEffect.Save.class::isInstance);
   }
 
   private void save() {
     try {
-      file.write(watch.lines());
+      file.write(sentinelCore.lines());
       if (!isSaved) {
         LOG.warn("The sentinel state was saved to {}; voting resumed", file.path());
       }
@@ -121,18 +121,18 @@ final class RedisSentinelActor {
       }
       isSaved = false;
     }
-    watch.saved(isSaved);
+    sentinelCore.onSaved(isSaved);
   }
 
-  private void carryOut(RedisSentinelEffect order) {
-    switch (order) {
+  private void carryOut(RedisSentinelEffect effect) {
+    switch (effect) {
       case RedisSentinelEffect.Connect connect -> {
         ServerLinkAdapter link = outside.link(connect);
         links.put(connect.link(), link);
         link.open();
       }
       case RedisSentinelEffect.Disconnect(long link) -> links.remove(link).close();
-      case RedisSentinelEffect.Renew(long link) -> links.get(link).renew();
+      case RedisSentinelEffect.Renew(long link) -> links.get(link).reconnect();
       case RedisSentinelEffect.Send send -> {
         ServerLinkAdapter link = links.get(send.link());
         if (link != null) {
@@ -159,7 +159,7 @@ final class RedisSentinelActor {
         Runtime.getRuntime().halt(CRASH_STATUS);
       }
       case RedisSentinelEffect.Run(String program, List<String> arguments) ->
-          programs.add(program, arguments, nowMs());
+          scripts.add(program, arguments, nowMs());
       case RedisSentinelEffect.Save _ -> save();
     }
   }

@@ -41,7 +41,7 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
   }
 
   /** The watch runs there. */
-  void runsIn(ActorSystem<RedisSentinelActor.Input> running) {
+  void attach(ActorSystem<RedisSentinelActor.Input> running) {
     system.complete(running);
   }
 
@@ -49,11 +49,11 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
     system.thenAccept(running -> running.tell(new RedisSentinelActor.Input(task)));
   }
 
-  ServerLinkAdapter link(RedisSentinelEffect.Connect order) {
+  ServerLinkAdapter link(RedisSentinelEffect.Connect effect) {
     // What a connection brings must stay in order, which tasks that wait do not.
     system.join();
     return new ServerLinkAdapter(
-        loop, order, clientName, task -> tell((actor, nowMs) -> task.accept(actor.watch, nowMs)));
+        loop, effect, clientName, task -> tell((actor, nowMs) -> task.accept(actor.sentinelCore, nowMs)));
   }
 
   void publish(String channel, String message) {
@@ -76,54 +76,54 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
                       : null;
               tell(
                   (actor, nowMs) -> {
-                    actor.watch.found(host, address, nowMs);
+                    actor.sentinelCore.onResolved(host, address, nowMs);
                     then.run(actor, nowMs);
                   });
             });
   }
 
   @Override
-  public void ask(List<String> args, int protocol, Consumer<byte[]> answer) {
+  public void executeSubcommand(List<String> args, int protocol, Consumer<byte[]> answer) {
     RedisSentinelActor.Task reply =
         (actor, nowMs) -> answer.accept(actor.answer(args, protocol, nowMs));
     tell(
         (actor, nowMs) ->
             actor
-                .watch
+                .sentinelCore
                 .hostNeededBy(args)
                 .ifPresentOrElse(host -> lookUp(host, reply), () -> reply.run(actor, nowMs)));
   }
 
   @Override
-  public void usersChanged(List<String> lines) {
+  public void onUsersChanged(List<String> lines) {
     // Only the newest wait, however many changes come while the disk is busy.
     if (unsavedUsers.getAndSet(lines) == null) {
-      tell((actor, nowMs) -> actor.keepUsers(unsavedUsers.getAndSet(null)));
+      tell((actor, nowMs) -> actor.saveUsers(unsavedUsers.getAndSet(null)));
     }
   }
 
   @Override
-  public void names(Consumer<List<String>> answer) {
-    tell((actor, nowMs) -> answer.accept(List.copyOf(actor.watch.names())));
+  public void queryMasterNames(Consumer<List<String>> answer) {
+    tell((actor, nowMs) -> answer.accept(List.copyOf(actor.sentinelCore.names())));
   }
 
   @Override
-  public void stats(Consumer<Figures> answer) {
+  public void queryStats(Consumer<Figures> answer) {
     tell(
         (actor, nowMs) ->
             answer.accept(
                 new Figures(
-                    actor.watch.infoLines(),
-                    actor.watch.tiltMs(nowMs),
-                    actor.programs.running(),
-                    actor.programs.queued(),
-                    actor.watch.crashFlags())));
+                    actor.sentinelCore.infoLines(),
+                    actor.sentinelCore.tiltMs(nowMs),
+                    actor.scripts.running(),
+                    actor.scripts.queued(),
+                    actor.sentinelCore.crashFlags())));
   }
 
   @Override
-  public void heard(String hello) {
+  public void onHello(String hello) {
     if (system.isDone()) {
-      tell((actor, nowMs) -> actor.watch.heard(hello, nowMs));
+      tell((actor, nowMs) -> actor.sentinelCore.onHello(hello, nowMs));
     }
   }
 

@@ -76,35 +76,35 @@ public final class RedisSentinelMain {
     }
     // Before the directives, whose classes have loggers.
     ServerLog.install();
-    ServerLog.isSentinel();
+    ServerLog.markSentinel();
     return Optional.of(new RedisSentinelMain(new RedisSentinelSettings(file, lines)).start());
   }
 
   private ActorSystem<?> start() throws ConfigException, IOException {
     Service service = service();
-    Tls.ofProcess().follow(settings.values, () -> Tls.Entry.PLAIN);
+    Tls.ofProcess().configure(settings.values, () -> Tls.Entry.PLAIN);
     String id = id();
-    RedisSentinelCore watch = watch(id);
+    RedisSentinelCore sentinelCore = sentinelCore(id);
     EventLoop loop = Transport.NIO.newEventLoops(1, "api").next();
     RedisSentinelAdapter outside = new RedisSentinelAdapter(loop, identity(id));
     // The port first: where it is taken, the file may be that of a sentinel that runs.
     open(outside.port);
     StateFile file = new StateFile(settings.file);
-    file.write(watch.lines());
-    NotificationScripts programs = new NotificationScripts(settings.dir().toFile(), watch::ms);
+    file.write(sentinelCore.lines());
+    NotificationScripts scripts = new NotificationScripts(settings.dir().toFile(), sentinelCore::ms);
     ActorSystem<RedisSentinelActor.Input> system =
         ActorSystem.create(
-            new RedisSentinelActor(watch, programs, file, outside).behavior(),
+            new RedisSentinelActor(sentinelCore, scripts, file, outside).behavior(),
             ControlPlane.SYSTEM_NAME,
             BootstrapAdapter.setup(ControlPlane.config(ConfigFactory.empty())));
-    outside.runsIn(system);
-    service.began();
-    Runtime.getRuntime().addShutdownHook(new Thread(service::ends));
+    outside.attach(system);
+    service.onStarted();
+    Runtime.getRuntime().addShutdownHook(new Thread(service::onExit));
     log().info("sentinel {} is ready: port {}, state in {}", id, port(), file.path());
     List<Executor> threads = List.of(loop, system.executionContext());
     Watchdog.ofProcess().watch(threads, settings.get(Watchdog.EXIT));
-    service.serves(threads);
-    new FailoverWarmup(RandomGenerator.getDefault()).play();
+    service.onReady(threads);
+    new FailoverWarmup(RandomGenerator.getDefault()).simulate();
     return system;
   }
 
@@ -118,7 +118,7 @@ public final class RedisSentinelMain {
       settings.values.put(ServiceDirectives.SUPERVISED, Supervision.SYSTEMD);
     }
     Service service = new Service(settings.values, settings.dir());
-    service.leaveToDaemon(new byte[0]);
+    service.daemonizeIfRequested(new byte[0]);
     service.openLog();
     return service;
   }
@@ -148,7 +148,7 @@ public final class RedisSentinelMain {
     return HexFormat.of().formatHex(random);
   }
 
-  private RedisSentinelCore watch(String id) throws ConfigException {
+  private RedisSentinelCore sentinelCore(String id) throws ConfigException {
     LocalSentinel self =
         new LocalSentinel(
             id,
@@ -156,28 +156,28 @@ public final class RedisSentinelMain {
             settings.get(LoginDirectives.REQUIREPASS),
             settings.get(ServiceDirectives.LOGLEVEL),
             path -> NotificationScripts.canRun(settings.dir().toFile(), path));
-    RedisSentinelCore watch =
+    RedisSentinelCore sentinelCore =
         new RedisSentinelCore(self, RandomGenerator.getDefault(), RedisSentinelActor.nowMs());
     List<ConfigException> refused = new ArrayList<>();
-    watch.load(
+    sentinelCore.load(
         settings.state.stream().map(ConfigLine::arguments).toList(),
         (line, reason) -> refused.add(settings.state.get(line).refused(reason)));
     if (!refused.isEmpty()) {
       throw ConfigException.of(refused);
     }
-    return watch;
+    return sentinelCore;
   }
 
   private void open(SentinelPort port) throws ConfigException, IOException {
     for (ConfigLine user : settings.users) {
       List<String> words = user.arguments();
       try {
-        port.user(words.getFirst(), words.subList(1, words.size()));
+        port.addUser(words.getFirst(), words.subList(1, words.size()));
       } catch (AccessRuleException e) {
         throw user.refused(e.getMessage());
       }
     }
-    port.guard(
+    port.configureProtection(
         settings.get(RedisSentinelSettings.PROTECTED_MODE),
         settings.get(RedisSentinelSettings.ACLLOG_MAX_LEN));
     try {

@@ -75,7 +75,7 @@ final class RedisSentinelSettings {
     List<Directive<?>> all = new ArrayList<>(ServiceDirectives.ALL);
     all.addAll(List.of(PORT, BIND, DIR, PROTECTED_MODE, ACLLOG_MAX_LEN, Watchdog.EXIT));
     all.addAll(List.of(LoginDirectives.REQUIREPASS, LoginDirectives.MAXCLIENTS));
-    OF_SERVERS.forEach(name -> all.add(Directive.texts(name).idle("applies only to servers")));
+    OF_SERVERS.forEach(name -> all.add(Directive.texts(name).noOp("applies only to servers")));
     return TlsDirectives.with(all.toArray(Directive<?>[]::new));
   }
 

@@ -34,21 +34,21 @@ final class ServerLinkAdapter {
   /**
    * @param name by which operators know the connections
    */
-  ServerLinkAdapter(EventLoop loop, RedisSentinelEffect.Connect order, String name, Inlet inlet) {
+  ServerLinkAdapter(EventLoop loop, RedisSentinelEffect.Connect effect, String name, Inlet inlet) {
     commands =
-        connection(loop, order, greeting(order, name + "-cmd"), new Commands(order.link(), inlet));
-    if (order.subscribe() == null) {
+        connection(loop, effect, greeting(effect, name + "-cmd"), new Commands(effect.link(), inlet));
+    if (effect.subscribe() == null) {
       hellos = null;
     } else {
-      List<String[]> greeting = greeting(order, name + "-pubsub");
-      greeting.add(new String[] {order.subscribe(), HELLO_CHANNEL});
-      hellos = connection(loop, order, greeting, new Hellos(inlet));
+      List<String[]> greeting = greeting(effect, name + "-pubsub");
+      greeting.add(new String[] {effect.subscribe(), HELLO_CHANNEL});
+      hellos = connection(loop, effect, greeting, new Hellos(inlet));
     }
   }
 
   private static ReconnectingConnection connection(
       EventLoop loop,
-      RedisSentinelEffect.Connect order,
+      RedisSentinelEffect.Connect effect,
       List<String[]> greeting,
       Listener listener) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -56,19 +56,19 @@ final class ServerLinkAdapter {
     return new ReconnectingConnection(
         loop,
         Transport.NIO,
-        order.endpoint(),
+        effect.endpoint(),
         bytes.toByteArray(),
         () -> new RedisReplyParser(greeting.size(), listener::replied),
         listener);
   }
 
-  private static List<String[]> greeting(RedisSentinelEffect.Connect order, String name) {
+  private static List<String[]> greeting(RedisSentinelEffect.Connect effect, String name) {
     List<String[]> greeting = new ArrayList<>();
-    if (!order.password().isEmpty()) {
+    if (!effect.password().isEmpty()) {
       greeting.add(
-          order.user().isEmpty()
-              ? new String[] {order.auth(), order.password()}
-              : new String[] {order.auth(), order.user(), order.password()});
+          effect.user().isEmpty()
+              ? new String[] {effect.auth(), effect.password()}
+              : new String[] {effect.auth(), effect.user(), effect.password()});
     }
     greeting.add(new String[] {"CLIENT", "SETNAME", name});
     return greeting;
@@ -81,14 +81,14 @@ final class ServerLinkAdapter {
     }
   }
 
-  void send(RedisSentinelEffect.Send order) {
-    commands.send(order.opening(), CommandText.of(order.words().toArray(String[]::new)));
+  void send(RedisSentinelEffect.Send effect) {
+    commands.send(effect.opening(), CommandText.of(effect.words().toArray(String[]::new)));
   }
 
-  void renew() {
-    commands.renew();
+  void reconnect() {
+    commands.reconnect();
     if (hellos != null) {
-      hellos.renew();
+      hellos.reconnect();
     }
   }
 
@@ -101,8 +101,8 @@ final class ServerLinkAdapter {
 
   private record Commands(long link, Inlet inlet) implements Listener {
     @Override
-    public void opened(String localHost) {
-      inlet.accept((watch, nowMs) -> watch.opened(link, localHost, nowMs));
+    public void onConnected(String localHost) {
+      inlet.accept((watch, nowMs) -> watch.onConnected(link, localHost, nowMs));
     }
 
     @Override
@@ -117,13 +117,13 @@ final class ServerLinkAdapter {
 
     @Override
     public void replied(RedisReply reply) {
-      inlet.accept((watch, nowMs) -> watch.replied(link, reply, nowMs));
+      inlet.accept((watch, nowMs) -> watch.onReply(link, reply, nowMs));
     }
   }
 
   private record Hellos(Inlet inlet) implements Listener {
     @Override
-    public void opened(String localHost) {}
+    public void onConnected(String localHost) {}
 
     @Override
     public void closed() {}
@@ -136,7 +136,7 @@ final class ServerLinkAdapter {
       // message, channel, text
       if (reply.items().size() == 3 && reply.items().get(2).text() != null) {
         String text = reply.items().get(2).text();
-        inlet.accept((watch, nowMs) -> watch.heard(text, nowMs));
+        inlet.accept((watch, nowMs) -> watch.onHello(text, nowMs));
       }
     }
   }

@@ -31,7 +31,7 @@ public final class ReconnectingConnection {
     /**
      * @param localHost this side's address
      */
-    void opened(String localHost);
+    void onConnected(String localHost);
 
     void closed();
 
@@ -97,7 +97,7 @@ public final class ReconnectingConnection {
   }
 
   /** Closes the connection; the next one follows. */
-  public void renew() {
+  public void reconnect() {
     loop.execute(this::hangUp);
   }
 
@@ -150,17 +150,17 @@ public final class ReconnectingConnection {
       listener.refused();
       retryLater();
     } else {
-      opened(attempt.channel());
+      onConnected(attempt.channel());
     }
   }
 
-  private void opened(Channel connected) {
+  private void onConnected(Channel connected) {
     channel = connected;
     openings++;
     openedNanos = System.nanoTime();
     InetSocketAddress local = (InetSocketAddress) connected.localAddress();
     connected.writeAndFlush(Unpooled.wrappedBuffer(greeting));
-    listener.opened(NetUtil.toAddressString(local.getAddress()));
+    listener.onConnected(NetUtil.toAddressString(local.getAddress()));
     connected.closeFuture().addListener(closed -> closed());
   }
 

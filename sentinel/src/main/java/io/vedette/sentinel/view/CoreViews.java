@@ -38,8 +38,8 @@ public final class CoreViews implements SentinelViews {
   private final Tilt tilt;
   private final String diskStall;
   private final Optional<Leader> leader;
-  private final ReplicaResyncTracker rewiring;
-  private final Reconciler needs;
+  private final ReplicaResyncTracker resyncTracker;
+  private final Reconciler reconciler;
   private final long nowMs;
   private final StateMaps maps;
 
@@ -50,8 +50,8 @@ public final class CoreViews implements SentinelViews {
       Tilt tilt,
       String diskStall,
       Optional<Leader> leader,
-      ReplicaResyncTracker rewiring,
-      Reconciler needs,
+      ReplicaResyncTracker resyncTracker,
+      Reconciler reconciler,
       long nowMs) {
     this.config = config;
     this.ledger = ledger;
@@ -59,8 +59,8 @@ public final class CoreViews implements SentinelViews {
     this.tilt = tilt;
     this.diskStall = diskStall;
     this.leader = leader;
-    this.rewiring = rewiring;
-    this.needs = needs;
+    this.resyncTracker = resyncTracker;
+    this.reconciler = reconciler;
     this.nowMs = nowMs;
     this.maps = new StateMaps(config, nowMs);
   }
@@ -73,7 +73,7 @@ public final class CoreViews implements SentinelViews {
   @Override
   public Optional<Endpoint> masterAddress(String name) {
     return isDatabase(name)
-        ? monitor.frontProxy().map(proxy -> endpoint(proxy.announce()))
+        ? monitor.advertisedProxy().map(proxy -> endpoint(proxy.announce()))
         : topology().masterOf(name);
   }
 
@@ -97,13 +97,13 @@ public final class CoreViews implements SentinelViews {
   public Optional<SequencedMap<String, String>> master(String name) {
     if (isDatabase(name)) {
       return monitor
-          .frontProxy()
+          .advertisedProxy()
           .map(
               proxy ->
                   maps.proxy(
                       endpoint(proxy.announce()),
                       proxy.announce().incarnation(),
-                      proxy.heardMs(),
+                      proxy.lastSeenMs(),
                       !proxy.isFresh(nowMs),
                       responders(proxy).size(),
                       knownPeers()));
@@ -127,7 +127,7 @@ public final class CoreViews implements SentinelViews {
     return maps.master(
         shard,
         monitor.copy(shard.name(), shard.master()),
-        monitor.verdicts().sinceMs(shard),
+        monitor.failureDetector().sinceMs(shard),
         failoverState(shard.name()),
         knownPeers());
   }
@@ -146,7 +146,7 @@ public final class CoreViews implements SentinelViews {
         case FailoverState.Promoted _, FailoverState.Aborted _ -> {}
       }
     }
-    return rewiring.isUnderWay(shard) ? Optional.of("reconf_slaves") : Optional.empty();
+    return resyncTracker.isUnderWay(shard) ? Optional.of("reconf_slaves") : Optional.empty();
   }
 
   private int knownPeers() {
@@ -155,7 +155,7 @@ public final class CoreViews implements SentinelViews {
 
   private boolean isKnown(String name) {
     return topology().shard(name).isPresent()
-        || (isDatabase(name) && monitor.frontProxy().isPresent());
+        || (isDatabase(name) && monitor.advertisedProxy().isPresent());
   }
 
   @Override
@@ -165,7 +165,7 @@ public final class CoreViews implements SentinelViews {
     }
     if (isDatabase(name)) {
       return monitor
-          .frontProxy()
+          .advertisedProxy()
           .map(front -> responders(front).stream().map(proxy -> responder(proxy, front)).toList());
     }
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
@@ -188,7 +188,7 @@ public final class CoreViews implements SentinelViews {
   private SequencedMap<String, String> responder(Member proxy, Member front) {
     Announce announce = proxy.announce();
     return maps.responder(
-        endpoint(announce), announce.incarnation(), proxy.heardMs(), endpoint(front.announce()));
+        endpoint(announce), announce.incarnation(), proxy.lastSeenMs(), endpoint(front.announce()));
   }
 
   @Override
@@ -254,7 +254,7 @@ public final class CoreViews implements SentinelViews {
     List<String> lines = new ArrayList<>();
     int sentinels = knownPeers() + 1;
     for (Shard shard : topology().shards()) {
-      boolean objectively = monitor.verdicts().isDown(shard);
+      boolean objectively = monitor.failureDetector().isDown(shard);
       boolean down =
           monitor.copy(shard.name(), shard.master()).map(copy -> copy.isDown()).orElse(false);
       lines.add(
@@ -266,7 +266,7 @@ public final class CoreViews implements SentinelViews {
               sentinels));
     }
     monitor
-        .frontProxy()
+        .advertisedProxy()
         .ifPresent(
             proxy ->
                 lines.add(
@@ -305,12 +305,12 @@ public final class CoreViews implements SentinelViews {
 
   @Override
   public int replicas() {
-    return monitor.wishes().replicas();
+    return monitor.desiredState().replicas();
   }
 
   @Override
   public LeavingNodes leaving() {
-    return monitor.wishes().leaving();
+    return monitor.desiredState().leaving();
   }
 
   @Override
@@ -327,9 +327,9 @@ public final class CoreViews implements SentinelViews {
               + " runs an earlier release, which cannot give up its shard copies: upgrade"
               + " it first");
     }
-    needs
-        .copyPlan()
-        .refusal(topology(), node, nowMs)
+    reconciler
+        .copyPlacement()
+        .rejectionReason(topology(), node, nowMs)
         .ifPresent(
             reason -> {
               throw new IllegalArgumentException(reason);
@@ -344,12 +344,12 @@ public final class CoreViews implements SentinelViews {
 
   private MoveView describe(SlotMove move) {
     String acting = move.phase() == SlotMove.Phase.CLEANING ? move.from() : move.to();
-    Optional<SlotMoveProgress> progress = needs.resharding().progress(topology(), move, acting);
+    Optional<SlotMoveProgress> progress = reconciler.resharding().progress(topology(), move, acting);
     // The new owner still saves while the old owner deletes.
     String trouble =
         progress
             .filter(told -> !told.trouble().isEmpty())
-            .or(() -> needs.resharding().progress(topology(), move, move.to()))
+            .or(() -> reconciler.resharding().progress(topology(), move, move.to()))
             .map(SlotMoveProgress::trouble)
             .orElse("");
     return progress
@@ -376,7 +376,7 @@ public final class CoreViews implements SentinelViews {
                           last.pid(),
                           last.from(),
                           last.api(),
-                          nowMs - peer.heardMs() < Members.FRESH_MS,
+                          nowMs - peer.lastSeenMs() < Members.FRESH_MS,
                           "")));
     }
     return processes;

@@ -67,7 +67,7 @@ final class StateMaps {
   SequencedMap<String, String> proxy(
       Endpoint endpoint,
       long incarnation,
-      long heardMs,
+      long lastSeenMs,
       boolean down,
       int responders,
       int otherSentinels) {
@@ -78,7 +78,7 @@ final class StateMaps {
         endpoint,
         proxyRunId(incarnation),
         down ? "s_down,master,disconnected" : "master");
-    String ago = Long.toString(nowMs - heardMs);
+    String ago = Long.toString(nowMs - lastSeenMs);
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);
@@ -100,10 +100,10 @@ final class StateMaps {
 
   /** A proxy that stands in for another, whose place it takes when that ends. */
   SequencedMap<String, String> responder(
-      Endpoint endpoint, long incarnation, long heardMs, Endpoint front) {
+      Endpoint endpoint, long incarnation, long lastSeenMs, Endpoint front) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     identity(map, endpoint.toString(), endpoint, proxyRunId(incarnation), "slave");
-    String ago = Long.toString(nowMs - heardMs);
+    String ago = Long.toString(nowMs - lastSeenMs);
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);
@@ -156,7 +156,7 @@ final class StateMaps {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     String flags = peer.isDown() ? "s_down,sentinel,disconnected" : "sentinel";
     identity(map, last.id(), last.api(), last.id(), flags);
-    String ago = Long.toString(nowMs - peer.heardMs());
+    String ago = Long.toString(nowMs - peer.lastSeenMs());
     map.put("last-ping-sent", "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);

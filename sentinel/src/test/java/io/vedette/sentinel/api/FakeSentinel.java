@@ -95,13 +95,13 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public void ask(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
+  public void queryCopy(Endpoint copy, int protocol, byte[] command, Consumer<byte[]> answer) {
     asked = copy + " " + new String(command, StandardCharsets.UTF_8).replaceAll("\\s+", " ");
     thread.execute(() -> answer.accept("+proper-name\r\n".getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override
-  public void tellSetting(String directive, String value) {
+  public void broadcastSetting(String directive, String value) {
     told = directive + " " + value;
   }
 

@@ -15,12 +15,12 @@ class SentinelUsersTest {
   @Test
   void theSentinelsOwnPasswordStaysItsOwn() throws AccessRuleException {
     Map<String, String> told = new HashMap<>();
-    users.tell(told::put);
+    users.setChangeListener(told::put);
     users.all().set("anna", List.of("on", "nopass"));
-    users.changed();
+    users.publishChanges();
     assertThat(told).containsOnlyKeys("anna");
     User before = users.all().defaultUser().user();
-    assertThat(users.heard(Map.of(User.DEFAULT, "on nopass ~* &* +@all", "bob", "on nopass")))
+    assertThat(users.applyRemoteChanges(Map.of(User.DEFAULT, "on nopass ~* &* +@all", "bob", "on nopass")))
         .isTrue();
     assertThat(users.all().defaultUser().user()).isEqualTo(before);
     assertThat(users.all().find("bob")).isNotNull();

@@ -30,35 +30,35 @@ class VoteLedgerTest {
   @Test
   void oneVoteInAnEpochAlsoAfterARestart() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
-    assertThat(ledger.refusal(1, A, TopologyVersion.NONE)).isEmpty();
+    assertThat(ledger.rejection(1, A, TopologyVersion.NONE)).isEmpty();
     assertThat(ledger.vote(1, A, TopologyVersion.NONE)).contains(new VoteCast(1, A));
-    assertThat(ledger.refusal(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
+    assertThat(ledger.rejection(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
     VoteLedger restarted = new VoteLedger(LedgerState.EMPTY.apply(new VoteCast(1, A)));
-    assertThat(restarted.refusal(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
-    assertThat(restarted.refusal(1, A, TopologyVersion.NONE)).isEmpty();
+    assertThat(restarted.rejection(1, B, TopologyVersion.NONE)).contains(VoteRejection.VOTED);
+    assertThat(restarted.rejection(1, A, TopologyVersion.NONE)).isEmpty();
     assertThat(restarted.vote(1, A, TopologyVersion.NONE)).as("nothing more to persist").isEmpty();
-    assertThat(restarted.refusal(2, B, TopologyVersion.NONE)).isEmpty();
+    assertThat(restarted.rejection(2, B, TopologyVersion.NONE)).isEmpty();
   }
 
   @Test
   void noVoteForACandidateThatMissedATopology() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 2));
-    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 1)))
+    assertThat(ledger.rejection(4, A, new TopologyVersion(3, 1)))
         .contains(VoteRejection.OLD_TOPOLOGY);
-    assertThat(ledger.refusal(4, A, new TopologyVersion(3, 2))).isEmpty();
+    assertThat(ledger.rejection(4, A, new TopologyVersion(3, 2))).isEmpty();
   }
 
   @Test
   void anAcceptanceEndsEarlierEpochs() {
     VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
     ledger.accept(topology(3, 1));
-    assertThat(ledger.refusal(3, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_EPOCH);
-    assertThat(ledger.refusal(new TopologyVersion(2, 9))).contains(VoteRejection.OLD_EPOCH);
-    assertThat(ledger.refusal(new TopologyVersion(3, 2))).isEmpty();
+    assertThat(ledger.rejection(3, A, new TopologyVersion(3, 1))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.rejection(new TopologyVersion(2, 9))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.rejection(new TopologyVersion(3, 2))).isEmpty();
     ledger.vote(5, A, new TopologyVersion(3, 1));
-    assertThat(ledger.refusal(new TopologyVersion(4, 1))).contains(VoteRejection.OLD_EPOCH);
-    assertThat(ledger.refusal(new TopologyVersion(5, 1))).isEmpty();
+    assertThat(ledger.rejection(new TopologyVersion(4, 1))).contains(VoteRejection.OLD_EPOCH);
+    assertThat(ledger.rejection(new TopologyVersion(5, 1))).isEmpty();
   }
 
   @Test

@@ -71,7 +71,7 @@ class WriteAheadTest {
     writeAhead.tick(WriteAhead.WAIT_TIMEOUT_MS);
     assertThat(writeAhead.isStalled()).isTrue();
     writeAhead.onTrouble("No space left on device");
-    assertThat(writeAhead.stall(12_000))
+    assertThat(writeAhead.stallReason(12_000))
         .isEqualTo("a disk write has been pending for 12 s: No space left on device");
     assertThat(persisted(12_000)).isEmpty();
     assertThat(writeAhead.isStalled()).isFalse();

@@ -83,7 +83,7 @@ class AcceptorTest {
 
   @Test
   void aPromiseThatStandsAgainstAProposalIsNotRenewed() {
-    promises.promise(BEFORE, 10_500, 10_000);
+    promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_499)).isFalse();
     assertThat(accepts(Optional.empty(), 10_500)).isTrue();
@@ -91,7 +91,7 @@ class AcceptorTest {
 
   @Test
   void theMasterGetsGrantsAgainWhenNobodyProposesAnyMore() {
-    promises.promise(BEFORE, 10_500, 10_000);
+    promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 11_999)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 12_000)).isTrue();
@@ -100,14 +100,14 @@ class AcceptorTest {
 
   @Test
   void theNextMasterGetsGrantsAtOnce() {
-    promises.promise(BEFORE, 10_500, 10_000);
+    promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.empty(), 10_499)).isFalse();
     assertThat(promises.mayGrant(AFTER, 6, 10_501)).isTrue();
   }
 
   @Test
   void aProposalThatMayNotBeAcceptedTakesNoLease() {
-    promises.promise(BEFORE, 10_500, 10_000);
+    promises.recordGrant(BEFORE, 10_500, 10_000);
     assertThat(accepts(Optional.of(VoteRejection.TILTED), 10_000)).isFalse();
     assertThat(promises.mayGrant(BEFORE, 6, 10_001)).isTrue();
     ledger.vote(9, OWN, new TopologyVersion(6, 1));

@@ -58,12 +58,12 @@ class CopyObservationTest {
 
   @Test
   void filesAreNotForgottenByAProcessThatIsStillReadingThem() {
-    assertThat(copy.keepsFiles()).isFalse();
+    assertThat(copy.isPersistent()).isFalse();
     copy.onReport(answer(copy.nextSeq(10), 500), 10, 10);
-    assertThat(copy.keepsFiles()).isTrue();
+    assertThat(copy.isPersistent()).isTrue();
     copy.onReport(answer(copy.nextSeq(20), 0), 20, 20);
     copy.onRefused();
-    assertThat(copy.keepsFiles()).isTrue();
+    assertThat(copy.isPersistent()).isTrue();
   }
 
   private boolean looksDown(long nowMs) {

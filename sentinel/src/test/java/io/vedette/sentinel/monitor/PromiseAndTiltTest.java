@@ -24,12 +24,12 @@ class PromiseAndTiltTest {
   @Test
   void aPromiseStandsUntilItRunsOutOrTheMasterIsDead() {
     LeaseGrants promises = new LeaseGrants(0, 100);
-    promises.promise(SHARD, 5_000, 4_000);
-    promises.promise(SHARD, 4_500, 4_000);
-    assertThat(promises.blocks(SHARD, false, 4_999)).isTrue();
-    assertThat(promises.blocks(SHARD, true, 4_999)).isFalse();
-    assertThat(promises.blocks(SHARD, false, 5_000)).isFalse();
-    assertThat(promises.blocks(SHARD.withMaster("node-1", 8, 4), false, 4_999))
+    promises.recordGrant(SHARD, 5_000, 4_000);
+    promises.recordGrant(SHARD, 4_500, 4_000);
+    assertThat(promises.blocksFailover(SHARD, false, 4_999)).isTrue();
+    assertThat(promises.blocksFailover(SHARD, true, 4_999)).isFalse();
+    assertThat(promises.blocksFailover(SHARD, false, 5_000)).isFalse();
+    assertThat(promises.blocksFailover(SHARD.withMaster("node-1", 8, 4), false, 4_999))
         .as("another process is another master")
         .isFalse();
   }
@@ -37,14 +37,14 @@ class PromiseAndTiltTest {
   @Test
   void aRestartedSentinelHonoursWhatItMayHavePromised() {
     LeaseGrants promises = new LeaseGrants(10_000, 1_000);
-    assertThat(promises.blocks(SHARD, false, 10_999)).isTrue();
-    assertThat(promises.blocks(SHARD, false, 11_000)).isFalse();
+    assertThat(promises.blocksFailover(SHARD, false, 10_999)).isTrue();
+    assertThat(promises.blocksFailover(SHARD, false, 11_000)).isFalse();
   }
 
   @Test
   void aVoteAgainstAMasterSuspendsItsGrantsUntilTheMatterIsSettled() {
     LeaseGrants promises = new LeaseGrants(0, 100);
-    promises.holdOff("shard-0", Optional.of(SHARD), 5, 2_000);
+    promises.suspendAfterVote("shard-0", Optional.of(SHARD), 5, 2_000);
     assertThat(promises.mayGrant(SHARD, 3, 1_999)).isFalse();
     assertThat(promises.mayGrant(SHARD, 3, 2_000)).isTrue();
     assertThat(promises.mayGrant(SHARD.withMaster("node-1", 7, 5), 5, 1_000)).isTrue();
@@ -62,8 +62,8 @@ class PromiseAndTiltTest {
     assertThat(tilt.isActive()).isFalse();
     tilt.onInput(4_000);
     assertThat(tilt.isActive()).isTrue();
-    assertThat(tilt.endsNow(4_999)).isFalse();
-    assertThat(tilt.endsNow(5_000)).isTrue();
+    assertThat(tilt.tryExit(4_999)).isFalse();
+    assertThat(tilt.tryExit(5_000)).isTrue();
     assertThat(tilt.activeMs(5_001)).isEqualTo(-1);
   }
 

@@ -34,7 +34,7 @@ class TickSchedulerTest {
   @Test
   void aSleepThatWasWantedCountsAsSilenceAndNoMore() {
     AwakeClock awake = new AwakeClock(0);
-    awake.sleeps(200);
+    awake.expectSleep(200);
     assertThat(awake.at(150)).isEqualTo(150);
     awake.tick(900);
     assertThat(awake.ms()).isEqualTo(200 + AwakeClock.LATE_MS);

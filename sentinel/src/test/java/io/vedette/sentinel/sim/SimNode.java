@@ -134,7 +134,7 @@ final class SimNode extends Process {
                 1,
                 known.version())
             .withMovesSlots()
-            .withRoom(cluster.roomBytes);
+            .withCapacity(cluster.roomBytes);
     return isOfEarlierRelease ? announce : announce.withDropsCopies();
   }
 

@@ -45,7 +45,7 @@ public final class BenchCommand implements Callable<Integer> {
   public Integer call() {
     if (cluster.isNamed()) {
       ClusterBench.Report report =
-          new ClusterBench(cluster.roster(), quick, rounds, BenchCommand::tell).run();
+          new ClusterBench(cluster.inventory(), quick, rounds, BenchCommand::tell).run();
       System.out.print(json ? Json.write(report.stats()) + "\n" : report.text());
       return 0;
     }

@@ -68,7 +68,7 @@ public final class BenchServer implements AutoCloseable {
               && process.isAlive();
       if (!serves) {
         process.signal("KILL");
-        throw new ClusterException(name + " failed to start:\n" + Launcher.endOf(log));
+        throw new ClusterException(name + " failed to start:\n" + Launcher.tailOf(log));
       }
       return new BenchServer(name, at, process, (System.nanoTime() - before) / 1_000_000);
     } catch (IOException e) {

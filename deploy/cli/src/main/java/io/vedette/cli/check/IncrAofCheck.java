@@ -35,12 +35,12 @@ final class IncrAofCheck {
     private AofAnnotation.History first;
 
     @Override
-    public void commands(byte[] bytes, int at, int length, long filePosition, long streamOffset) {
+    public void onCommands(byte[] bytes, int at, int length, long filePosition, long streamOffset) {
       // Only the structure counts here.
     }
 
     @Override
-    public void history(AofAnnotation.History history) {
+    public void onHistory(AofAnnotation.History history) {
       first = first == null ? history : first;
     }
   }

@@ -56,7 +56,7 @@ final class BackupCommand implements Callable<Integer> {
         backup.make(server, cluster.access());
         System.out.println("backed up to " + directory);
       } else {
-        ClusterInventory roster = cluster.roster();
+        ClusterInventory roster = cluster.inventory();
         backup.make(shards(roster), roster.access());
         System.out.println("backed up to " + directory);
       }
@@ -72,7 +72,7 @@ final class BackupCommand implements Callable<Integer> {
     if (shards.isEmpty()) {
       throw new ClusterException("0 of " + roster.shards() + " shards have a master");
     }
-    if (!new ReshardClient(roster, line -> {}).now().isEmpty()) {
+    if (!new ReshardClient(roster, line -> {}).currentMoves().isEmpty()) {
       throw new ClusterException(
           "cannot back up during a slot migration, because some keys exist on two shards;"
               + " wait for the reshard to finish, or run 'vedette reshard --cancel'");

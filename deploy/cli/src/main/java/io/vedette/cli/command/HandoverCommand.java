@@ -34,7 +34,7 @@ final class HandoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ClusterInventory roster = cluster.roster();
+    ClusterInventory roster = cluster.inventory();
     if (roster.replicas() == 0) {
       System.out.println("nothing to hand over to: the cluster has no replicas");
       return 0;

@@ -118,12 +118,12 @@ final class ImportCommand implements Callable<Integer> {
                 .encryption(
                     source.encrypted(),
                     "--from-cacert, --from-cert and --from-key require a rediss:// URL"));
-    End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_STEP : End.NEVER;
+    End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_SYNC : End.NEVER;
     Wish wish = new Wish(end, scans, skipsModules, replaces, spool);
     Address target;
     ClientAccess access;
     if (to == null) {
-      ClusterInventory roster = cluster.roster();
+      ClusterInventory roster = cluster.inventory();
       target =
           ClusterView.look(roster)
               .proxy()

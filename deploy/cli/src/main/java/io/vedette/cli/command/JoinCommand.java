@@ -81,7 +81,7 @@ final class JoinCommand implements Callable<Integer> {
       throw new ClusterException("--host, --no-start and --no-wait require a MEMBER argument");
     }
     ClusterStateFile state =
-        ClusterDirectory.cluster(dir).join(Timeout.whileMoving(), JoinCommand::tell);
+        ClusterDirectory.cluster(dir).addNode(Timeout.whileProgressing(), JoinCommand::tell);
     System.out.println(
         state.processes().getLast().member().name() + " joined; the cluster is ready");
     return 0;

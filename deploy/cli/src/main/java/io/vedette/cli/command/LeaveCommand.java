@@ -44,9 +44,9 @@ final class LeaveCommand implements Callable<Integer> {
   public Integer call() {
     Timeout timeout =
         timeoutSeconds == null
-            ? Timeout.whileMoving()
+            ? Timeout.whileProgressing()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
-    NodeLeave leave = new NodeLeave(cluster.roster(), timeout, System.out::println);
+    NodeLeave leave = new NodeLeave(cluster.inventory(), timeout, System.out::println);
     if (cancels) {
       leave.cancel(node);
       return 0;

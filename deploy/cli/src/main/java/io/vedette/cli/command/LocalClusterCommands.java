@@ -102,7 +102,7 @@ public final class LocalClusterCommands {
 
     private Timeout timeout() {
       return timeoutSeconds == null
-          ? Timeout.whileMoving()
+          ? Timeout.whileProgressing()
           : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     }
 
@@ -112,9 +112,9 @@ public final class LocalClusterCommands {
           || !settings.isEmpty()) {
         tell("the options are ignored; to change them, run 'vedette down' first");
       }
-      ClusterStateFile state = cluster.revive(timeout(), Up::tell);
+      ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
       System.out.println();
-      System.out.print(StatusReport.text(ClusterView.look(state.roster())));
+      System.out.print(StatusReport.text(ClusterView.look(state.inventory())));
       return 0;
     }
 
@@ -200,14 +200,14 @@ public final class LocalClusterCommands {
       if (waitSeconds > 0) {
         Await.until(Duration.ofSeconds(waitSeconds), this::isReady);
       }
-      ClusterView view = ClusterView.look(cluster.roster().withHttp());
+      ClusterView view = ClusterView.look(cluster.inventory().withHttp());
       System.out.println(json ? StatusReport.json(view) : StatusReport.text(view).stripTrailing());
       return view.missing().isEmpty() ? 0 : NOT_READY;
     }
 
     private boolean isReady() {
       try {
-        return ClusterView.look(cluster.roster()).missing().isEmpty();
+        return ClusterView.look(cluster.inventory()).missing().isEmpty();
       } catch (NoSentinelReachableException _) {
         // The sentinels, too, may have been started a moment ago.
         return false;

@@ -182,7 +182,7 @@ final class LostWritesCommand implements Callable<Integer> {
           throw new ClusterException(e.getMessage(), e);
         }
       }
-      ClusterInventory roster = cluster.roster();
+      ClusterInventory roster = cluster.inventory();
       ClusterView view = ClusterView.look(roster);
       Address proxy =
           view.proxy()

@@ -51,7 +51,7 @@ final class ReshardCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ReshardClient moves = new ReshardClient(cluster.roster(), System.out::println);
+    ReshardClient moves = new ReshardClient(cluster.inventory(), System.out::println);
     long startNs = System.nanoTime();
     if (wish.cancels) {
       moves.cancel();

@@ -57,7 +57,7 @@ final class RestartCommand implements Callable<Integer> {
     LocalCluster cluster = directory.cluster();
     Timeout timeout =
         timeoutSeconds == null
-            ? Timeout.whileMoving()
+            ? Timeout.whileProgressing()
             : Timeout.atMost(Duration.ofSeconds(timeoutSeconds));
     long startNs = System.nanoTime();
     cluster.restart(names, timeout, line -> System.out.println("  " + line));

@@ -25,12 +25,12 @@ final class StatusReport {
   static String json(ClusterView view) {
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("proxy", view.proxy().orElse(null));
-    root.put("sentinels", view.roster().sentinels());
+    root.put("sentinels", view.inventory().sentinels());
     root.put("shards", view.shards().stream().map(StatusReport::shardJson).toList());
     root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
-        view.roster().processes().stream().map(one -> processJson(one, view.member(one))).toList());
+        view.inventory().processes().stream().map(one -> processJson(one, view.member(one))).toList());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
     return Json.write(root);
@@ -52,7 +52,7 @@ final class StatusReport {
 
   private static List<ReshardClient.Move> moves(ClusterView view) {
     boolean isAnswered = view.sentinels().stream().anyMatch(SentinelView::reachable);
-    return isAnswered ? new ReshardClient(view.roster(), line -> {}).now() : List.of();
+    return isAnswered ? new ReshardClient(view.inventory(), line -> {}).currentMoves() : List.of();
   }
 
   private static Map<String, Object> moveJson(ReshardClient.Move move) {
@@ -137,7 +137,7 @@ final class StatusReport {
     int shards = Math.max(view.shards().size(), 1);
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("PROCESS", "PID", "ADDRESS", "HTTP", "RELEASE", "STATE"));
-    for (Entry process : view.roster().processes()) {
+    for (Entry process : view.inventory().processes()) {
       rows.add(
           List.of(
               process.name(),

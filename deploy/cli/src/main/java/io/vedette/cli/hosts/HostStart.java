@@ -78,13 +78,13 @@ public final class HostStart {
               "the "
                   + one.role()
                   + " exited; last lines of its log:\n"
-                  + Launcher.endOf(one.log()));
+                  + Launcher.tailOf(one.log()));
         }
       }
       ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
       String missing = missing(view, joined.names());
       if (missing.isEmpty()) {
-        PlacementStatus.complete(view.roster(), progress);
+        PlacementStatus.complete(view.inventory(), progress);
         return;
       }
       if (!missing.equals(told)) {
@@ -107,7 +107,7 @@ public final class HostStart {
   private static String missing(ClusterView view, List<String> names) {
     for (String name : names) {
       boolean isHeard =
-          view.roster().processes().stream()
+          view.inventory().processes().stream()
               .anyMatch(one -> one.name().equals(name) && one.isAlive());
       if (!isHeard) {
         return "no sentinel has received a heartbeat from " + name + " yet";

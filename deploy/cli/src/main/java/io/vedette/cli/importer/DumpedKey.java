@@ -78,6 +78,6 @@ record DumpedKey(String key, byte[] bytes, boolean isPayload, long leftMs) {
     return isPayload
         ? bytes
         : DumpPayload.of(
-            RdbFormat.TYPE_STRING, false, out -> out.stringValue(bytes, 0, bytes.length));
+            RdbFormat.TYPE_STRING, false, out -> out.writeString(bytes, 0, bytes.length));
   }
 }

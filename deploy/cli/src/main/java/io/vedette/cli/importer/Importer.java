@@ -27,7 +27,7 @@ public final class Importer implements AutoCloseable {
     /** Somebody ends the process; until then the database follows. */
     NEVER,
     /** All is there. */
-    IN_STEP,
+    IN_SYNC,
     /** All is there, and the source takes no more writes. */
     SWITCHED
   }

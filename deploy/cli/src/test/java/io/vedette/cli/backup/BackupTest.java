@@ -28,10 +28,10 @@ class BackupTest {
   private static byte[] rdb() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     RdbWriter writer = new RdbWriter(out::write, true);
-    writer.header();
+    writer.writeHeader();
     byte[] word = {'a'};
     writer.string(word, 0, 1, word, 0, 1, -1);
-    writer.end();
+    writer.finish();
     return out.toByteArray();
   }
 

@@ -25,7 +25,7 @@ class PayloadDigestTest {
 
   private static void write(RdbWriter out, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-    out.stringValue(bytes, 0, bytes.length);
+    out.writeString(bytes, 0, bytes.length);
   }
 
   @Test
@@ -41,7 +41,7 @@ class PayloadDigestTest {
     return DumpPayload.of(
         HashFieldsReader.TABLE,
         out -> {
-          out.littleEndian(atMs, Long.BYTES);
+          out.writeLittleEndian(atMs, Long.BYTES);
           out.length(1);
           out.length(1);
           write(out, "field");

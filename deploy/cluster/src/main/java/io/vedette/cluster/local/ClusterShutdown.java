@@ -52,7 +52,7 @@ final class ClusterShutdown {
   }
 
   /** Returns when all have ended. */
-  void end(List<Found> processes) {
+  void stop(List<Found> processes) {
     Map<Found, Long> logBytes =
         processes.stream().collect(Collectors.toMap(one -> one, this::logBytes));
     // The proxy first and the sentinels before the nodes, so that nobody sees a fault and acts.
@@ -65,7 +65,7 @@ final class ClusterShutdown {
       }
     }
     long startMs = nowMs();
-    ProgressDetector movement = new ProgressDetector(startMs);
+    ProgressDetector progressDetector = new ProgressDetector(startMs);
     boolean told = false;
     while (true) {
       List<Found> left = processes.stream().filter(one -> one.id().isAlive()).toList();
@@ -77,7 +77,7 @@ final class ClusterShutdown {
         kill(left.stream().filter(one -> force || one.role() != ProcessRole.NODE).toList());
       }
       if (!force) {
-        left.forEach(one -> requireSaving(one, logBytes.get(one), movement, nowMs));
+        left.forEach(one -> requireSaving(one, logBytes.get(one), progressDetector, nowMs));
       }
       if (!told && nowMs - startMs >= TELL_AFTER_MS) {
         progress.accept("waiting for " + names(left) + " to stop");
@@ -100,11 +100,11 @@ final class ClusterShutdown {
   }
 
   private void requireSaving(
-      Found node, long logBytesBefore, ProgressDetector movement, long nowMs) {
-    node.id().usedNanos().ifPresent(cpuNs -> movement.used(node.id().pid(), cpuNs, nowMs));
-    String said = Launcher.endOf(log(node), logBytesBefore);
-    movement.said(said.lines().toList(), nowMs);
-    if (said.contains(REFUSAL) || Timeout.whileMoving().isOver(0, movement.quietMs(nowMs))) {
+      Found node, long logBytesBefore, ProgressDetector progressDetector, long nowMs) {
+    node.id().usedNanos().ifPresent(cpuNs -> progressDetector.recordCpuTime(node.id().pid(), cpuNs, nowMs));
+    String said = Launcher.tailOf(log(node), logBytesBefore);
+    progressDetector.said(said.lines().toList(), nowMs);
+    if (said.contains(REFUSAL) || Timeout.whileProgressing().isOver(0, progressDetector.quietMs(nowMs))) {
       throw new ClusterException(
           node.name()
               + " (pid "

@@ -58,7 +58,7 @@ public record ClusterStateFile(
   }
 
   /** The same cluster as others are looked at. */
-  public ClusterInventory roster() {
+  public ClusterInventory inventory() {
     return new ClusterInventory(
         shards, replicas, processes.stream().map(ClusterStateFile::entry).toList(), access());
   }

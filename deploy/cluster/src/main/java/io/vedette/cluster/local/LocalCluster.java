@@ -91,7 +91,7 @@ public final class LocalCluster {
    * @param member the process's name
    * @param directory that there is
    */
-  public void keepData(String member, Path directory) {
+  public void setDataDirectory(String member, Path directory) {
     alone(
         () -> {
           Path link = dir.resolve("data").resolve(member);
@@ -125,12 +125,12 @@ public final class LocalCluster {
   }
 
   /** Starts those processes of a running cluster that have ended, and waits until it is ready. */
-  public ClusterStateFile revive(Timeout timeout, Consumer<String> progress) {
+  public ClusterStateFile restartStopped(Timeout timeout, Consumer<String> progress) {
     return alone(() -> reviveAndAwait(timeout, progress));
   }
 
   /** Adds a node to a running cluster, and waits until that is ready with it. */
-  public ClusterStateFile join(Timeout timeout, Consumer<String> progress) {
+  public ClusterStateFile addNode(Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
           ClusterStateFile state = require();
@@ -139,7 +139,7 @@ public final class LocalCluster {
             state = restart(state.withAdded(node), node);
             progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
             awaitReady(state, timeout, progress);
-            PlacementStatus.complete(state.roster(), progress);
+            PlacementStatus.complete(state.inventory(), progress);
             return state;
           }
         });
@@ -229,7 +229,7 @@ public final class LocalCluster {
 
   private ClusterStateFile startAndAwait(
       ClusterOptions options, Timeout timeout, Consumer<String> progress) throws IOException {
-    endLeftovers(progress);
+    stopLeftovers(progress);
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
     if (former.isPresent() && !former.get().shape().equals(options.shape())) {
       former.get().requireNoData(options.shape(), dir);
@@ -260,20 +260,20 @@ public final class LocalCluster {
       awaitReady(state, timeout, progress);
       return state;
     } catch (RuntimeException e) {
-      endAfter(e, progress);
+      stopAfter(e, progress);
       throw e;
     }
   }
 
-  private void endLeftovers(Consumer<String> progress) {
+  private void stopLeftovers(Consumer<String> progress) {
     List<Found> left = ClusterProcesses.of(dir);
     if (!left.isEmpty()) {
       progress.accept("stopping " + left.size() + " processes left over from an earlier start");
-      ClusterShutdown.saving(dir, progress).end(left);
+      ClusterShutdown.saving(dir, progress).stop(left);
     }
   }
 
-  private void endAfter(RuntimeException failure, Consumer<String> progress) {
+  private void stopAfter(RuntimeException failure, Consumer<String> progress) {
     try {
       down(progress);
     } catch (ClusterException e) {
@@ -321,8 +321,8 @@ public final class LocalCluster {
 
   /** Returns when no {@link #down} is under way; one that was interrupted is completed. */
   public void awaitDown(Consumer<String> progress) {
-    Runnable tell = () -> progress.accept("waiting for an earlier 'down' to finish");
-    if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, tell))) {
+    Runnable reportWaiting = () -> progress.accept("waiting for an earlier 'down' to finish");
+    if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, reportWaiting))) {
       down(progress);
     }
   }
@@ -337,11 +337,11 @@ public final class LocalCluster {
     return end(ClusterShutdown.forced(dir, grace), () -> {});
   }
 
-  private int end(ClusterShutdown ending, Runnable preparation) {
+  private int end(ClusterShutdown shutdown, Runnable preparation) {
     try (ShutdownMarker _ = new ShutdownMarker(dir)) {
       preparation.run();
       List<Found> found = ClusterProcesses.of(dir);
-      ending.end(found);
+      shutdown.stop(found);
       ClusterStateFile.delete(dir);
       return found.size();
     } catch (IOException e) {

@@ -64,7 +64,7 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
       if (secret != null) {
         String database = directives.getOrDefault("database", ClusterLayout.DATABASE);
         PeerAuthentication member = PeerAuthentication.of(secret, Openness.NO, database, LOOPBACK);
-        logins.add(new Login("", member.login("")));
+        logins.add(new Login("", member.loginPassword("")));
       }
       if (!password.isEmpty()) {
         logins.add(new Login("", password));

@@ -27,7 +27,7 @@ final class ReadinessCheck {
   private final ClusterStateFile state;
   private final Consumer<String> progress;
   private final long startMs = nowMs();
-  private final ProgressDetector movement = new ProgressDetector(startMs);
+  private final ProgressDetector progressDetector = new ProgressDetector(startMs);
   private long observedMs = startMs;
   private long reportedMs = startMs;
   private String reported = "";
@@ -42,13 +42,13 @@ final class ReadinessCheck {
   void await(Timeout timeout) {
     while (true) {
       state.processes().forEach(this::requireAlive);
-      List<String> missing = ClusterView.look(state.roster()).missing();
+      List<String> missing = ClusterView.look(state.inventory()).missing();
       if (missing.isEmpty()) {
         return;
       }
       long nowMs = nowMs();
       observe(missing, nowMs);
-      long quietMs = movement.quietMs(nowMs);
+      long quietMs = progressDetector.quietMs(nowMs);
       if (timeout.isOver(nowMs - startMs, quietMs)) {
         throw new ClusterException(
             String.format(
@@ -73,19 +73,19 @@ final class ReadinessCheck {
               "%s exited; last lines of its log (%s):\n%s",
               one.member().name(),
               log,
-              Launcher.endOf(log)));
+              Launcher.tailOf(log)));
     }
   }
 
   private void observe(List<String> missing, long nowMs) {
-    movement.said(missing, nowMs);
+    progressDetector.said(missing, nowMs);
     if (nowMs - observedMs < OBSERVE_EVERY_MS) {
       return;
     }
     observedMs = nowMs;
     for (Running one : state.processes()) {
-      one.id().usedNanos().ifPresent(cpuNs -> movement.used(one.id().pid(), cpuNs, nowMs));
-      movement.said(Launcher.endOf(one.member().logFile(dir)).lines().toList(), nowMs);
+      one.id().usedNanos().ifPresent(cpuNs -> progressDetector.recordCpuTime(one.id().pid(), cpuNs, nowMs));
+      progressDetector.said(Launcher.tailOf(one.member().logFile(dir)).lines().toList(), nowMs);
     }
   }
 
@@ -102,7 +102,7 @@ final class ReadinessCheck {
     StringBuilder ends = new StringBuilder();
     for (Running one : state.processes()) {
       ends.append("\n--- ").append(one.member().logFile(dir)).append('\n');
-      String[] lines = Launcher.endOf(one.member().logFile(dir)).split("\n");
+      String[] lines = Launcher.tailOf(one.member().logFile(dir)).split("\n");
       for (int i = Math.max(0, lines.length - 3); i < lines.length; i++) {
         ends.append("  ").append(lines[i]).append('\n');
       }

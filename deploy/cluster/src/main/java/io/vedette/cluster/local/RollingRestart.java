@@ -79,14 +79,14 @@ final class RollingRestart {
   }
 
   private NodeHandover handover() {
-    return new NodeHandover(state.roster(), timeout, progress);
+    return new NodeHandover(state.inventory(), timeout, progress);
   }
 
   private void restart(ClusterMember member) {
     long startNs = System.nanoTime();
     List<String> masters = member.role() == ProcessRole.NODE ? handOver(member.name()) : List.of();
     if (member.role() != ProcessRole.PROXY || !isReplaced(member)) {
-      end(member);
+      stop(member);
       state = cluster.restart(state, member);
     }
     cluster.awaitReady(state, timeout, progress);
@@ -114,7 +114,7 @@ final class RollingRestart {
         progress.accept(
             proxy.name()
                 + " cannot transfer its connections, so its port closes briefly: "
-                + Launcher.endOf(proxy.logFile(cluster.dir())).lines().toList().getLast());
+                + Launcher.tailOf(proxy.logFile(cluster.dir())).lines().toList().getLast());
         return false;
       }
       if (System.nanoTime() - startNs > REPLACED_NS) {
@@ -145,11 +145,11 @@ final class RollingRestart {
     return masters;
   }
 
-  private void end(ClusterMember member) {
+  private void stop(ClusterMember member) {
     List<Found> found =
         ClusterProcesses.of(cluster.dir()).stream()
             .filter(one -> one.name().equals(member.name()))
             .toList();
-    ClusterShutdown.saving(cluster.dir(), progress).end(found);
+    ClusterShutdown.saving(cluster.dir(), progress).stop(found);
   }
 }

@@ -61,7 +61,7 @@ public final class StartupCacheTraining {
     ClusterStateFile state = cluster.up(small, Timeout.atMost(START), System.out::println);
     try {
       warm(state.proxy());
-      Await.until(START, () -> areMembers(ClusterView.look(state.roster())));
+      Await.until(START, () -> areMembers(ClusterView.look(state.inventory())));
     } finally {
       cluster.destroy(WRITE_CACHE);
     }
@@ -102,7 +102,7 @@ public final class StartupCacheTraining {
   }
 
   private static boolean areMembers(ClusterView view) {
-    return view.roster().processes().stream()
+    return view.inventory().processes().stream()
         .allMatch(process -> view.member(process).state().equals("member"));
   }
 

@@ -37,7 +37,7 @@ public final class ClusterSelection {
   @Mixin private ConnectionOptions entrance;
 
   /** What it is at the moment. */
-  public ClusterInventory roster() {
+  public ClusterInventory inventory() {
     if (configuration != null) {
       MemberConfiguration member = MemberConfiguration.read(configuration);
       return ClusterInventory.of(addresses(member), entrance.orElse(member.access()));
@@ -45,9 +45,9 @@ public final class ClusterSelection {
     if (sentinels != null) {
       return ClusterInventory.of(addresses(), entrance.access());
     }
-    ClusterInventory roster = directory.cluster().require().roster();
+    ClusterInventory inventory = directory.cluster().require().inventory();
     return new ClusterInventory(
-        roster.shards(), roster.replicas(), roster.processes(), entrance.orElse(roster.access()));
+        inventory.shards(), inventory.replicas(), inventory.processes(), entrance.orElse(inventory.access()));
   }
 
   private List<Address> addresses(MemberConfiguration member) {

@@ -140,12 +140,12 @@ public final class Launcher {
   }
 
   /** The last lines of a log, for a message; says so when there are none. */
-  public static String endOf(Path log) {
-    return endOf(log, 0);
+  public static String tailOf(Path log) {
+    return tailOf(log, 0);
   }
 
   /** The same of what was written after its first bytes. */
-  public static String endOf(Path log, long afterBytes) {
+  public static String tailOf(Path log, long afterBytes) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long from = Math.min(file.length(), Math.max(afterBytes, file.length() - LOG_END_BYTES));
       byte[] bytes = new byte[(int) (file.length() - from)];

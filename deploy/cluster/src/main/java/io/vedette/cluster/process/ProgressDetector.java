@@ -35,7 +35,7 @@ public final class ProgressDetector {
   }
 
   /** How much processor time a process has used so far. */
-  public void used(long pid, long cpuNs, long nowMs) {
+  public void recordCpuTime(long pid, long cpuNs, long nowMs) {
     Mark mark = marks.putIfAbsent(pid, new Mark(nowMs, cpuNs));
     if (mark == null || nowMs - mark.atMs() < WINDOW_MS) {
       return;

@@ -73,7 +73,7 @@ public record ClusterInventory(
    *     yet
    */
   public static ClusterInventory of(List<Address> sentinels, ClientAccess access) {
-    return SentinelReport.roster(sentinels, access);
+    return SentinelReport.inventory(sentinels, access);
   }
 
   /** The same with the HTTP ports that the processes themselves tell. */

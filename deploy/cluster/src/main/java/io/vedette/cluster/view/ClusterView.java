@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param members membership state, by role and name
  */
 public record ClusterView(
-    ClusterInventory roster,
+    ClusterInventory inventory,
     List<SentinelView> sentinels,
     List<ShardView> shards,
     Map<Address, String> nodes,
@@ -79,35 +79,35 @@ public record ClusterView(
   /**
    * Asks everybody, all at once: whoever does not answer costs the same time as all that do not.
    */
-  public static ClusterView look(ClusterInventory roster) {
-    List<Entry> sentinels = roster.members(ProcessRole.SENTINEL);
+  public static ClusterView look(ClusterInventory inventory) {
+    List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
     List<SentinelReport> words =
-        Parallel.each(sentinels, one -> SentinelReport.ask(one.address(), roster.access()));
+        Parallel.each(sentinels, one -> SentinelReport.ask(one.address(), inventory.access()));
     Optional<SentinelReport> latest =
         words.stream()
             .filter(one -> !one.shards().isEmpty())
             .max(Comparator.comparingLong(SentinelReport::epoch));
     List<Reply> newest = latest.map(SentinelReport::shards).orElse(List.of());
-    List<ShardView> shards = Parallel.each(newest, shard -> ask(shard.fields(), roster.access()));
+    List<ShardView> shards = Parallel.each(newest, shard -> ask(shard.fields(), inventory.access()));
     List<ShardView> masters = shards.stream().filter(one -> one.master().isMaster()).toList();
     List<Optional<String>> refusals =
-        Parallel.each(masters, shard -> refusal(shard, roster.access()));
+        Parallel.each(masters, shard -> refusal(shard, inventory.access()));
     boolean hasMasters = !newest.isEmpty() && masters.size() == newest.size();
     return new ClusterView(
-        latest.map(one -> roster.withReplicas(one.number("replicas"))).orElse(roster),
+        latest.map(one -> inventory.withReplicas(one.number("replicas"))).orElse(inventory),
         words.stream()
             .map(one -> new SentinelView(one.from(), one.refusal(), one.epoch()))
             .toList(),
         shards,
         nodes(newest),
-        gaps(roster, sentinels, words),
+        gaps(inventory, sentinels, words),
         refusals.stream().flatMap(Optional::stream).toList(),
         Parallel.each(
-            roster.members(ProcessRole.PROXY),
+            inventory.members(ProcessRole.PROXY),
             one ->
                 new ProxyView(
                     one.address(),
-                    askProxy(one, roster.access(), hasMasters),
+                    askProxy(one, inventory.access(), hasMasters),
                     one.condition() == Condition.SILENT)),
         MemberView.latest(words));
   }
@@ -119,9 +119,9 @@ public record ClusterView(
   }
 
   private static List<String> gaps(
-      ClusterInventory roster, List<Entry> sentinels, List<SentinelReport> words) {
+      ClusterInventory inventory, List<Entry> sentinels, List<SentinelReport> words) {
     List<String> running =
-        roster.processes().stream()
+        inventory.processes().stream()
             .filter(one -> one.condition() == Condition.RUNNING)
             .map(Entry::name)
             .toList();
@@ -163,7 +163,7 @@ public record ClusterView(
    */
   public List<String> missing() {
     List<String> missing = new ArrayList<>();
-    for (Entry node : roster.members(ProcessRole.NODE)) {
+    for (Entry node : inventory.members(ProcessRole.NODE)) {
       boolean isSpare = node.condition() == Condition.SILENT && !nodes.containsValue(node.name());
       if (node.condition() != Condition.RUNNING && !isSpare) {
         String reason = member(node).hasLeft() ? " (it shut down cleanly)" : "";
@@ -178,10 +178,10 @@ public record ClusterView(
         missing.add("sentinel at " + sentinel.address() + " has no topology yet");
       }
     }
-    if (shards.isEmpty() && roster.shards() > 0) {
-      missing.add("0 of " + roster.shards() + " shards have a master");
+    if (shards.isEmpty() && inventory.shards() > 0) {
+      missing.add("0 of " + inventory.shards() + " shards have a master");
     }
-    shards.forEach(shard -> missing.addAll(shard.missing(roster.replicas())));
+    shards.forEach(shard -> missing.addAll(shard.missing(inventory.replicas())));
     missing.addAll(refusals);
     missing.addAll(gaps);
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);

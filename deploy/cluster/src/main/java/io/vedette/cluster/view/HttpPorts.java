@@ -19,17 +19,17 @@ final class HttpPorts {
   private HttpPorts() {}
 
   /** The same roster with those that answer, and have such a port. */
-  static ClusterInventory find(ClusterInventory roster) {
+  static ClusterInventory find(ClusterInventory inventory) {
     return new ClusterInventory(
-        roster.shards(),
-        roster.replicas(),
+        inventory.shards(),
+        inventory.replicas(),
         Parallel.each(
-            roster.processes(),
+            inventory.processes(),
             one ->
                 one.http().isPresent() || one.condition() != Condition.RUNNING
                     ? one
-                    : one.withHttp(ask(one, roster.access()))),
-        roster.access());
+                    : one.withHttp(ask(one, inventory.access()))),
+        inventory.access());
   }
 
   private static Optional<Address> ask(Entry process, ClientAccess access) {

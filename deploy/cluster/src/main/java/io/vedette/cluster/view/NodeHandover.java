@@ -21,15 +21,15 @@ public final class NodeHandover {
   /** A sentinel gives a handover up after less. */
   private static final int ASK_AGAIN_MS = 3_000;
 
-  private final ClusterInventory roster;
+  private final ClusterInventory inventory;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
   /**
-   * @param roster of the cluster, wherever it runs
+   * @param inventory of the cluster, wherever it runs
    */
-  public NodeHandover(ClusterInventory roster, Timeout timeout, Consumer<String> progress) {
-    this.roster = roster;
+  public NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
   }
@@ -64,7 +64,7 @@ public final class NodeHandover {
 
   /** The shards whose masters the node has. */
   public List<String> mastersOn(String node) {
-    ClusterView view = ClusterView.look(roster);
+    ClusterView view = ClusterView.look(inventory);
     return view.shards().stream()
         .filter(shard -> node.equals(view.nodes().get(shard.master().address())))
         .map(ShardView::name)
@@ -74,8 +74,8 @@ public final class NodeHandover {
   /** One sentinel leads them all; any does. */
   private void ask(List<String> shards) {
     String refusal = "no sentinel is known";
-    for (Address address : roster.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+    for (Address address : inventory.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         for (String shard : shards) {
           if (sentinel.call("SENTINEL", "FAILOVER", shard)
               instanceof Reply.Failure(String message)) {

@@ -21,7 +21,7 @@ public final class NodeLeave {
   private static final int POLL_MS = 100;
   private static final int TIMEOUT_MS = 2_000;
 
-  private final ClusterInventory roster;
+  private final ClusterInventory inventory;
   private final Timeout timeout;
   private final Consumer<String> progress;
 
@@ -29,10 +29,10 @@ public final class NodeLeave {
   private boolean isLost;
 
   /**
-   * @param roster of the cluster, wherever it runs
+   * @param inventory of the cluster, wherever it runs
    */
-  public NodeLeave(ClusterInventory roster, Timeout timeout, Consumer<String> progress) {
-    this.roster = roster;
+  public NodeLeave(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.inventory = inventory;
     this.timeout = timeout;
     this.progress = progress;
   }
@@ -40,15 +40,15 @@ public final class NodeLeave {
   /** Asks for it; fails with the reason if it can't be. */
   public void begin(String node) {
     isLost = !isAlive(node, topology());
-    say("LEAVE", node);
+    sendSubcommand("LEAVE", node);
   }
 
   /** Has it keep the copies that it still has. */
   public void cancel(String node) {
-    say("STAY", node);
+    sendSubcommand("STAY", node);
   }
 
-  private void say(String what, String node) {
+  private void sendSubcommand(String what, String node) {
     Reply reply = ask(sentinel -> sentinel.call("SENTINEL", what, node));
     if (reply instanceof Reply.Failure(String message)) {
       throw new ClusterException(message.substring(message.indexOf(' ') + 1));
@@ -124,8 +124,8 @@ public final class NodeLeave {
 
   private <T> T ask(Question<T> question) {
     String refusal = "no sentinel is known";
-    for (Address address : roster.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+    for (Address address : inventory.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         return question.ask(sentinel);
       } catch (IOException e) {
         refusal = address + ": " + e.getMessage();

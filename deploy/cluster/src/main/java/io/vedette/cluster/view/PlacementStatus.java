@@ -29,9 +29,9 @@ public final class PlacementStatus {
   private PlacementStatus() {}
 
   /** One sentinel is enough. Those of earlier releases know no such thing, and do not do it. */
-  private static void begin(ClusterInventory roster) {
-    for (Address address : roster.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+  private static void begin(ClusterInventory inventory) {
+    for (Address address : inventory.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         sentinel.call("SENTINEL", "SPREAD");
         return;
       } catch (IOException e) {
@@ -41,15 +41,15 @@ public final class PlacementStatus {
   }
 
   /** What is still to be expected; empty if nothing is. */
-  static Optional<String> left(ClusterView view) {
-    int wanted = view.roster().replicas();
+  static Optional<String> remainingWork(ClusterView view) {
+    int wanted = view.inventory().replicas();
     for (ShardView shard : view.shards()) {
       if (shard.replicas().size() > wanted) {
         return Optional.of(shard.name() + " has more replicas than configured");
       }
     }
     List<String> nodes =
-        view.roster().members(ProcessRole.NODE).stream()
+        view.inventory().members(ProcessRole.NODE).stream()
             .filter(node -> node.condition() == Condition.RUNNING)
             .map(Entry::name)
             .toList();
@@ -67,20 +67,20 @@ public final class PlacementStatus {
    * Has copies spread over nodes that have joined. Returns when all are where they shall be, or the
    * sentinels leave them where they are.
    */
-  public static void complete(ClusterInventory roster, Consumer<String> progress) {
-    begin(roster);
-    ClusterView view = ClusterView.look(roster);
+  public static void complete(ClusterInventory inventory, Consumer<String> progress) {
+    begin(inventory);
+    ClusterView view = ClusterView.look(inventory);
     long changedNs = System.nanoTime();
     Map<?, ?> before = view.nodes();
     String told = "";
-    while (left(view).isPresent() && System.nanoTime() - changedNs < QUIET_NS) {
-      String now = left(view).get();
+    while (remainingWork(view).isPresent() && System.nanoTime() - changedNs < QUIET_NS) {
+      String now = remainingWork(view).get();
       if (!now.equals(told)) {
         progress.accept("rebalancing shard copies: " + now);
         told = now;
       }
       PollInterval.ms(POLL_MS);
-      view = ClusterView.look(roster);
+      view = ClusterView.look(inventory);
       if (!view.nodes().equals(before)) {
         before = view.nodes();
         changedNs = System.nanoTime();

@@ -48,16 +48,16 @@ public final class ReshardClient {
     }
   }
 
-  private final ClusterInventory roster;
+  private final ClusterInventory inventory;
   private final Consumer<String> progress;
 
-  public ReshardClient(ClusterInventory roster, Consumer<String> progress) {
-    this.roster = roster;
+  public ReshardClient(ClusterInventory inventory, Consumer<String> progress) {
+    this.inventory = inventory;
     this.progress = progress;
   }
 
   /** Slots that are on their way or shall be, in their order. */
-  public List<Move> now() {
+  public List<Move> currentMoves() {
     return moves(topology());
   }
 
@@ -99,7 +99,7 @@ public final class ReshardClient {
     }
     check(reply);
     long startMs = nowMs();
-    while (now().isEmpty() && nowMs() - startMs < BEGIN_MS) {
+    while (currentMoves().isEmpty() && nowMs() - startMs < BEGIN_MS) {
       PollInterval.ms(POLL_MS);
     }
     return Optional.empty();
@@ -170,8 +170,8 @@ public final class ReshardClient {
 
   private <T> T ask(Question<T> question, String what) {
     String refusal = "no sentinel is known";
-    for (Address address : roster.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, roster.access())) {
+    for (Address address : inventory.sentinels()) {
+      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         return question.ask(sentinel);
       } catch (IOException e) {
         refusal = address + ": " + e.getMessage();

@@ -73,7 +73,7 @@ record SentinelReport(
   }
 
   /** See {@link ClusterInventory#of}. */
-  static ClusterInventory roster(List<Address> sentinels, ClientAccess access) {
+  static ClusterInventory inventory(List<Address> sentinels, ClientAccess access) {
     List<SentinelReport> words = Parallel.each(sentinels, one -> ask(one, access));
     SentinelReport newest =
         words.stream()

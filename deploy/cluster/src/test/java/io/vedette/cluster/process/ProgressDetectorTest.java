@@ -17,8 +17,8 @@ class ProgressDetectorTest {
     ProgressDetector idling = new ProgressDetector(0);
     ProgressDetector loading = new ProgressDetector(0);
     for (long nowMs = 0; nowMs <= 600_000; nowMs += 5_000) {
-      idling.used(1, nowMs * 100_000, nowMs);
-      loading.used(1, nowMs * 900_000, nowMs);
+      idling.recordCpuTime(1, nowMs * 100_000, nowMs);
+      loading.recordCpuTime(1, nowMs * 900_000, nowMs);
     }
     assertThat(idling.quietMs(600_000)).isBetween(295_000L, 305_000L);
     assertThat(loading.quietMs(600_000)).isZero();
@@ -27,7 +27,7 @@ class ProgressDetectorTest {
   @Test
   void aProcessThatComputesMoves() {
     for (int second = 0; second <= 60; second++) {
-      movement.used(7, second * 100 * MS, second * 1000);
+      movement.recordCpuTime(7, second * 100 * MS, second * 1000);
     }
     assertThat(movement.quietMs(60_000)).isLessThan(6_000);
   }
@@ -35,7 +35,7 @@ class ProgressDetectorTest {
   @Test
   void timersOfAnIdleProcessDoNotCount() {
     for (int second = 0; second <= 60; second++) {
-      movement.used(7, second * 10 * MS, second * 1000);
+      movement.recordCpuTime(7, second * 10 * MS, second * 1000);
     }
     assertThat(movement.quietMs(60_000)).isEqualTo(60_000);
   }
@@ -51,8 +51,8 @@ class ProgressDetectorTest {
 
   @Test
   void timeoutEndsWhereItWasToldTo() {
-    assertThat(Timeout.whileMoving().isOver(86_400_000, 1_000)).isFalse();
-    assertThat(Timeout.whileMoving().isOver(40_000, 40_000)).isTrue();
+    assertThat(Timeout.whileProgressing().isOver(86_400_000, 1_000)).isFalse();
+    assertThat(Timeout.whileProgressing().isOver(40_000, 40_000)).isTrue();
     assertThat(Timeout.atMost(Duration.ofSeconds(5)).isOver(4_000, 4_000)).isFalse();
     assertThat(Timeout.atMost(Duration.ofSeconds(5)).isOver(5_000, 0)).isTrue();
   }

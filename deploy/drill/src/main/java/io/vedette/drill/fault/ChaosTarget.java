@@ -96,7 +96,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
 
   /** Prepares a fault without injecting it. */
   FaultInjector prepare(FaultSchedule.Injection injection, int holdMs, ClusterView view) {
-    ClusterInventory members = view.roster();
+    ClusterInventory members = view.inventory();
     ShardView shard = view.shards().get(injection.shard() % view.shards().size());
     Address master = shard.master().address();
     return switch (injection.kind()) {

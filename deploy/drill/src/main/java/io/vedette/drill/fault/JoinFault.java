@@ -30,7 +30,7 @@ final class JoinFault implements FaultInjector {
         CompletableFuture.supplyAsync(
             () ->
                 cluster
-                    .join(Timeout.whileMoving(), line -> {})
+                    .addNode(Timeout.whileProgressing(), line -> {})
                     .processes()
                     .getLast()
                     .member()
@@ -48,7 +48,7 @@ final class JoinFault implements FaultInjector {
     if (added != null) {
       String node = added.join();
       NodeLeave leave =
-          new NodeLeave(cluster.require().roster(), Timeout.whileMoving(), line -> {});
+          new NodeLeave(cluster.require().inventory(), Timeout.whileProgressing(), line -> {});
       leave.begin(node);
       leave.await(node);
       cluster.remove(node);

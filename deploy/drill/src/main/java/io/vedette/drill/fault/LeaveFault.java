@@ -20,7 +20,7 @@ final class LeaveFault implements FaultInjector {
 
   LeaveFault(Optional<LocalCluster> local, ClusterInventory roster, String node) {
     this.local = local;
-    this.leave = new NodeLeave(roster, Timeout.whileMoving(), line -> {});
+    this.leave = new NodeLeave(roster, Timeout.whileProgressing(), line -> {});
     this.node = node;
   }
 

@@ -51,7 +51,7 @@ record PowerLoss(
       state = cluster.restart(state, one.member());
     }
     if (nobodyIsLeft) {
-      cluster.awaitReady(state, Timeout.whileMoving(), progress);
+      cluster.awaitReady(state, Timeout.whileProgressing(), progress);
     }
   }
 

@@ -66,7 +66,7 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
       disks.add(disk);
       for (ProcessRole role : ON_HOSTS) {
         String name = role.command() + "-" + host;
-        cluster.keepData(name, Files.createDirectory(disk.root().resolve(name)));
+        cluster.setDataDirectory(name, Files.createDirectory(disk.root().resolve(name)));
       }
     }
     ClusterOptions usual = ClusterOptions.defaults();
@@ -79,7 +79,7 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
             usual.port(),
             false,
             List.of(new Setting("appendonly", "yes"))),
-        Timeout.whileMoving(),
+        Timeout.whileProgressing(),
         progress);
   }
 

@@ -42,7 +42,7 @@ public final class ProxyAccess {
     ProxyClientInfo info =
         new ProxyClientInfo(registry.nextId(), address, "", core.nowMs(), output::close, loop);
     ProxySession session = new ProxySession(core, router, output, info);
-    local.users().opened(info);
+    local.users().onConnected(info);
     registry.add(info);
     return session;
   }

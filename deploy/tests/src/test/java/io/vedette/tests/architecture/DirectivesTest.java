@@ -60,7 +60,7 @@ class DirectivesTest {
 
   /** Told together, by one of them: nobody sets them here. */
   private static boolean isOfAFamily(Directive<?> directive) {
-    return directive.idleReason() != null
+    return directive.noOpReason() != null
         && (directive.name().matches("(cluster|tls)-.*") || SERVER.find(directive.name()) == null);
   }
 

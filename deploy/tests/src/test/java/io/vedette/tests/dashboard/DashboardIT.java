@@ -78,7 +78,7 @@ class DashboardIT {
     ConfigSet config = new ConfigSet(Directives.of(WebDirectives.all()));
     config.put(WebDirectives.PORT, Servers.ports(1));
     WebRoutes routes = new WebRoutes();
-    Dashboard.join(routes, "proxy-1", SOURCE);
+    Dashboard.register(routes, "proxy-1", SOURCE);
     try (WebPort port =
         WebPort.open(config, List.of(LOOPBACK), Tls.Entry.PLAIN, WebUsers.withPassword(""), routes)
             .orElseThrow()) {

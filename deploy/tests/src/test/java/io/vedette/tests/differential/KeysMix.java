@@ -40,7 +40,7 @@ final class KeysMix extends FormMix {
   private static byte[] payload(Draw draw) {
     byte[] text = draw.value();
     int type = draw.oneIn(10) ? 60 : 0;
-    byte[] payload = DumpPayload.of(type, out -> out.stringValue(text, 0, text.length));
+    byte[] payload = DumpPayload.of(type, out -> out.writeString(text, 0, text.length));
     if (draw.oneIn(10)) {
       payload[draw.below(payload.length)]++;
     }

@@ -49,7 +49,7 @@ final class Fuzzing {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(process.exitValue()).as("%s: %s", folder, Launcher.endOf(log)).isZero();
+    assertThat(process.exitValue()).as("%s: %s", folder, Launcher.tailOf(log)).isZero();
     assertThat(Files.readString(log)).contains("Done " + RUNS + " runs");
   }
 

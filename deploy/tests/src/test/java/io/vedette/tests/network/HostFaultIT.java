@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostFaultIT {
   /** After a cut. TCP alone would wait for about as long as that lasted. */
-  private static final Duration IN_STEP = Duration.ofSeconds(15);
+  private static final Duration IN_SYNC = Duration.ofSeconds(15);
 
   private static final Duration CUT = Duration.ofSeconds(Long.getLong("hosts.cut.seconds", 20));
 
@@ -143,7 +143,7 @@ class HostFaultIT {
     Await.until(CUT, () -> System.nanoTime() - cutNanos > CUT.toNanos());
     hosts.heal(master);
     long healedNanos = System.nanoTime();
-    assertThat(Await.until(IN_STEP, hosts::isWhole)).isTrue();
+    assertThat(Await.until(IN_SYNC, hosts::isWhole)).isTrue();
     tell("in step after a cut of " + CUT.toSeconds() + " s", healedNanos);
   }
 
@@ -160,7 +160,7 @@ class HostFaultIT {
     hosts.kill(master);
     long killedNanos = System.nanoTime();
     // One look-up on a thread that serves, and it takes longer.
-    assertThat(Await.until(IN_STEP, () -> isWritten(other))).isTrue();
+    assertThat(Await.until(IN_SYNC, () -> isWritten(other))).isTrue();
     tell("first write after the next host was killed, and the name server", killedNanos);
     hosts.silenceNames(false);
     assertThat(Await.until(START, () -> isMissed(master, other)))

@@ -167,7 +167,7 @@ class ClusterClientsIT {
 
   /** Every step begins at the same copy, and goes where that says. */
   private static List<String> scanned(String pattern) throws IOException {
-    Address any = ClusterView.look(cluster.state().roster()).shards().getLast().master().address();
+    Address any = ClusterView.look(cluster.state().inventory()).shards().getLast().master().address();
     List<String> keys = new ArrayList<>();
     String cursor = "0";
     do {
@@ -217,7 +217,7 @@ class ClusterClientsIT {
       writer.awaitMore(100);
       // There are more shards now than the cluster was started with.
       Address master =
-          ClusterView.look(cluster.state().roster()).shards().getFirst().master().address();
+          ClusterView.look(cluster.state().inventory()).shards().getFirst().master().address();
       cluster.kill(cluster.state().nodeAt(master).orElseThrow());
       writer.awaitMore(500);
     }

@@ -71,7 +71,7 @@ class EarlierFilesIT {
             assertThat(Servers.call(proxy, "GET", "{" + account + "}n"))
                 .isEqualTo(new Reply.Text("200"));
           }
-          List<ShardView> shards = ClusterView.look(cluster.roster()).shards();
+          List<ShardView> shards = ClusterView.look(cluster.inventory()).shards();
           assertThat(shards).hasSize(3);
           for (ShardView shard : shards) {
             Address master = shard.master().address();

@@ -86,7 +86,7 @@ class FailoverDrillIT {
     Path secret = cluster.cluster().dir().resolve("config/control.secret");
     PeerAuthentication members =
         PeerAuthentication.of(secret.toString(), Openness.NO, "vedette", List.of("127.0.0.1"));
-    ClientAccess member = ClientAccess.password(members.login(""));
+    ClientAccess member = ClientAccess.password(members.loginPassword(""));
     Supplier<ClusterInventory> anywhere = () -> ClusterInventory.of(cluster.sentinels(), member);
     assertGreen(
         new Drill(

@@ -105,7 +105,7 @@ class JoinIT {
         .until(
             () -> {
               ClusterView view = view();
-              return view.roster().processes().stream()
+              return view.inventory().processes().stream()
                   .filter(one -> one.name().equals(NAME))
                   .anyMatch(one -> view.member(one).state().equals(state));
             });

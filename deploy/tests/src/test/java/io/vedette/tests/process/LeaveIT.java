@@ -27,7 +27,7 @@ class LeaveIT {
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
-              ClusterView view = ClusterView.look(cluster.state().roster());
+              ClusterView view = ClusterView.look(cluster.state().inventory());
               assertThat(view.nodes().values().stream().filter(node::equals)).hasSize(copies);
               assertThat(view.missing().stream().filter(word -> !word.startsWith(node))).isEmpty();
             });

@@ -183,7 +183,7 @@ class LocalClusterIT {
       }
       ProcessId rival = startNodeWithProxy("node-5", proxy);
       assertThat(Await.until(WAIT_TIMEOUT, () -> !rival.isAlive())).isTrue();
-      assertThat(Launcher.endOf(logOf("node-5"))).contains("cannot listen", "in use");
+      assertThat(Launcher.tailOf(logOf("node-5"))).contains("cannot listen", "in use");
     } finally {
       node.signal("TERM");
     }

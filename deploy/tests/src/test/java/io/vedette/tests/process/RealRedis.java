@@ -62,7 +62,7 @@ public final class RealRedis implements AutoCloseable {
       Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !process.isAlive());
       if (!process.isAlive() || !Await.answersPing(address)) {
         redis.close();
-        throw new AssertionError("no redis-server: " + Launcher.endOf(log));
+        throw new AssertionError("no redis-server: " + Launcher.tailOf(log));
       }
       return redis;
     } catch (IOException e) {

@@ -69,7 +69,7 @@ class ReshardIT {
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(
             () -> {
-              seen[0] = ClusterView.look(cluster.state().roster());
+              seen[0] = ClusterView.look(cluster.state().inventory());
               assertThat(seen[0].shards()).hasSize(count);
               assertThat(seen[0].missing()).isEmpty();
             });
@@ -198,7 +198,7 @@ class ReshardIT {
       sha = client.call("SCRIPT", "LOAD", "return redis.call('GET', KEYS[1])").text();
       size = client.call("DBSIZE");
     }
-    List<ShardView> before = ClusterView.look(cluster.state().roster()).shards();
+    List<ShardView> before = ClusterView.look(cluster.state().inventory()).shards();
     for (ShardView shard : before) {
       save(shard.master());
       for (CopyInfo replica : shard.replicas()) {

@@ -168,6 +168,6 @@ class ServerIT {
     } finally {
       process.signal("KILL");
     }
-    return Launcher.endOf(log);
+    return Launcher.tailOf(log);
   }
 }

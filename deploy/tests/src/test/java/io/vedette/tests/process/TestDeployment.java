@@ -66,7 +66,7 @@ public final class TestDeployment implements AutoCloseable {
             Stream.of(settings).map(Setting::parse).toList());
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     return new TestDeployment(
-        cluster, cluster.up(options, Timeout.whileMoving(), System.out::println));
+        cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));
   }
 
   /** A cluster that somebody else started in this folder. */
@@ -101,7 +101,7 @@ public final class TestDeployment implements AutoCloseable {
     Await.until(
         WAIT_TIMEOUT,
         () -> {
-          latest[0] = ClusterView.look(state.roster());
+          latest[0] = ClusterView.look(state.inventory());
           return latest[0].shards().size() == state.shards();
         });
     return latest[0];
@@ -149,14 +149,14 @@ public final class TestDeployment implements AutoCloseable {
 
   /** As {@code vedette restart NAMES} does it. */
   void restart(List<String> names) {
-    state = cluster.restart(names, Timeout.whileMoving(), System.out::println);
+    state = cluster.restart(names, Timeout.whileProgressing(), System.out::println);
   }
 
   /** Waits until every shard has a master, and its replicas are in sync. */
   public void awaitReady() {
     // A drill starts processes anew as well.
     state = ClusterStateFile.load(cluster.dir()).orElse(state);
-    cluster.awaitReady(state, Timeout.whileMoving(), System.out::println);
+    cluster.awaitReady(state, Timeout.whileProgressing(), System.out::println);
   }
 
   @Override

@@ -83,7 +83,7 @@ public final class TestServer implements AutoCloseable {
         Await.until(WAIT_TIMEOUT, () -> Await.answersPing(server.address) || !process.isAlive());
     if (!ready || !process.isAlive()) {
       server.close();
-      throw new AssertionError("no server: " + Launcher.endOf(log));
+      throw new AssertionError("no server: " + Launcher.tailOf(log));
     }
     return server;
   }
@@ -102,7 +102,7 @@ public final class TestServer implements AutoCloseable {
 
   /** The end of what it printed. */
   String log() {
-    return Launcher.endOf(log);
+    return Launcher.tailOf(log);
   }
 
   RespClient connect() throws IOException {

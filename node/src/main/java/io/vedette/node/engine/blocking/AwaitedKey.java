@@ -32,7 +32,7 @@ final class AwaitedKey implements Watcher {
   }
 
   /** It is being looked at; the next change counts anew. */
-  void looked() {
+  void clearReady() {
     ready = false;
   }
 

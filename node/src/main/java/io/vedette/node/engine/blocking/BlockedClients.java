@@ -101,7 +101,7 @@ public final class BlockedClients {
   }
 
   /** Offers a key once more, as if it had been written. */
-  void lookAt(BlockingKey place) {
+  void signalKey(BlockingKey place) {
     AwaitedKey key = awaited.get(place);
     if (key != null) {
       key.watchedKeyChanged();
@@ -109,14 +109,14 @@ public final class BlockedClients {
   }
 
   /** Offers a client's keys once more, if it still waits. */
-  public void lookAtKeysOf(BlockedClient client) {
+  public void signalKeysOf(BlockedClient client) {
     if (bySession.get(client.session()) == client) {
       client.keys.forEach(AwaitedKey::watchedKeyChanged);
     }
   }
 
   /** Offers every key once more. */
-  void lookAtAll() {
+  void signalAllKeys() {
     awaited.values().forEach(AwaitedKey::watchedKeyChanged);
   }
 
@@ -128,7 +128,7 @@ public final class BlockedClients {
   /** Offers ready keys until none is left. */
   public void serve(Attempt attempt) {
     for (AwaitedKey key = ready.poll(); key != null; key = ready.poll()) {
-      key.looked();
+      key.clearReady();
       serve(key, attempt);
     }
   }
@@ -197,7 +197,7 @@ public final class BlockedClients {
   }
 
   /** How many of those block no connection: they came through proxies. */
-  public long besideSessions() {
+  public long proxiedCount() {
     return bySession.keySet().stream().filter(session -> !session.isBlocked()).count();
   }
 

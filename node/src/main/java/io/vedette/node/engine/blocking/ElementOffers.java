@@ -83,7 +83,7 @@ public final class ElementOffers {
   /** The proxy has taken the element, or will not: whoever waits for the key may be next. */
   public void end(Session connection, long id) {
     if (silent.remove(connection)) {
-      blocked.lookAtAll();
+      blocked.signalAllKeys();
     }
     Map<Long, Offer> ofConnection = open.get(connection);
     Offer offer = ofConnection == null ? null : ofConnection.remove(id);
@@ -97,7 +97,7 @@ public final class ElementOffers {
 
   private void close(Offer offer) {
     counts.computeIfPresent(offer.place, (_, count) -> count == 1 ? null : count - 1);
-    blocked.lookAt(offer.place);
+    blocked.signalKey(offer.place);
   }
 
   /** A connection is gone. */

@@ -23,7 +23,7 @@ final class BatchPool {
   CommandBatch take() {
     CommandBatch batch = free.pollLast();
     if (batch == null) {
-      return new CommandBatch().sharesLongValues();
+      return new CommandBatch().enableLargeValues();
     }
     largeBytes -= large(batch);
     return batch;

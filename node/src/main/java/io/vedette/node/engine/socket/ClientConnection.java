@@ -175,7 +175,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         shard.tell(input);
       } else {
         // A long command that arrives slowly is no idle client.
-        client.session().active(System.currentTimeMillis());
+        client.session().markActive(System.currentTimeMillis());
       }
       return;
     }
@@ -189,7 +189,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       receiving = port.batches().take();
       batch.movePartialTo(receiving);
     }
-    heardNs = coalescing.heard(heardNs);
+    heardNs = coalescing.onRequests(heardNs);
     client.offer(batch);
     shard.tell(input);
     if (client.pendingBytes() > MAX_PENDING_BYTES) {
@@ -205,7 +205,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   private void violation(String text) {
     violated = true;
-    client.violated(text);
+    client.setViolation(text);
     channel.config().setAutoRead(false);
   }
 
@@ -229,7 +229,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable()) {
-      untaken.giveBack();
+      untaken.release();
       shard.tell(new ShardMessage.Writable(client));
     }
   }
@@ -258,7 +258,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   /** The client takes no more replies, but what it sent may still be in the socket. */
   private void outputEnded() {
     takesNothing = true;
-    untaken.giveBack();
+    untaken.release();
     if (client.isBlocked() || client.session().kind() == ClientKind.REPLICA) {
       channel.close();
     } else {
@@ -273,7 +273,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
   private void disconnected() {
     takesNothing = ended;
-    untaken.giveBack();
+    untaken.release();
     if (receiving != null && !awaitsLogin) {
       port.batches().giveBack(receiving);
       receiving = null;
@@ -361,7 +361,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
-  public boolean hasRoom() {
+  public boolean hasOutputCapacity() {
     return channel.isWritable()
         || takesNothing
         || channel.isActive() && untaken.covers(outputBytes());
@@ -384,10 +384,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   }
 
   @Override
-  public Optional<String> becomeMux() {
+  public Optional<String> upgradeToMux() {
     // A client that has sent more, or has left, does not wait for the answer as it must.
     Optional<String> offer =
-        receiving == null && !ended ? port.muxPorts().makeMux(channel, this) : Optional.empty();
+        receiving == null && !ended ? port.muxPorts().upgradeToMux(channel, this) : Optional.empty();
     isMux |= offer.isPresent();
     return offer;
   }

@@ -57,7 +57,7 @@ final class MultiShardPop {
     boolean isSilent(int shard);
 
     /** A shard has let others wait for its answer. */
-    void silent(int shard);
+    void markSilent(int shard);
 
     /** Whether the client's connection is closed. */
     boolean isClientGone();
@@ -111,7 +111,7 @@ final class MultiShardPop {
     }
 
     /** There is nothing yet: the shard will say when there is. */
-    void begins() {
+    void onWaiting() {
       if (looks.contains(this)) {
         awaited = false;
         pauseMs = FIRST_PAUSE_MS;
@@ -127,7 +127,7 @@ final class MultiShardPop {
      *
      * @param which of its keys, from 0
      */
-    void offers(int which) {
+    void onOffer(int which) {
       if (looks.contains(this)) {
         awaited = false;
         offered = keys[Math.min(which, keys.length - 1)];
@@ -139,7 +139,7 @@ final class MultiShardPop {
     }
 
     /** The shard will not say anything: its master is another one, or has these keys no more. */
-    void lost() {
+    void onLost() {
       if (looks.contains(this)) {
         awaited = false;
         offered = -1;
@@ -271,7 +271,7 @@ final class MultiShardPop {
     for (Look look : late) {
       if (look.awaited && looks.contains(look)) {
         look.awaited = false;
-        world.silent(look.shard);
+        world.markSilent(look.shard);
       }
     }
     decide();
@@ -288,7 +288,7 @@ final class MultiShardPop {
       int[] asked = Arrays.stream(from.keys).filter(key -> key < next).toArray();
       world.take(from.shard, asked, from.end);
     } else {
-      couldNotTake();
+      onPopFailed();
       from.end.run();
     }
   }
@@ -300,7 +300,7 @@ final class MultiShardPop {
   }
 
   /** The shard had nothing any more. */
-  void tookNothing() {
+  void onEmptyPop() {
     if (end != null && (waits || end != End.TIMEOUT)) {
       finish(end);
     } else {
@@ -310,12 +310,12 @@ final class MultiShardPop {
   }
 
   /** The shard was not asked: its master is another one, or has these keys no more. */
-  void couldNotTake() {
-    later(this::tookNothing);
+  void onPopFailed() {
+    later(this::onEmptyPop);
   }
 
   /** The client has its answer. */
-  void answered() {
+  void onAnswered() {
     finish(End.ANSWERED);
   }
 

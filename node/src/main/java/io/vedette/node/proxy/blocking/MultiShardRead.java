@@ -91,20 +91,20 @@ final class MultiShardRead {
       decide();
     }
 
-    void gives(byte[] reply) {
+    void onEntries(byte[] reply) {
       entries = reply;
       isOver = true;
       decide();
     }
 
-    void fails(byte[] reply) {
+    void onError(byte[] reply) {
       error = reply;
       isOver = true;
       decide();
     }
 
     /** It was told to answer, and had nothing. */
-    void givesNothing() {
+    void onEmpty() {
       if (end == null) {
         markLost();
       } else {

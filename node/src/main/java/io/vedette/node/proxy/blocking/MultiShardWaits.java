@@ -59,21 +59,21 @@ public final class MultiShardWaits {
   /**
    * Goes on with a command that waited at one shard, which has not all of its keys any more.
    *
-   * @param stray has the command's place; the upstream connection keeps it no more then
+   * @param misrouted has the command's place; the upstream connection keeps it no more then
    * @return false if it is only a part of one
    */
-  public boolean goOn(
-      PendingCommand stray,
+  public boolean takeOver(
+      PendingCommand misrouted,
       CommandBatch batch,
       int command,
       CommandSpec spec,
       UpstreamConnection from) {
-    if (!(stray.client instanceof ProxySession session)) {
+    if (!(misrouted.client instanceof ProxySession session)) {
       return false;
     }
     Consumer<PendingCommand> waiting = waiting(session, batch, command, spec);
-    from.release(stray);
-    waiting.accept(stray);
+    from.release(misrouted);
+    waiting.accept(misrouted);
     return true;
   }
 }

@@ -128,7 +128,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   }
 
   @Override
-  public void silent(int shard) {
+  public void markSilent(int shard) {
     // There may be fewer shards than when it was asked.
     if (shard < core.routing().shards()) {
       silent.add(core.shard(shard));
@@ -141,9 +141,9 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     Look look = asked.remove(id);
     if (bytes[from] == ':' && ReplyBytes.numberOf(bytes, from) > 0) {
       silent.remove(shard);
-      look.offers((int) ReplyBytes.numberOf(bytes, from) - 1);
-    } else if (bytes[from] != '-' || TransientErrors.are(bytes, from, to, false)) {
-      look.lost();
+      look.onOffer((int) ReplyBytes.numberOf(bytes, from) - 1);
+    } else if (bytes[from] != '-' || TransientErrors.isTransient(bytes, from, to, false)) {
+      look.onLost();
     } else if (!look.isOver()) {
       boolean isOfEarlierRelease = ReplyBytes.startsWith(NOT_UNDERSTOOD, bytes, from, to);
       byte[] error = isOfEarlierRelease ? CROSS_SLOT : Arrays.copyOfRange(bytes, from, to);
@@ -156,11 +156,11 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
     if (bytes[from] == '*') {
       reply = ReplyBytes.afterLine(bytes, from);
       if (ReplyBytes.isNullArray(bytes, reply)) {
-        pop.tookNothing();
+        pop.onEmptyPop();
         return;
       }
-    } else if (TransientErrors.are(bytes, from, to, false)) {
-      pop.couldNotTake();
+    } else if (TransientErrors.isTransient(bytes, from, to, false)) {
+      pop.onPopFailed();
       return;
     }
     answer(bytes, reply, to);
@@ -169,31 +169,31 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   /** Both keys were at one place for that, where nothing waits. */
   private void onMove(byte[] bytes, int from, int to) {
     if (bytes[from] == '_' || bytes[from] == '$' && bytes[from + 1] == '-') {
-      pop.tookNothing();
+      pop.onEmptyPop();
     } else if (ReplyBytes.startsWith(AGAIN, bytes, from, to)) {
-      pop.couldNotTake();
+      pop.onPopFailed();
     } else {
       answer(bytes, from, to);
     }
   }
 
   @Override
-  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+  public void onBlocked(PendingCommand wait, WaitLocation at) {
     silent.remove(((UpstreamConnection) at).shard());
-    asked.get(wait.waitId).begins();
+    asked.get(wait.waitId).onWaiting();
   }
 
   // ---- to the client
 
   /** An element, or an error, is the client's answer. */
   private void answer(byte[] bytes, int from, int to) {
-    pop.answered();
+    pop.onAnswered();
     core.answer(place, bytes, from, to);
   }
 
   @Override
   public void end(End how) {
-    waitsNoMore();
+    markUnblocked();
     switch (how) {
       case TIMEOUT -> core.answer(place, core.nullArray(session.protocol()));
       case UNBLOCKED -> core.fail(place, ClientUnblocker.UNBLOCKED);
@@ -208,7 +208,7 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   }
 
   @Override
-  public void clientLeft() {
+  public void onClientDisconnected() {
     pop.end(End.CLIENT_GONE);
   }
 }

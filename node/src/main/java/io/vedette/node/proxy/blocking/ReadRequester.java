@@ -71,24 +71,24 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   private void onReply(long id, byte[] bytes, int from, int to) {
     Part of = asked.remove(id);
     if (ReplyBytes.isNullArray(bytes, from)) {
-      of.givesNothing();
+      of.onEmpty();
     } else if (bytes[from] != '-') {
-      of.gives(Arrays.copyOfRange(bytes, from, to));
-    } else if (TransientErrors.are(bytes, from, to, isOfGroup)) {
+      of.onEntries(Arrays.copyOfRange(bytes, from, to));
+    } else if (TransientErrors.isTransient(bytes, from, to, isOfGroup)) {
       of.markLost();
     } else {
-      of.fails(Arrays.copyOfRange(bytes, from, to));
+      of.onError(Arrays.copyOfRange(bytes, from, to));
     }
   }
 
   @Override
-  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+  public void onBlocked(PendingCommand wait, WaitLocation at) {
     asked.get(wait.waitId).waits();
   }
 
   @Override
   public void end(End why, List<Part> parts) {
-    waitsNoMore();
+    markUnblocked();
     List<Part> full = parts.stream().filter(part -> part.entries != null).toList();
     if (!full.isEmpty()) {
       ReplyBuffer merged = command.merge(full, session.protocol());
@@ -108,7 +108,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
   }
 
   @Override
-  public void clientLeft() {
+  public void onClientDisconnected() {
     read.end(End.CLIENT_GONE);
   }
 }

@@ -28,7 +28,7 @@ final class TransientErrors {
    *
    * @param isTaking whether what waited may have taken something before its connection was lost
    */
-  static boolean are(byte[] bytes, int from, int to, boolean isTaking) {
+  static boolean isTransient(byte[] bytes, int from, int to, boolean isTaking) {
     return !isTaking && ReplyBytes.startsWith(UNBLOCKED, bytes, from, to)
         || WORDS.stream().anyMatch(word -> ReplyBytes.startsWith(word, bytes, from, to));
   }

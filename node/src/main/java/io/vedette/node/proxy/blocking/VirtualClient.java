@@ -47,15 +47,15 @@ abstract class VirtualClient implements Requester, WaitLocation {
   }
 
   /** From now on the client is seen to wait; it may be sent away for that. */
-  public final void waits() {
+  public final void markBlocked() {
     isSeenToWait = true;
-    session.beginsToWait(place, this);
+    session.onBlocked(place, this);
   }
 
   /** The command waits no longer. */
-  final void waitsNoMore() {
+  final void markUnblocked() {
     if (isSeenToWait) {
-      session.waitEnded(place);
+      session.onUnblocked(place);
     }
   }
 
@@ -80,7 +80,7 @@ abstract class VirtualClient implements Requester, WaitLocation {
   }
 
   @Override
-  public final void waitEnded(PendingCommand wait) {
+  public final void onUnblocked(PendingCommand wait) {
     // Its answer says how.
   }
 
@@ -100,13 +100,13 @@ abstract class VirtualClient implements Requester, WaitLocation {
   }
 
   @Override
-  public final void lacks(List<byte[]> keys) {
+  public final void onUndeclaredKeys(List<byte[]> keys) {
     throw new IllegalStateException("an internal client does not call scripts");
   }
 
   @Override
-  public final void waitForAnswers() {
-    session.waitForAnswers();
+  public final void pauseUntilAnswered() {
+    session.pauseUntilAnswered();
   }
 
   @Override

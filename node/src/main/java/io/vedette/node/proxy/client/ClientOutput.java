@@ -20,7 +20,7 @@ public interface ClientOutput {
   long queuedBytes();
 
   /** Begins or ends taking input. */
-  void reading(boolean on);
+  void setReading(boolean on);
 
   /** Closes the connection after what was appended has left. */
   void closeAfterOutput();

@@ -18,12 +18,12 @@ public final class ClientRegistry {
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
-  private final DenialLog refusals = new DenialLog();
-  private final AuthRateLimiter guesses = new AuthRateLimiter();
+  private final DenialLog denialLog = new DenialLog();
+  private final AuthRateLimiter authRateLimiter = new AuthRateLimiter();
   private volatile int maxClients;
 
   public ClientRegistry(int maxClients) {
-    refusals.maxEntries(MAX_REFUSALS);
+    denialLog.maxEntries(MAX_REFUSALS);
     this.maxClients = maxClients;
   }
 
@@ -72,13 +72,13 @@ public final class ClientRegistry {
   }
 
   /** What they were refused. */
-  public DenialLog refusals() {
-    return refusals;
+  public DenialLog denialLog() {
+    return denialLog;
   }
 
   /** How often they may guess passwords. */
-  public AuthRateLimiter guesses() {
-    return guesses;
+  public AuthRateLimiter authRateLimiter() {
+    return authRateLimiter;
   }
 
   ProxyClientInfo find(long id) {

@@ -18,13 +18,13 @@ final class ClientTracking extends TrackingMode {
   /** Who is told instead, on whatever event loop; null for the client itself. */
   final ProxyClientInfo target;
 
-  ClientTracking(long client, TrackingMode choice, ProxyClientInfo target) {
+  ClientTracking(long client, TrackingMode trackingMode, ProxyClientInfo target) {
     this.client = client;
     this.target = target;
-    mode = choice.mode;
-    noLoop = choice.noLoop;
-    redirect = choice.redirect;
-    prefixes.addAll(choice.prefixes);
+    mode = trackingMode.mode;
+    noLoop = trackingMode.noLoop;
+    redirect = trackingMode.redirect;
+    prefixes.addAll(trackingMode.prefixes);
     untold = preface(0);
     told = preface(1);
   }
@@ -57,7 +57,7 @@ final class ClientTracking extends TrackingMode {
   }
 
   /** A command of the client has begun: what CLIENT CACHING said does not hold for the next one. */
-  void began(String command, boolean inTransaction) {
+  void onCommandStarted(String command, boolean inTransaction) {
     if (!inTransaction && !command.startsWith("client|")) {
       caching = false;
     }

@@ -16,7 +16,7 @@ final class ClientWait {
   /** The wait's id in its place. Whoever ends it early takes it, so that this happens once. */
   private final AtomicLong id = new AtomicLong(NONE);
 
-  private WaitLocation place;
+  private WaitLocation location;
 
   /**
    * @param loop the client's event loop
@@ -26,20 +26,20 @@ final class ClientWait {
   }
 
   /** The shard has said that the command waits, under an id from 1. */
-  void begins(WaitLocation at, long waitId) {
-    place = at;
+  void onBlocked(WaitLocation at, long waitId) {
+    location = at;
     id.set(waitId);
   }
 
-  void ended() {
-    place = null;
+  void onUnblocked() {
+    location = null;
     id.set(NONE);
   }
 
   /** The client is gone. */
-  void clientLeft() {
-    if (place != null) {
-      place.clientLeft();
+  void onClientDisconnected() {
+    if (location != null) {
+      location.onClientDisconnected();
     }
   }
 
@@ -54,15 +54,15 @@ final class ClientWait {
    *
    * @return false if nothing waits
    */
-  boolean end(boolean byError) {
+  boolean unblock(boolean byError) {
     long taken = id.getAndSet(NONE);
     if (taken == NONE) {
       return false;
     }
     loop.execute(
         () -> {
-          if (place != null) {
-            place.interruptWait(taken, byError);
+          if (location != null) {
+            location.interruptWait(taken, byError);
           }
         });
     return true;

@@ -59,7 +59,7 @@ public final class CommandErrors {
    */
   public static String impossible(CommandSpec spec, Topology topology) {
     if (spec.has(CommandFlag.ABSENT)) {
-      return UnsupportedCommands.refusal(spec);
+      return UnsupportedCommands.errorMessage(spec);
     }
     String refusal =
         "ERR "

@@ -18,8 +18,8 @@ public interface CrossShardExecutor {
   /**
    * Takes over commands that were sent to one shard and turned out to need several.
    *
-   * @param stray has their place; the upstream connection releases it
+   * @param misrouted has their place; the upstream connection releases it
    * @return false if that is not possible
    */
-  boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from);
+  boolean takeOver(PendingCommand misrouted, CrossShardCommands commands, UpstreamConnection from);
 }

@@ -16,7 +16,7 @@ public final class CrossShardScripts {
   private static final int REMEMBERED = 4096;
 
   /** After how many calls in a row that needed no such keys a script is forgotten. */
-  private static final byte WAIT_TIMEOUT = 100;
+  private static final byte MAX_LOCAL_CALLS = 100;
 
   private static final byte[] CARRIER = ProxyCommands.VEDETTE.getBytes(StandardCharsets.US_ASCII);
 
@@ -37,14 +37,14 @@ public final class CrossShardScripts {
    *
    * @param roamed whether they needed more keys than they declare
    */
-  public void seen(CommandBatch batch, boolean roamed) {
+  public void recordExecution(CommandBatch batch, boolean roamed) {
     for (int command = 0; command < batch.size(); command++) {
       if (batch.argumentCount(command) > 1) {
         long name = name(batch, command);
         int place = place(name);
         if (roamed) {
           names[place] = name;
-          timeout[place] = WAIT_TIMEOUT;
+          timeout[place] = MAX_LOCAL_CALLS;
         } else if (names[place] == name && --timeout[place] == 0) {
           names[place] = 0;
         }

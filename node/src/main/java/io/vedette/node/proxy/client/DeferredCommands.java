@@ -115,7 +115,7 @@ final class DeferredCommands {
   private void begin(State first) {
     state = first;
     place = session.begin(Kind.READ, 0);
-    session.waitForAnswers();
+    session.pauseUntilAnswered();
   }
 
   private void onBlockReply(int blockCommands, byte[] answer, int from, int to) {

@@ -54,7 +54,7 @@ final class KnownShards {
   }
 
   /** Upstream connections to masters that changed are redirected, and what waits for keys. */
-  void follow(Topology topology, Iterable<ProxySession> sessions) {
+  void applyTopology(Topology topology, Iterable<ProxySession> sessions) {
     SlotRouting now = new SlotRouting(topology);
     BitSet[] heirs = routing.heirs(now);
     routing = now;
@@ -86,7 +86,7 @@ final class KnownShards {
       }
     }
     for (ShardState gone : old.values()) {
-      gone.retire(handoff(gone));
+      gone.retire(shardRemovedError(gone));
       former.add(gone);
     }
   }
@@ -106,7 +106,7 @@ final class KnownShards {
   }
 
   /** The error of a command that only this shard could have answered. */
-  static String handoff(ShardState gone) {
+  static String shardRemovedError(ShardState gone) {
     return "MASTERDOWN " + gone.name() + " is no longer part of the database.";
   }
 
@@ -154,9 +154,9 @@ final class KnownShards {
     return again || !former.isEmpty();
   }
 
-  void forgetWaits(ProxySession gone) {
+  void cancelClientWaits(ProxySession gone) {
     for (ShardState shard : shards) {
-      shard.forgetWaits(gone);
+      shard.cancelClientWaits(gone);
     }
   }
 }

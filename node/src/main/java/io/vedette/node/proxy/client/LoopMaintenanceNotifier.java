@@ -50,7 +50,7 @@ public final class LoopMaintenanceNotifier implements MaintenanceNotices.Port<Pr
   }
 
   private void waiting(String shard, Topology topology) {
-    notices.waiting(Cause.at(shard, topology), shard, core.nowMs());
+    notices.reportWaiting(Cause.at(shard, topology), shard, core.nowMs());
   }
 
   /** See {@link MaintenanceNotices#close}. */

@@ -53,7 +53,7 @@ public final class LoopSubscribers {
       session.subscribing = who;
       unconfirmed.add(who);
       names.forEach(name -> expected.add(kind, name, who));
-      session.waitForAnswers();
+      session.pauseUntilAnswered();
       core.scheduleTick();
     }
   }
@@ -72,7 +72,7 @@ public final class LoopSubscribers {
   }
 
   /** The shards confirmed all names. */
-  void confirmed(PendingSubscription who) {
+  void onConfirmed(PendingSubscription who) {
     waitsNoMore(who);
     complete(who);
   }
@@ -91,11 +91,11 @@ public final class LoopSubscribers {
     for (ChannelName name : who.names) {
       if (session.subscriptions.add(who.kind, name)) {
         index.add(who.kind, name, session);
-        tellHearers(who.kind, name);
+        reportSubscriberCounts(who.kind, name);
       }
-      PubSubFrames.subscribed(out, who.kind, name, session.subscriptions.told(who.kind));
+      PubSubFrames.subscribed(out, who.kind, name, session.subscriptions.reportedCount(who.kind));
     }
-    session.info().subscribed(session.subscriptions);
+    session.info().setSubscriptionCounts(session.subscriptions);
     // Confirmations reach the client in any reply mode.
     who.place.muted = false;
     session.onReply(who.place, out.bytes(), 0, out.size());
@@ -108,20 +108,20 @@ public final class LoopSubscribers {
       ProxySession session, ChannelKind kind, List<ChannelName> names, ReplyBuffer out) {
     List<ChannelName> ending = names.isEmpty() ? session.subscriptions.names(kind) : names;
     if (ending.isEmpty()) {
-      PubSubFrames.unsubscribed(out, kind, null, session.subscriptions.told(kind));
+      PubSubFrames.unsubscribed(out, kind, null, session.subscriptions.reportedCount(kind));
     }
     for (ChannelName name : ending) {
       end(session, kind, name);
-      PubSubFrames.unsubscribed(out, kind, name, session.subscriptions.told(kind));
+      PubSubFrames.unsubscribed(out, kind, name, session.subscriptions.reportedCount(kind));
     }
-    session.info().subscribed(session.subscriptions);
+    session.info().setSubscriptionCounts(session.subscriptions);
   }
 
   private void end(ProxySession session, ChannelKind kind, ChannelName name) {
     if (session.subscriptions.remove(kind, name)) {
       index.remove(kind, name, session);
       if (!dropUnlessWanted(kind, name)) {
-        tellHearers(kind, name);
+        reportSubscriberCounts(kind, name);
       }
     }
   }
@@ -135,7 +135,7 @@ public final class LoopSubscribers {
   }
 
   /** Whoever publishes learns how many clients hear it, not how many event loops. */
-  private void tellHearers(ChannelKind kind, ChannelName name) {
+  private void reportSubscriberCounts(ChannelKind kind, ChannelName name) {
     int count = Math.max(1, index.subscribers(kind, name));
     upstreams(kind, name).forEach(upstream -> upstream.hearers(kind, name, count));
   }
@@ -149,7 +149,7 @@ public final class LoopSubscribers {
       for (ChannelKind kind : ChannelKind.values()) {
         session.subscriptions.names(kind).forEach(name -> end(session, kind, name));
       }
-      session.info().subscribed(session.subscriptions);
+      session.info().setSubscriptionCounts(session.subscriptions);
     }
   }
 
@@ -178,13 +178,13 @@ public final class LoopSubscribers {
     for (ChannelKind kind : ChannelKind.values()) {
       for (ChannelName name : index.allNames(kind)) {
         upstreams(kind, name).forEach(upstream -> upstream.want(kind, name, null));
-        tellHearers(kind, name);
+        reportSubscriberCounts(kind, name);
       }
     }
     Set<ChannelName> ofShards = new HashSet<>(index.allNames(ChannelKind.SHARD_CHANNEL));
     for (PendingSubscription who : waiting) {
       if (who.kind == ChannelKind.SHARD_CHANNEL) {
-        who.names.forEach(name -> awaitNoFormerHome(name, who));
+        who.names.forEach(name -> stopAwaitingFormerShard(name, who));
         ofShards.addAll(who.names);
       }
     }
@@ -193,10 +193,10 @@ public final class LoopSubscribers {
     }
   }
 
-  private void awaitNoFormerHome(ChannelName name, PendingSubscription who) {
+  private void stopAwaitingFormerShard(ChannelName name, PendingSubscription who) {
     for (SubscriptionConnection upstream : formerHomes(name)) {
       if (upstream.forget(who.kind, name, who)) {
-        who.confirmed();
+        who.onConfirmed();
       }
     }
   }
@@ -213,7 +213,7 @@ public final class LoopSubscribers {
 
   /** Time passed: who waited too long is refused. Answers whether it wants to be told again. */
   boolean tick() {
-    long timeoutMs = core.parking().timeoutMs();
+    long timeoutMs = core.bufferLimit().timeoutMs();
     for (PendingSubscription who : List.copyOf(unconfirmed)) {
       if (core.nowMs() - who.sinceMs >= timeoutMs) {
         giveUp(who);

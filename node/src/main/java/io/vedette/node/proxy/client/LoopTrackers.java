@@ -45,7 +45,7 @@ public final class LoopTrackers {
    * @param target who is told instead; null for the client itself
    * @return false if its command is answered later, when all shards know of it
    */
-  boolean begin(ProxySession session, TrackingMode choice, ProxyClientInfo target) {
+  boolean startTracking(ProxySession session, TrackingMode choice, ProxyClientInfo target) {
     ClientTracking tracking = new ClientTracking(session.info().id(), choice, target);
     byId.put(session.info().id(), session);
     int shards = core.routing().shards();
@@ -87,7 +87,7 @@ public final class LoopTrackers {
       }
       if (--missing == 0) {
         if (error != null) {
-          end(session);
+          stopTracking(session);
         }
         core.answer(place, error == null ? OK : error);
       }
@@ -95,12 +95,12 @@ public final class LoopTrackers {
   }
 
   /** A client tracks no more, or is gone. */
-  public void end(ProxySession session) {
+  public void stopTracking(ProxySession session) {
     if (session.info().tracking != null) {
       session.info().tracking = null;
       byId.remove(session.info().id());
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).tell(handoff(session));
+        core.shard(i).sendOnAllConnections(handoff(session));
       }
     }
   }
@@ -111,25 +111,25 @@ public final class LoopTrackers {
   }
 
   /** The client's commands take other upstream connections from now on, since it speaks another version. */
-  public void moved(ProxySession session, int oldProtocol) {
+  public void onUpstreamsChanged(ProxySession session, int oldProtocol) {
     for (int i = 0; i < core.routing().shards(); i++) {
-      returned(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
-      lent(session, session.sharedUpstream(core.shard(i)));
+      removeUpstream(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
+      addUpstream(session, session.sharedUpstream(core.shard(i)));
     }
   }
 
   /** The same where nobody says which upstream connections they took. */
-  void moved(ProxySession session) {
+  void onUpstreamsChanged(ProxySession session) {
     if (session.info().tracking != null && session.info().tracking.mode == Mode.BCAST) {
       for (int i = 0; i < core.routing().shards(); i++) {
-        core.shard(i).tell(handoff(session));
-        lent(session, session.sharedUpstream(core.shard(i)));
+        core.shard(i).sendOnAllConnections(handoff(session));
+        addUpstream(session, session.sharedUpstream(core.shard(i)));
       }
     }
   }
 
   /** The client's reads go over this upstream connection as well from now on. */
-  void lent(ProxySession session, UpstreamConnection upstream) {
+  void addUpstream(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
       upstream.markTracking();
@@ -138,7 +138,7 @@ public final class LoopTrackers {
   }
 
   /** The client's reads go over this upstream connection no more; what it read there is still remembered. */
-  void returned(ProxySession session, UpstreamConnection upstream) {
+  void removeUpstream(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
       upstream.addInternalIfConnected(handoff(session));
@@ -146,17 +146,17 @@ public final class LoopTrackers {
   }
 
   /** An upstream connection has a new socket whose shard knows nothing of the clients yet. */
-  void connected(UpstreamConnection upstream) {
+  void onUpstreamConnected(UpstreamConnection upstream) {
     for (ProxySession session : byId.values()) {
       if (session.sharedUpstream(upstream.shard()) == upstream
           || session.transaction.has(upstream)) {
-        lent(session, upstream);
+        addUpstream(session, upstream);
       }
     }
   }
 
   /** A connection is lost over which clients have read what they keep. */
-  void lost() {
+  void onUpstreamLost() {
     for (ProxySession session : List.copyOf(byId.values())) {
       tell(session, EVERYTHING, 0, EVERYTHING.length);
     }
@@ -176,17 +176,17 @@ public final class LoopTrackers {
   }
 
   /** Whether a client keeps what its next command reads. */
-  public boolean keeps(ProxySession session) {
+  public boolean cachesNextRead(ProxySession session) {
     return session.info().tracking != null && session.info().tracking.wantsReads();
   }
 
   /** Has a client drop everything that it has cached. */
-  public void dropAll(ProxySession session) {
+  public void invalidateAll(ProxySession session) {
     tell(session, EVERYTHING, 0, EVERYTHING.length);
   }
 
   /** Has a client drop these keys, as if they had changed. */
-  public void drop(ProxySession session, List<byte[]> keys) {
+  public void invalidateKeys(ProxySession session, List<byte[]> keys) {
     if (!keys.isEmpty()) {
       byte[] array = CommandText.ofBytes(keys.toArray(byte[][]::new));
       tell(session, array, 0, array.length);
@@ -198,7 +198,7 @@ public final class LoopTrackers {
     ClientTracking tracking = reader.info().tracking;
     ProxyClientInfo target = tracking == null ? null : tracking.target;
     if (target == null) {
-      hear(reader, keys, from, to, false);
+      sendInvalidation(reader, keys, from, to, false);
     } else if (target.gone) {
       tracking.redirectBroken = true;
       if (reader.protocol() == 3) {
@@ -207,13 +207,13 @@ public final class LoopTrackers {
         frame.pushFrame(2);
         frame.bulk("tracking-redir-broken");
         frame.integer(tracking.redirect);
-        reader.pushBehindReplies(frame);
+        reader.pushAfterReplies(frame);
       }
     } else if (target.session.runsOn(core)) {
-      hear(target.session, keys, from, to, true);
+      sendInvalidation(target.session, keys, from, to, true);
     } else {
       byte[] copy = Arrays.copyOfRange(keys, from, to);
-      target.loop.execute(() -> hear(target.session, copy, 0, copy.length, true));
+      target.loop.execute(() -> sendInvalidation(target.session, copy, 0, copy.length, true));
     }
   }
 
@@ -222,7 +222,7 @@ public final class LoopTrackers {
    *
    * @param forAnother whether it hears for another client; then a subscriber of RESP2 is told, too
    */
-  private static void hear(ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
+  private static void sendInvalidation(ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.protocol(client.protocol());
     if (client.protocol() == 3) {
@@ -240,6 +240,6 @@ public final class LoopTrackers {
     } else {
       frame.raw(keys, from, to - from);
     }
-    client.pushBehindReplies(frame);
+    client.pushAfterReplies(frame);
   }
 }

@@ -16,50 +16,50 @@ final class MisroutedCommandRouter {
     this.core = core;
   }
 
-  boolean isAtHome(UpstreamConnection upstream, CommandBatch request) {
+  boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request) {
     int home = core.shardResolver().shardOf(request);
     int index = home == SlotRouting.ANY_SHARD ? upstream.shard().index() : home;
     return index >= 0 && index < core.shards().size() && core.shard(index) == upstream.shard();
   }
 
-  void sendHome(UpstreamConnection upstream, PendingCommand stray) {
+  void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
     ShardResolver shardResolver = core.shardResolver();
-    if (stray.lacked != null) {
-      Runnable behind = stray.behind;
-      if (!shardResolver.spread(stray, stray.wholeCommands(), upstream)) {
-        fail(upstream, stray, "ERR " + ProxyCommands.FOREIGN_KEY);
+    if (misrouted.lacked != null) {
+      Runnable behind = misrouted.behind;
+      if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
+        fail(upstream, misrouted, "ERR " + ProxyCommands.FOREIGN_KEY);
         behind.run();
       }
       return;
     }
-    CommandBatch request = stray.commands();
+    CommandBatch request = misrouted.commands();
     int home = shardResolver.shardOf(request);
     if (home >= 0 && shardResolver.isMessage(request)) {
-      core.publishOrder().onceHeard(home, () -> sendMessage(upstream, stray, home));
+      core.publishOrder().afterSubscriptionsConfirmed(home, () -> sendMessage(upstream, misrouted, home));
     } else if (home >= 0) {
-      pass(upstream, stray, home);
+      pass(upstream, misrouted, home);
     } else if (home == SlotRouting.ANY_SHARD) {
-      fail(upstream, stray, KnownShards.handoff(upstream.shard()));
-    } else if (!shardResolver.spread(stray, stray.wholeCommands(), upstream)) {
-      fail(upstream, stray, CommandErrors.CROSS_SLOT);
+      fail(upstream, misrouted, KnownShards.shardRemovedError(upstream.shard()));
+    } else if (!shardResolver.splitByShard(misrouted, misrouted.wholeCommands(), upstream)) {
+      fail(upstream, misrouted, CommandErrors.CROSS_SLOT);
     }
   }
 
   /** Its subscribers were awaited at that shard; meanwhile it may have moved once more. */
-  private void sendMessage(UpstreamConnection upstream, PendingCommand stray, int home) {
-    if (core.shardResolver().shardOf(stray.commands()) == home) {
-      pass(upstream, stray, home);
+  private void sendMessage(UpstreamConnection upstream, PendingCommand misrouted, int home) {
+    if (core.shardResolver().shardOf(misrouted.commands()) == home) {
+      pass(upstream, misrouted, home);
     } else {
-      sendHome(upstream, stray);
+      reroute(upstream, misrouted);
     }
   }
 
-  private void pass(UpstreamConnection upstream, PendingCommand stray, int home) {
-    upstream.transfer(stray, core.shard(home).upstream(upstream.protocol(), upstream.policy()));
+  private void pass(UpstreamConnection upstream, PendingCommand misrouted, int home) {
+    upstream.transfer(misrouted, core.shard(home).upstream(upstream.protocol(), upstream.policy()));
   }
 
-  private void fail(UpstreamConnection upstream, PendingCommand stray, String error) {
-    upstream.release(stray);
-    core.fail(stray, error);
+  private void fail(UpstreamConnection upstream, PendingCommand misrouted, String error) {
+    upstream.release(misrouted);
+    core.fail(misrouted, error);
   }
 }

@@ -42,14 +42,14 @@ final class PendingSubscription implements SubscriptionWaiter {
   }
 
   @Override
-  public void awaits() {
+  public void expectConfirmation() {
     missing++;
   }
 
   @Override
-  public void confirmed() {
+  public void onConfirmed() {
     if (--missing == 0) {
-      subscribers.confirmed(this);
+      subscribers.onConfirmed(this);
     }
   }
 

@@ -83,11 +83,11 @@ public final class ProxyClientCommands implements ClientReplies.Port {
       }
       options.applyTo(choice);
       ProxyClientInfo target = choice.redirect == 0 ? null : registry.find(choice.redirect);
-      if (core.trackers().begin(call.session(), choice, target)) {
+      if (core.trackers().startTracking(call.session(), choice, target)) {
         call.out().ok();
       }
     } else if (call.is(2, "OFF")) {
-      core.trackers().end(call.session());
+      core.trackers().stopTracking(call.session());
       call.out().ok();
     } else {
       throw CommandError.SYNTAX;
@@ -113,7 +113,7 @@ public final class ProxyClientCommands implements ClientReplies.Port {
       call.error(CommandErrors.BAD_NUMBER);
     } else {
       ProxyClientInfo client = registry.find(call.integer(2));
-      call.out().integer(client != null && client.wait.end(error) ? 1 : 0);
+      call.out().integer(client != null && client.wait.unblock(error) ? 1 : 0);
     }
   }
 

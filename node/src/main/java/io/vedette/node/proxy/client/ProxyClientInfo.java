@@ -66,14 +66,14 @@ public final class ProxyClientInfo extends ClientState {
   }
 
   /** Takes over how much the client is subscribed to. */
-  void subscribed(Subscriptions to) {
+  void setSubscriptionCounts(Subscriptions to) {
     channels = to.count(ChannelKind.CHANNEL);
     patterns = to.count(ChannelKind.PATTERN);
     shardChannels = to.count(ChannelKind.SHARD_CHANNEL);
   }
 
   /** Whether it keeps what it reads. */
-  public boolean tracks() {
+  public boolean isTracking() {
     return tracking != null;
   }
 
@@ -107,7 +107,7 @@ public final class ProxyClientInfo extends ClientState {
   }
 
   @Override
-  protected boolean overhears(User user) {
+  protected boolean hasForbiddenSubscription(User user) {
     return session.subscriptions.overhears(user);
   }
 

@@ -45,7 +45,7 @@ public final class ProxyCore implements UpstreamContext {
     Iterable<ProxySession> sessions();
 
     /** The other event loops that have clients. */
-    List<? extends SiblingLoop> neighbours();
+    List<? extends SiblingLoop> siblingLoops();
 
     /** Has this loop do something soon. From any thread. */
     void execute(Runnable task);
@@ -73,8 +73,8 @@ public final class ProxyCore implements UpstreamContext {
   private final LoopMaintenanceNotifier maintenance;
 
   private final KnownShards shards = new KnownShards(this);
-  private final MisroutedCommandRouter strays = new MisroutedCommandRouter(this);
-  private final CrossShardScripts roamingScripts = new CrossShardScripts();
+  private final MisroutedCommandRouter misroutedRouter = new MisroutedCommandRouter(this);
+  private final CrossShardScripts crossShardScripts = new CrossShardScripts();
   private ShardResolver shardResolver;
   private CrossShardExecutor across;
 
@@ -82,7 +82,7 @@ public final class ProxyCore implements UpstreamContext {
   private List<UpstreamConnection> flushing = new ArrayList<>();
   private boolean subscriptionsAreDirty;
   private List<ProxySession> paused = new ArrayList<>();
-  private final ReplyLatencies replyTimes = new ReplyLatencies();
+  private final ReplyLatencies replyLatencies = new ReplyLatencies();
   private long nowNs;
   private long nowMs;
   private long lastWaitId;
@@ -98,7 +98,7 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public FailoverBufferLimit parking() {
+  public FailoverBufferLimit bufferLimit() {
     return parking;
   }
 
@@ -185,8 +185,8 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /** The scripts that need more keys than they declare. */
-  public CrossShardScripts roamingScripts() {
-    return roamingScripts;
+  public CrossShardScripts crossShardScripts() {
+    return crossShardScripts;
   }
 
   /** Another number than before: keys may be elsewhere since then. */
@@ -217,7 +217,7 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /** Says what time it is; before anything else in a loop iteration. */
-  public void clock(long monotonicNs) {
+  public void updateClock(long monotonicNs) {
     nowNs = monotonicNs;
     nowMs = monotonicNs / NS_PER_MS;
   }
@@ -227,8 +227,8 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /** How long clients wait. */
-  public ReplyLatencies replyTimes() {
-    return replyTimes;
+  public ReplyLatencies replyLatencies() {
+    return replyLatencies;
   }
 
   @Override
@@ -242,20 +242,20 @@ public final class ProxyCore implements UpstreamContext {
       return;
     }
     maintenance.onTopology(routing().topology(), topology);
-    shards.follow(topology, shell.sessions());
+    shards.applyTopology(topology, shell.sessions());
     subscribers.onTopology();
     shell.scheduleFlush();
     shell.scheduleTick();
   }
 
   @Override
-  public boolean isAtHome(UpstreamConnection upstream, CommandBatch request) {
-    return strays.isAtHome(upstream, request);
+  public boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request) {
+    return misroutedRouter.isRoutedCorrectly(upstream, request);
   }
 
   @Override
-  public void sendHome(UpstreamConnection upstream, PendingCommand stray) {
-    strays.sendHome(upstream, stray);
+  public void reroute(UpstreamConnection upstream, PendingCommand misrouted) {
+    misroutedRouter.reroute(upstream, misrouted);
   }
 
   @Override
@@ -289,7 +289,7 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public void dirty(UpstreamConnection upstream) {
+  public void markDirty(UpstreamConnection upstream) {
     if (!upstream.dirty) {
       upstream.dirty = true;
       dirty.add(upstream);
@@ -346,9 +346,9 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /** A client is gone. */
-  void forgetWaits(ProxySession gone) {
-    gone.info().wait.clientLeft();
-    shards.forgetWaits(gone);
+  void cancelClientWaits(ProxySession gone) {
+    gone.info().wait.onClientDisconnected();
+    shards.cancelClientWaits(gone);
   }
 
   @Override
@@ -396,17 +396,17 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   @Override
-  public void connected(UpstreamConnection upstream) {
-    trackers.connected(upstream);
+  public void onUpstreamConnected(UpstreamConnection upstream) {
+    trackers.onUpstreamConnected(upstream);
   }
 
   @Override
-  public void lost() {
-    trackers.lost();
+  public void onUpstreamLost() {
+    trackers.onUpstreamLost();
   }
 
   @Override
-  public boolean tellOfChange(byte[] bytes, int from, int to) {
+  public boolean handleInvalidation(byte[] bytes, int from, int to) {
     return trackers.onPush(bytes, from, to);
   }
 

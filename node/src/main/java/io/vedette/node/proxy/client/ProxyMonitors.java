@@ -40,7 +40,7 @@ public final class ProxyMonitors {
    * @param core of the event loop that runs
    * @param db that was selected before it
    */
-  public void show(
+  public void feed(
       ProxyCore core,
       CommandSpec spec,
       ProxyClientInfo by,

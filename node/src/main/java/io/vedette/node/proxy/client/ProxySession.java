@@ -61,7 +61,7 @@ public final class ProxySession implements Requester {
   private int blockedCommands;
 
   /** Where the most recent command that may block on keys was sent. */
-  private WaitLocation lastWaitPlace;
+  private WaitLocation lastWaitLocation;
 
   /** The protocol error to report after the commands that preceded it, or null. */
   private String protocolError;
@@ -147,7 +147,7 @@ public final class ProxySession implements Requester {
 
   /** Moves key tracking to the upstream connections for the new RESP version. */
   void onProtocolChanged(int oldProtocol) {
-    core.trackers().moved(this, oldProtocol);
+    core.trackers().onUpstreamsChanged(this, oldProtocol);
   }
 
   /** Returns the client's write confirmation policy on a shard, or null for the default. */
@@ -164,8 +164,8 @@ public final class ProxySession implements Requester {
   /** Handles a possible change of the write confirmation policy. No command may be in flight. */
   public void onPolicyChanged() {
     policyVersion = core.policies();
-    transaction.breakWatchOfOthers();
-    core.trackers().moved(this);
+    transaction.breakWatchOnPolicyChange();
+    core.trackers().onUpstreamsChanged(this);
   }
 
   public int db() {
@@ -214,19 +214,19 @@ public final class ProxySession implements Requester {
   }
 
   @Override
-  public void lacks(List<byte[]> keys) {
-    transaction.lacks(keys);
+  public void onUndeclaredKeys(List<byte[]> keys) {
+    transaction.onUndeclaredKeys(keys);
   }
 
   @Override
-  public void waitForAnswers() {
+  public void pauseUntilAnswered() {
     awaitsReplies = !replies.isEmpty();
   }
 
   @Override
   public void mayWaitAt(WaitLocation at) {
-    lastWaitPlace = at;
-    waitForAnswers();
+    lastWaitLocation = at;
+    pauseUntilAnswered();
   }
 
   // ---- input
@@ -243,7 +243,7 @@ public final class ProxySession implements Requester {
     }
     int commands = input.size();
     boolean finished = runBatch();
-    core.replyTimes().began(commands, replies.last(), info.lastCommand, core.nowNs());
+    core.replyLatencies().onCommandsSent(commands, replies.last(), info.lastCommand, core.nowNs());
     return finished;
   }
 
@@ -270,7 +270,7 @@ public final class ProxySession implements Requester {
       }
       nextCommand++;
       if (info.tracking != null) {
-        info.tracking.began(info.lastCommand, transaction.isOpen());
+        info.tracking.onCommandStarted(info.lastCommand, transaction.isOpen());
       }
       if (replyMode == ReplyMode.SKIP) {
         replyMode = ReplyMode.ON;
@@ -337,7 +337,7 @@ public final class ProxySession implements Requester {
       if (protocolError != null) {
         closeWithProtocolError();
       } else {
-        output.reading(true);
+        output.setReading(true);
       }
     }
   }
@@ -440,7 +440,7 @@ public final class ProxySession implements Requester {
   }
 
   /** Sends a push message after the replies to all earlier commands. Clears the buffer. */
-  void pushBehindReplies(ReplyBuffer frame) {
+  void pushAfterReplies(ReplyBuffer frame) {
     if (replies.isEmpty()) {
       push(frame.bytes(), 0, frame.size());
     } else {
@@ -464,7 +464,7 @@ public final class ProxySession implements Requester {
   @Override
   public void onReply(PendingCommand pending, byte[] bytes, int from, int to) {
     if (pending.isTimed()) {
-      core.replyTimes().answered(pending, core.nowNs());
+      core.replyLatencies().onReply(pending, core.nowNs());
     }
     replies.answer(pending, bytes, from, to);
     afterReply();
@@ -473,7 +473,7 @@ public final class ProxySession implements Requester {
   @Override
   public void onReply(PendingCommand pending, PagedBytes reply) {
     if (pending.isTimed()) {
-      core.replyTimes().answered(pending, core.nowNs());
+      core.replyLatencies().onReply(pending, core.nowNs());
     }
     replies.answer(pending, reply);
     afterReply();
@@ -506,7 +506,7 @@ public final class ProxySession implements Requester {
     return !isSubscriber()
         && subscribing == null
         && !info.isMonitor()
-        && !info.tracks()
+        && !info.isTracking()
         && state.startsCommands()
         && !closeAfterCommand
         && protocolError == null
@@ -515,7 +515,7 @@ public final class ProxySession implements Requester {
 
   /** Returns whether the client has no open transaction, watched keys or blocked command. */
   public boolean isQuiescent() {
-    return blockedCommands == 0 && transaction.isAtRest();
+    return blockedCommands == 0 && transaction.isIdle();
   }
 
   // ---- closing
@@ -573,7 +573,7 @@ public final class ProxySession implements Requester {
     if (blockedCommands > 0) {
       closeBlockedClient();
     } else if (last != null && last.mayWaitForKeys()) {
-      lastWaitPlace.endWait(last.waitId);
+      lastWaitLocation.endWait(last.waitId);
     }
   }
 
@@ -583,23 +583,23 @@ public final class ProxySession implements Requester {
   }
 
   @Override
-  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+  public void onBlocked(PendingCommand wait, WaitLocation at) {
     if (wait.mayWaitForKeys()) {
-      info.wait.begins(at, wait.waitId);
+      info.wait.onBlocked(at, wait.waitId);
     }
     blockedCommands++;
     if (state == SessionState.CLOSED) {
-      core.forgetWaits(this);
+      core.cancelClientWaits(this);
     } else if (inputEnded) {
       closeBlockedClient();
     }
   }
 
   @Override
-  public void waitEnded(PendingCommand wait) {
+  public void onUnblocked(PendingCommand wait) {
     blockedCommands--;
     if (wait.mayWaitForKeys()) {
-      info.wait.ended();
+      info.wait.onUnblocked();
     }
   }
 
@@ -624,9 +624,9 @@ public final class ProxySession implements Requester {
   private void releaseResources() {
     transitionTo(SessionState.CLOSED);
     batch = null;
-    core.forgetWaits(this);
+    core.cancelClientWaits(this);
     core.subscribers().leave(this);
-    core.trackers().end(this);
+    core.trackers().stopTracking(this);
     transaction.onClosed();
   }
 }

@@ -90,8 +90,8 @@ public final class ProxyTransaction {
   }
 
   /** Whether there is nothing that the next EXEC would have to know. */
-  boolean isAtRest() {
-    return !open && watches.areAtRest();
+  boolean isIdle() {
+    return !open && watches.isIdle();
   }
 
   /** Whether the upstream connection is the client's own at present. */
@@ -140,7 +140,7 @@ public final class ProxyTransaction {
     int start = batch.rawStart(command);
     int length = batch.rawEnd(command) - start;
     byte[] bytes = batch.bytes();
-    if (length == 0 || batch.longArgument(command) > 0) {
+    if (length == 0 || batch.largeArgument(command) > 0) {
       ReplyBuffer request = core.request(batch, command);
       bytes = request.bytes();
       start = 0;
@@ -231,7 +231,7 @@ public final class ProxyTransaction {
     if (spoiled) {
       return abort("EXECABORT Transaction discarded because of previous errors.");
     }
-    boolean isVoid = watches.areBroken();
+    boolean isVoid = watches.isBroken();
     boolean isAcross = !isVoid && isAcross();
     if (isVoid) {
       ReplyBuffer reply = core.scratch();
@@ -275,7 +275,7 @@ public final class ProxyTransaction {
   }
 
   /** The last one was void, for scripts in it need these keys of other shards as well. */
-  public void lacks(List<byte[]> keys) {
+  public void onUndeclaredKeys(List<byte[]> keys) {
     lacked = List.copyOf(keys);
   }
 
@@ -373,11 +373,11 @@ public final class ProxyTransaction {
       return;
     }
     close();
-    watches.forget();
+    watches.unwatch();
   }
 
   public void unwatch() {
-    watches.forget();
+    watches.unwatch();
   }
 
   public void watch(CommandBatch batch, int command) {
@@ -400,8 +400,8 @@ public final class ProxyTransaction {
   }
 
   /** The same if what is to confirm its writes now is not what its upstream connection has them confirmed by. */
-  void breakWatchOfOthers() {
-    watches.breakThoseOfOthers();
+  void breakWatchOnPolicyChange() {
+    watches.breakOnPolicyChange();
   }
 
   /** Nothing of this client is in flight. */

@@ -31,7 +31,7 @@ public final class PublishOrder {
     if (session.hasPublishPermit(shard)) {
       return true;
     }
-    List<? extends SiblingLoop> others = shell.neighbours();
+    List<? extends SiblingLoop> others = shell.siblingLoops();
     if (others.isEmpty() && core.shard(shard).subscriptions().isSettled()) {
       return true;
     }
@@ -42,7 +42,7 @@ public final class PublishOrder {
   }
 
   /** Does something when whoever has subscribed by now would hear a message of that shard. */
-  void onceHeard(int shard, Runnable task) {
+  void afterSubscriptionsConfirmed(int shard, Runnable task) {
     roundOf(shard).tasks.add(task);
     shell.scheduleFlush();
   }
@@ -80,7 +80,7 @@ public final class PublishOrder {
     }
 
     void begin() {
-      List<? extends SiblingLoop> others = shell.neighbours();
+      List<? extends SiblingLoop> others = shell.siblingLoops();
       missing = 1 + others.size();
       for (SiblingLoop other : others) {
         other.afterInput(there -> there.onceSubscribed(shard, () -> shell.execute(this::settled)));

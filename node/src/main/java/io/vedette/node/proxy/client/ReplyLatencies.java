@@ -25,7 +25,7 @@ public final class ReplyLatencies {
    *
    * @param last of those that wait for a reply, or null
    */
-  void began(int commands, PendingCommand last, String command, long nowNs) {
+  void onCommandsSent(int commands, PendingCommand last, String command, long nowNs) {
     untold += commands;
     if (untold >= EVERY && last != null && !last.answered && !last.mayWait()) {
       last.timed(command, untold, nowNs);
@@ -34,7 +34,7 @@ public final class ReplyLatencies {
   }
 
   /** The reply to a command that was timed is there. */
-  void answered(PendingCommand pending, long nowNs) {
+  void onReply(PendingCommand pending, long nowNs) {
     CommandSpec spec = specs.computeIfAbsent(pending.command(), CommandTable.standard()::find);
     if (spec != null) {
       times.add(spec, nowNs - pending.begunNs(), pending.standsFor());
@@ -43,7 +43,7 @@ public final class ReplyLatencies {
   }
 
   /** Adds all so far. */
-  public void tell(FamilyLatencies to) {
+  public void addTo(FamilyLatencies to) {
     to.add(times);
   }
 }

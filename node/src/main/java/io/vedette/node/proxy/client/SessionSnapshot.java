@@ -53,7 +53,7 @@ public record SessionSnapshot(
         core.shards().all().filter(writes::hasLost).map(ShardState::name).toList(),
         core.nowMs() - info.connectedAtMs(),
         info.confirmedBy(),
-        info.hearsOfMaintenance());
+        info.wantsMaintenanceNotices());
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -101,7 +101,7 @@ public record SessionSnapshot(
    *
    * @param account of the user
    */
-  public void unpack(ProxySession session, Account account) {
+  public void restoreInto(ProxySession session, Account account) {
     ProxyClientInfo info = session.info();
     info.account(account);
     info.authenticated(authenticated);
@@ -111,7 +111,7 @@ public record SessionSnapshot(
     info.libraryVersion(libraryVersion);
     info.evictable(evictable);
     info.confirmedBy(confirmedBy);
-    info.hearsOfMaintenance(hearsOfMaintenance);
+    info.wantsMaintenanceNotices(hearsOfMaintenance);
     session.select(db);
     session
         .core()

@@ -22,8 +22,8 @@ public interface ShardResolver {
   /**
    * Gives each shard its keys of a command that waited at one.
    *
-   * @param stray has the command's place; the upstream connection keeps it no more then
+   * @param misrouted has the command's place; the upstream connection keeps it no more then
    * @return false if the command cannot be cut
    */
-  boolean spread(PendingCommand stray, CommandBatch request, UpstreamConnection from);
+  boolean splitByShard(PendingCommand misrouted, CommandBatch request, UpstreamConnection from);
 }

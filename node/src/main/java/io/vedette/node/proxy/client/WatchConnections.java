@@ -46,7 +46,7 @@ public final class WatchConnections {
   }
 
   /** Whether there is nothing that the next EXEC would have to know. */
-  boolean areAtRest() {
+  boolean isIdle() {
     return upstreams.isEmpty() && !releasing && !broken;
   }
 
@@ -75,7 +75,7 @@ public final class WatchConnections {
   }
 
   /** Whether any of the keys may have changed unseen, so that EXEC answers null. */
-  boolean areBroken() {
+  boolean isBroken() {
     return broken || upstreams.values().stream().anyMatch(UpstreamConnection::watchBroken);
   }
 
@@ -118,7 +118,7 @@ public final class WatchConnections {
       }
       upstreams.put(shard, upstream);
     }
-    core.trackers().lent(session, upstream);
+    core.trackers().addUpstream(session, upstream);
     return true;
   }
 
@@ -149,7 +149,7 @@ public final class WatchConnections {
   }
 
   /** UNWATCH: ends watching, and answers OK. */
-  void forget() {
+  void unwatch() {
     UpstreamConnection only = only();
     if (only != null && !only.watchBroken()) {
       only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
@@ -173,7 +173,7 @@ public final class WatchConnections {
     if (!upstreams.isEmpty()) {
       releasing = true;
       if (session.hasUnanswered()) {
-        session.waitForAnswers();
+        session.pauseUntilAnswered();
       } else {
         onAllAnswered();
       }
@@ -189,11 +189,11 @@ public final class WatchConnections {
     boolean forgets = isToForget;
     clear();
     for (UpstreamConnection upstream : given) {
-      core.trackers().returned(session, upstream);
+      core.trackers().removeUpstream(session, upstream);
       if (forgets) {
         upstream.addInternalIfConnected(UNWATCH);
       }
-      upstream.shard().giveWatchUpstream(upstream);
+      upstream.shard().returnWatchUpstream(upstream);
     }
   }
 
@@ -219,7 +219,7 @@ public final class WatchConnections {
   }
 
   /** The same if what is to confirm its writes now is not what an upstream connection has them confirmed by. */
-  void breakThoseOfOthers() {
+  void breakOnPolicyChange() {
     if (upstreams.values().stream()
         .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {
       breakAll();

@@ -37,7 +37,7 @@ abstract class Gather implements ReplyCollector {
    * The command is about all keys, so that one which moves might be met twice or never: then this
    * is done instead of an answer.
    */
-  final void startsOverBy(Runnable task) {
+  final void setRestartAction(Runnable task) {
     again = task;
     handovers = core.handovers();
   }

@@ -58,7 +58,7 @@ public final class NodeBroadcast {
   public static void ask(
       ProxyCore core, ProxySession session, byte[] request, Optional<Runnable> keeper) {
     new NodeBroadcast(core, session.begin(Kind.READ, 0), request, keeper).begin();
-    session.waitForAnswers();
+    session.pauseUntilAnswered();
   }
 
   /** One copy of each node, that of the first shard's master first. */

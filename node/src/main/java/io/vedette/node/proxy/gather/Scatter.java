@@ -213,7 +213,7 @@ public final class Scatter {
           case "randomkey" -> new Gathers.Choice(core, place, shards, core.randomBelow(shards));
           default -> byPolicy(spec, place, shards);
         };
-    gather.startsOverBy(() -> askOfAllKeys(session, place, spec, request));
+    gather.setRestartAction(() -> askOfAllKeys(session, place, spec, request));
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     for (int shard = 0; shard < shards; shard++) {
       UpstreamConnection upstream = session.transaction.upstreamFor(core.shard(shard));
@@ -326,7 +326,7 @@ public final class Scatter {
     number[number.length - 2] = replicas;
     PendingCommand place = session.begin(Kind.READ, 0);
     await(session, place, durable, number, core.nowMs());
-    session.waitForAnswers();
+    session.pauseUntilAnswered();
   }
 
   /**
@@ -351,7 +351,7 @@ public final class Scatter {
         durable
             ? new Gathers.LeastDurable(core, place, number[0], replicas, shards)
             : new Gathers.Least(core, place, replicas, shards);
-    gather.startsOverBy(
+    gather.setRestartAction(
         () -> {
           long[] rest = number.clone();
           long limitMs = number[number.length - 1];

@@ -95,7 +95,7 @@ final class ForwardedTransaction {
     this.keys = new ArrayList<>(core.keysOf(parsed));
     keys.addAll(commands.found());
     keys.addAll(watched);
-    this.isCached = core.trackers().keeps(session);
+    this.isCached = core.trackers().cachesNextRead(session);
     this.behind = place.behind;
   }
 
@@ -232,7 +232,7 @@ final class ForwardedTransaction {
 
   private void retry(String error) {
     failingSinceMs = Math.min(failingSinceMs, core.nowMs());
-    if (core.nowMs() - failingSinceMs < core.parking().timeoutMs()) {
+    if (core.nowMs() - failingSinceMs < core.bufferLimit().timeoutMs()) {
       state = State.BACKING_OFF;
       pause();
     } else {
@@ -256,14 +256,14 @@ final class ForwardedTransaction {
       at += length + 2;
     }
     if (commands.callsScripts()) {
-      core.roamingScripts().seen(parsed, usedUndeclaredKeys);
+      core.crossShardScripts().recordExecution(parsed, usedUndeclaredKeys);
     }
     core.answer(place, result, at, to);
     // No shard tracks these reads, so the client must not keep them.
     if (isCached && usedUndeclaredKeys) {
-      core.trackers().dropAll(session);
+      core.trackers().invalidateAll(session);
     } else if (isCached) {
-      core.trackers().drop(session, keys);
+      core.trackers().invalidateKeys(session, keys);
     }
     finish();
   }

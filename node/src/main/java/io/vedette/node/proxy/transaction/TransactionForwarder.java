@@ -26,7 +26,7 @@ public final class TransactionForwarder implements CrossShardExecutor {
     }
     PendingCommand place =
         session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
-    session.waitForAnswers();
+    session.pauseUntilAnswered();
     run(session, place, commands);
     return true;
   }
@@ -37,7 +37,7 @@ public final class TransactionForwarder implements CrossShardExecutor {
   }
 
   @Override
-  public boolean goOn(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
+  public boolean takeOver(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
     boolean isWhole = stray.gather == null || stray.whole != null;
     if (!isWhole || !(stray.client instanceof ProxySession session)) {
       return false;

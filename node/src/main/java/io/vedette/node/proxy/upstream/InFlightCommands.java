@@ -49,7 +49,7 @@ final class InFlightCommands {
    *
    * @return what was refused, before what was never sent
    */
-  PendingQueue again(PendingQueue queue) {
+  PendingQueue takeForRetry(PendingQueue queue) {
     PendingQueue rest = takeRefused(true);
     for (int i = 0; i < queue.size(); i++) {
       rest.addLast(queue.get(i));

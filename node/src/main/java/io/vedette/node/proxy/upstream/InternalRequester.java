@@ -17,12 +17,12 @@ public record InternalRequester(int protocol, UnconfirmedWrites written) impleme
   }
 
   @Override
-  public void lacks(List<byte[]> keys) {
+  public void onUndeclaredKeys(List<byte[]> keys) {
     throw new IllegalStateException("internal requests do not call scripts");
   }
 
   @Override
-  public void waitForAnswers() {
+  public void pauseUntilAnswered() {
     // The client on whose behalf it asks is already waiting.
   }
 
@@ -42,12 +42,12 @@ public record InternalRequester(int protocol, UnconfirmedWrites written) impleme
   }
 
   @Override
-  public void beginsToWait(PendingCommand wait, WaitLocation at) {
+  public void onBlocked(PendingCommand wait, WaitLocation at) {
     // The collector gets the result.
   }
 
   @Override
-  public void waitEnded(PendingCommand wait) {
+  public void onUnblocked(PendingCommand wait) {
     // The collector gets the result.
   }
 }

@@ -64,7 +64,7 @@ final class LockedCommand {
   }
 
   private long remainingMs() {
-    return refused.sinceMs + core.parking().timeoutMs() - core.nowMs();
+    return refused.sinceMs + core.bufferLimit().timeoutMs() - core.nowMs();
   }
 
   /** Without a reservation, as after a failover, the command is sent again all the same. */
@@ -75,7 +75,7 @@ final class LockedCommand {
       upstream.release(refused);
       core.fail(
           refused,
-          UpstreamErrors.lockedTooLong(upstream.shard().name(), core.parking().timeoutMs()));
+          UpstreamErrors.lockedTooLong(upstream.shard().name(), core.bufferLimit().timeoutMs()));
     }
     List<PendingCommand> abandoned =
         behind.stream().filter(each -> each.client.hasAbandoned(each)).toList();

@@ -34,20 +34,20 @@ final class MisroutedCommands {
 
   static void holdClient(PendingCommand pending) {
     if (!pending.isOwn()) {
-      pending.client.waitForAnswers();
+      pending.client.pauseUntilAnswered();
     }
   }
 
   /** Slots have left the shard. */
-  void expect() {
+  void onSlotsLeft() {
     expected = true;
     left = true;
   }
 
   /** Scripts in a command need more keys than they declare, of other shards. */
-  void lacks(PendingCommand pending, List<byte[]> keys) {
+  void onUndeclaredKeys(PendingCommand pending, List<byte[]> keys) {
     if (isOfWatch(pending)) {
-      pending.client.lacks(keys);
+      pending.client.onUndeclaredKeys(keys);
     } else {
       pending.lacked = keys;
       holdClient(pending);
@@ -127,7 +127,7 @@ final class MisroutedCommands {
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
         lacking.add(pending);
-      } else if (pending.isOwn() || !isVoid && core.isAtHome(upstream, pending.commands())) {
+      } else if (pending.isOwn() || !isVoid && core.isRoutedCorrectly(upstream, pending.commands())) {
         upstream.requeue(pending);
       } else if (pending.kind == Kind.WAIT) {
         upstream.release(pending);
@@ -137,11 +137,11 @@ final class MisroutedCommands {
         upstream.release(pending);
         core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(upstream.protocol()));
       } else {
-        core.sendHome(upstream, pending);
+        core.reroute(upstream, pending);
       }
     }
     // These can fail at once, so the lists of what waits behind them must be complete first.
-    lacking.forEach(pending -> core.sendHome(upstream, pending));
+    lacking.forEach(pending -> core.reroute(upstream, pending));
     locked.forEach(LockedCommand::reserve);
   }
 }

@@ -31,13 +31,13 @@ final class MovableWait {
   }
 
   /** CLIENT UNBLOCK, which must hold wherever it waits. */
-  void end(boolean byError) {
+  void unblock(boolean byError) {
     ends = true;
     endsByError = byError;
   }
 
   /** Whether a reply is not the command's, but says that it is to wait somewhere else. */
-  boolean isToGoOn(byte[] bytes, int from, int to) {
+  boolean shouldContinue(byte[] bytes, int from, int to) {
     if (to <= from || bytes[from] != '-') {
       return false;
     }
@@ -46,7 +46,7 @@ final class MovableWait {
   }
 
   /** The request for where it waits on. */
-  byte[] rest(long nowMs) {
+  byte[] remainingRequest(long nowMs) {
     return RemainingTimeout.in(request, ends ? Long.MAX_VALUE : nowMs - sinceMs);
   }
 }

@@ -15,7 +15,7 @@ public interface Requester {
   byte[] preface();
 
   /** Its transaction was void, for the scripts in it need these keys of other shards. */
-  void lacks(List<byte[]> keys);
+  void onUndeclaredKeys(List<byte[]> keys);
 
   /** Whether a request would take an element for a client that has disconnected. */
   default boolean hasAbandoned(PendingCommand pending) {
@@ -23,7 +23,7 @@ public interface Requester {
   }
 
   /** Its next commands start when all so far are answered. */
-  void waitForAnswers();
+  void pauseUntilAnswered();
 
   /** The same, since the newest may wait for keys there. */
   void mayWaitAt(WaitLocation at);
@@ -35,8 +35,8 @@ public interface Requester {
   void onReply(PendingCommand pending, PagedBytes reply);
 
   /** A shard has said that one of its commands waits. */
-  void beginsToWait(PendingCommand wait, WaitLocation at);
+  void onBlocked(PendingCommand wait, WaitLocation at);
 
   /** One of its commands waits no longer. */
-  void waitEnded(PendingCommand wait);
+  void onUnblocked(PendingCommand wait);
 }

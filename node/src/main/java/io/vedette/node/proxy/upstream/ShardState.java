@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** One event loop's state for one shard: the current master and the upstream connections to it. */
 public final class ShardState {
   /** Most upstream connections that clients with watched keys may hold at a time, per shard and event loop. */
-  static final int MAX_WATCH_LANES = 256;
+  static final int MAX_WATCH_CONNECTIONS = 256;
 
   static final int MAX_IDLE_WATCH_LANES = 16;
 
@@ -174,7 +174,7 @@ public final class ShardState {
         return upstream;
       }
     }
-    if (watchUpstreams.size() >= MAX_WATCH_LANES) {
+    if (watchUpstreams.size() >= MAX_WATCH_CONNECTIONS) {
       return null;
     }
     UpstreamConnection upstream = new UpstreamConnection(core, this, protocol, policy);
@@ -183,7 +183,7 @@ public final class ShardState {
   }
 
   /** The client watches nothing any more and all of its commands on this upstream connection are answered. */
-  public void giveWatchUpstream(UpstreamConnection upstream) {
+  public void returnWatchUpstream(UpstreamConnection upstream) {
     boolean isClean = !upstream.watchBroken();
     upstream.resetWatch();
     if (isClean && idleWatchUpstreams.size() < MAX_IDLE_WATCH_LANES) {
@@ -223,7 +223,7 @@ public final class ShardState {
   }
 
   /** Says something on every connection that there is. */
-  public void tell(byte[] request) {
+  public void sendOnAllConnections(byte[] request) {
     for (UpstreamConnection upstream : shared) {
       upstream.addInternalIfConnected(request);
     }
@@ -233,7 +233,7 @@ public final class ShardState {
   }
 
   /** A client is gone, and waits for nothing any more. */
-  public void forgetWaits(Requester gone) {
+  public void cancelClientWaits(Requester gone) {
     for (UpstreamConnection upstream : shared) {
       upstream.cancelWaits(gone);
     }

@@ -30,12 +30,12 @@ public interface SocketOwner {
   int protocol();
 
   /** Writes what it has to say behind the handshake; answers the number of lines. */
-  default int greet(ReplyBuffer out) {
+  default int writeSetup(ReplyBuffer out) {
     return 0;
   }
 
   /** Takes the answer to such a line; says whether the connection is of use. */
-  default boolean onGreeted(byte[] bytes, int from, int to) {
+  default boolean onSetupReply(byte[] bytes, int from, int to) {
     return true;
   }
 

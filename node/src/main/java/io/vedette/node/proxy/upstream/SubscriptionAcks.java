@@ -45,7 +45,7 @@ final class SubscriptionAcks {
   }
 
   /** Whether none is to come. */
-  boolean areAll() {
+  boolean isComplete() {
     return asked == confirmed;
   }
 
@@ -55,13 +55,13 @@ final class SubscriptionAcks {
     follow();
   }
 
-  /** Does something after all that the next connection is {@link #begun} with. */
+  /** Does something after all that the next connection is {@link #onResubscribed} with. */
   void afterNext(Runnable task) {
     followers.add(new Follower(UNKNOWN, task));
   }
 
   /** A connection has asked for all that was wanted. */
-  void begun() {
+  void onResubscribed() {
     followers.forEach(follower -> follower.after = asked);
     follow();
   }
@@ -69,7 +69,7 @@ final class SubscriptionAcks {
   /** There is no connection, and none is to be awaited. */
   void end() {
     confirmed = asked;
-    begun();
+    onResubscribed();
   }
 
   private void follow() {

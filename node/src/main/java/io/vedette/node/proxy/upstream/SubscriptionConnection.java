@@ -55,7 +55,7 @@ public final class SubscriptionConnection implements SocketOwner {
   private int countsToCome;
 
   /** Whether the shard takes such counts; a Redis, or an earlier release, does not. */
-  private boolean countsHearers = true;
+  private boolean supportsSubscriberCounts = true;
 
   private final SubscriptionAcks confirmations = new SubscriptionAcks();
   private final ReconnectBackoff retry = new ReconnectBackoff();
@@ -103,7 +103,7 @@ public final class SubscriptionConnection implements SocketOwner {
       core.flushSubscriptions();
     }
     if (who != null && !wish.confirmed) {
-      who.awaits();
+      who.expectConfirmation();
       wish.waiting.add(who);
     }
   }
@@ -142,7 +142,7 @@ public final class SubscriptionConnection implements SocketOwner {
   /** Whether the shard knows all that is wanted, or cannot be told soon. */
   public boolean isSettled() {
     return state == State.READY
-        ? confirmations.areAll()
+        ? confirmations.isComplete()
         : wishes.isEmpty() || state == State.DOWN && !retry.isDue(core.nowMs());
   }
 
@@ -168,10 +168,10 @@ public final class SubscriptionConnection implements SocketOwner {
     }
   }
 
-  private void tellHearers() {
+  private void sendSubscriberCounts() {
     for (Key key : recounted) {
       Wish wish = wishes.get(key);
-      if (countsHearers && wish != null && wish.wanted && wish.told != wish.hearers) {
+      if (supportsSubscriberCounts && wish != null && wish.wanted && wish.told != wish.hearers) {
         wish.told = wish.hearers;
         countsToCome++;
         PubSubFrames.hearers(outgoing, key.kind, key.name, wish.hearers);
@@ -201,7 +201,7 @@ public final class SubscriptionConnection implements SocketOwner {
     } else if (state == State.READY && mustGreet) {
       greet();
     } else if (state == State.READY) {
-      tellHearers();
+      sendSubscriberCounts();
       if (!outgoing.isEmpty()) {
         socket.write(outgoing.bytes(), 0, outgoing.size());
         socket.flush();
@@ -218,7 +218,7 @@ public final class SubscriptionConnection implements SocketOwner {
       mustGreet = false;
       state = State.CONNECTING;
       connectingSinceMs = core.nowMs();
-      socket.shakeHands();
+      socket.repeatHandshake();
     }
     core.scheduleTick();
   }
@@ -273,7 +273,7 @@ public final class SubscriptionConnection implements SocketOwner {
     wishes.values().forEach(wish -> waiting.addAll(wish.waiting));
     wishes.clear();
     onTarget();
-    waiting.forEach(SubscriptionWaiter::confirmed);
+    waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 
   private void lose() {
@@ -282,7 +282,7 @@ public final class SubscriptionConnection implements SocketOwner {
     outgoing.clear();
     recounted.clear();
     countsToCome = 0;
-    countsHearers = true;
+    supportsSubscriberCounts = true;
     isKnown = false;
     mustGreet = false;
     unsent = 0;
@@ -311,7 +311,7 @@ public final class SubscriptionConnection implements SocketOwner {
         requestAgain();
       }
     }
-    confirmations.begun();
+    confirmations.onResubscribed();
     core.flushSubscriptions();
   }
 
@@ -378,7 +378,7 @@ public final class SubscriptionConnection implements SocketOwner {
     }
     if (countsToCome > 0 && bytes[from] != '>') {
       countsToCome--;
-      countsHearers &= bytes[from] == '+';
+      supportsSubscriberCounts &= bytes[from] == '+';
       return true;
     }
     PushFrame frame = PushFrame.parse(bytes, from, to);
@@ -409,6 +409,6 @@ public final class SubscriptionConnection implements SocketOwner {
     wish.confirmed = true;
     List<SubscriptionWaiter> waiting = List.copyOf(wish.waiting);
     wish.waiting.clear();
-    waiting.forEach(SubscriptionWaiter::confirmed);
+    waiting.forEach(SubscriptionWaiter::onConfirmed);
   }
 }

@@ -43,11 +43,11 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   /** The write confirmation policy, or null for the default policy of the shard. */
   private final ConfirmPolicy policy;
 
-  private final ConfirmPolicyExchange greeting;
-  private final ResendBuffer sendLog = new ResendBuffer();
+  private final ConfirmPolicyExchange policyExchange;
+  private final ResendBuffer resendBuffer = new ResendBuffer();
   private final UpstreamWaits waits;
-  private final InFlightCommands recovery;
-  private final UpstreamBufferQuota parking;
+  private final InFlightCommands inFlightCommands;
+  private final UpstreamBufferQuota bufferQuota;
   private final MisroutedCommands misrouted;
 
   /** The commands that await a reply, followed by the unsent commands. */
@@ -100,10 +100,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     this.shard = shard;
     this.protocol = protocol;
     this.policy = policy;
-    this.greeting = new ConfirmPolicyExchange(shard, policy);
+    this.policyExchange = new ConfirmPolicyExchange(shard, policy);
     this.waits = new UpstreamWaits(core, this);
-    this.recovery = new InFlightCommands(core, this, sendLog);
-    this.parking = new UpstreamBufferQuota(core.parking());
+    this.inFlightCommands = new InFlightCommands(core, this, resendBuffer);
+    this.bufferQuota = new UpstreamBufferQuota(core.bufferLimit());
     this.misrouted = new MisroutedCommands(core, this);
   }
 
@@ -128,13 +128,13 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   @Override
-  public int greet(ReplyBuffer out) {
-    return greeting.write(out);
+  public int writeSetup(ReplyBuffer out) {
+    return policyExchange.write(out);
   }
 
   @Override
-  public boolean onGreeted(byte[] bytes, int from, int to) {
-    return greeting.onReply(bytes, from, to);
+  public boolean onSetupReply(byte[] bytes, int from, int to) {
+    return policyExchange.onReply(bytes, from, to);
   }
 
   /**
@@ -187,28 +187,28 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    */
   public void add(PendingCommand pending, byte[] preface, byte[] bytes, int offset, int length) {
     int totalBytes = preface == null ? length : preface.length + length;
-    if (isParking() && !parking.tryEnter(totalBytes + pending.longBytes)) {
-      core.fail(pending, UpstreamErrors.parkingFull(shard.name(), core.parking().bytes()));
+    if (isParking() && !bufferQuota.tryEnter(totalBytes + pending.longBytes)) {
+      core.fail(pending, UpstreamErrors.parkingFull(shard.name(), core.bufferLimit().bytes()));
       return;
     }
     if (pending.isWrite()) {
       pending.client.written().add(shard);
     }
     if (preface == null) {
-      sendLog.store(pending, bytes, offset, length);
+      resendBuffer.store(pending, bytes, offset, length);
     } else {
-      sendLog.store(pending, preface, bytes, offset, length);
+      resendBuffer.store(pending, preface, bytes, offset, length);
       hasTrackedKeys = true;
     }
     lastUsedMs = core.nowMs();
     pending.sinceMs = lastUsedMs;
     queue.addLast(pending);
-    core.dirty(this);
+    core.markDirty(this);
   }
 
   /** Moves a command that was taken out of this queue to another connection. */
   public void transfer(PendingCommand pending, UpstreamConnection to) {
-    sendLog.move(pending, to.sendLog);
+    resendBuffer.move(pending, to.resendBuffer);
     to.acceptTransfer(pending, hasTrackedKeys);
   }
 
@@ -226,10 +226,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   /** Queues a command that was accepted earlier. The parking size limit does not apply. */
   void requeue(PendingCommand pending) {
     if (isParking()) {
-      parking.enter(pending.requestBytes());
+      bufferQuota.enter(pending.requestBytes());
     }
     queue.addLast(pending);
-    core.dirty(this);
+    core.markDirty(this);
   }
 
   /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
@@ -240,18 +240,18 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     resent.waitId = blocked.waitId;
     resent.db = blocked.db;
     resent.sinceMs = core.nowMs();
-    sendLog.store(resent, request, 0, request.length);
+    resendBuffer.store(resent, request, 0, request.length);
     resent.blockReplies = blockReplies;
-    if (core.isAtHome(this, resent.commands())) {
+    if (core.isRoutedCorrectly(this, resent.commands())) {
       requeue(resent);
     } else {
-      core.sendHome(this, resent);
+      core.reroute(this, resent);
     }
   }
 
   /** Frees the stored request of a command that will not be sent from this connection again. */
   public void release(PendingCommand pending) {
-    sendLog.release(pending);
+    resendBuffer.release(pending);
   }
 
   /**
@@ -259,7 +259,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * outcome also trigger a reconnect, because their errors are held until a master is known.
    */
   public void flush() {
-    if (queue.size() == sentCount && (state != UpstreamState.DISCONNECTED || recovery.isEmpty())) {
+    if (queue.size() == sentCount && (state != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
       return;
     }
     if (state.needsHandshake() && sentCount == 0) {
@@ -272,7 +272,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
         stall();
       } else if (hasUrgentRequest || UpstreamBatching.maySend(sentCount, unsentCount())) {
         sendAll();
-        parking.clear();
+        bufferQuota.clear();
       }
     }
     if (queue.size() > sentCount) {
@@ -311,16 +311,16 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Queues a request from the proxy itself. Its reply is discarded. */
   public void addInternal(Kind kind, byte[] request) {
-    if (kind == Kind.SCRIPT && isParking() && !parking.tryEnter(request.length)) {
+    if (kind == Kind.SCRIPT && isParking() && !bufferQuota.tryEnter(request.length)) {
       return;
     }
     PendingCommand internal = core.pool().take(null, kind);
-    sendLog.store(internal, request, 0, request.length);
+    resendBuffer.store(internal, request, 0, request.length);
     internal.db = db;
     internal.sinceMs = core.nowMs();
     queue.addLast(internal);
     hasUrgentRequest |= kind == Kind.UNBLOCK;
-    core.dirty(this);
+    core.markDirty(this);
   }
 
   /** Records that the master will track keys on this connection for client-side caching. */
@@ -364,7 +364,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       transitionTo(UpstreamState.READY);
     }
     if (queue.size() > sentCount) {
-      core.dirty(this);
+      core.markDirty(this);
     }
   }
 
@@ -372,7 +372,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   public boolean onReply(byte[] bytes, int from, int to) {
     byte type = bytes[from];
     if (type == '>') {
-      if (!core.tellOfChange(bytes, from, to) && !greeting.onPush(bytes, from, to)) {
+      if (!core.handleInvalidation(bytes, from, to) && !policyExchange.onPush(bytes, from, to)) {
         waits.onPush(bytes, from, to);
       }
       return true;
@@ -393,7 +393,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
             || pending.refused && UpstreamErrors.isExecAbort(bytes, from, to))) {
       onRefused(pending);
     } else if (type == '-' && UpstreamErrors.isElsewhere(bytes, from, to)) {
-      misrouted.lacks(pending, UndeclaredKeysError.in(bytes, from, to));
+      misrouted.onUndeclaredKeys(pending, UndeclaredKeysError.in(bytes, from, to));
       onRefused(pending);
     } else if (type == '-' && UpstreamErrors.isLocked(bytes, from, to)) {
       misrouted.locked(pending, UpstreamErrors.lockedKeys(bytes, from, to));
@@ -406,7 +406,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private void onRefused(PendingCommand pending) {
-    recovery.refused(pending);
+    inFlightCommands.refused(pending);
     if (state != UpstreamState.REFUSED && state != UpstreamState.DRAINING) {
       transitionTo(UpstreamState.REFUSED);
     }
@@ -429,7 +429,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
     queue.removeFirst();
     sentCount--;
-    sendLog.release(pending);
+    resendBuffer.release(pending);
     pending.client.onReply(pending, reply);
     advanceIfAllAnswered();
     return true;
@@ -438,14 +438,14 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private void deliver(PendingCommand pending, byte[] bytes, int from, int to) {
     switch (pending.kind) {
       case WAIT, TRANSACTION, BLOCKING, BLOCKING_READ -> {
-        if (waits.begins(pending, bytes[from])) {
+        if (waits.tryRegisterWait(pending, bytes[from])) {
           return;
         }
       }
       case WATCH -> watchAcknowledged |= bytes[from] != '-';
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
-    sendLog.release(pending);
+    resendBuffer.release(pending);
     core.answer(pending, bytes, from, to);
   }
 
@@ -456,16 +456,16 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    */
   private void requeueRefused() {
     boolean isMasterHealthy = misrouted.areFromHealthyMaster();
-    queue = misrouted.takeOut(recovery.again(queue));
+    queue = misrouted.takeOut(inFlightCommands.takeForRetry(queue));
     if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
       retry.refused(core.nowMs());
     } else {
       retry.atOnce();
-      core.dirty(this);
+      core.markDirty(this);
     }
     recountParking();
     core.scheduleTick();
-    recovery.answerEnded();
+    inFlightCommands.answerEnded();
     misrouted.send();
   }
 
@@ -482,7 +482,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     requireNewHandshake();
     if (!shard.target().equals(handshakeTarget)) {
       retry.atOnce();
-      core.dirty(this);
+      core.markDirty(this);
     }
     core.scheduleTick();
   }
@@ -496,16 +496,16 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     if (!shard.target().equals(handshakeTarget)) {
       requireNewHandshake();
       retry.atOnce();
-      core.dirty(this);
+      core.markDirty(this);
       return;
     }
     transitionTo(UpstreamState.READY);
     db = 0;
     retry.succeeded();
     lastProgressMs = core.nowMs();
-    recovery.resolveUnknown();
-    core.connected(this);
-    core.dirty(this);
+    inFlightCommands.resolveUnknown();
+    core.onUpstreamConnected(this);
+    core.markDirty(this);
   }
 
   /** Ends a handshake that did not make the connection ready. The socket stays open. */
@@ -522,8 +522,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       } else {
         transitionTo(UpstreamState.DISCONNECTED);
       }
-      if (greeting.refusal() != null) {
-        failAll(greeting.refusal());
+      if (policyExchange.refusal() != null) {
+        failAll(policyExchange.refusal());
       }
       retry.failed(core.nowMs());
       core.scheduleTick();
@@ -536,7 +536,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       shard.generation++;
       onDisconnected();
       retry.atOnce();
-      core.dirty(this);
+      core.markDirty(this);
       core.scheduleTick();
     }
   }
@@ -557,7 +557,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       }
       case REFUSED, CONNECT_RETRY -> {
         retry.atOnce();
-        core.dirty(this);
+        core.markDirty(this);
       }
       // onReady detects an outdated handshake, and a draining socket is about to close.
       case REHANDSHAKING, DRAINING -> {}
@@ -569,9 +569,9 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * rerouting waits for their replies, to preserve the order of commands.
    */
   void onSlotsLeft() {
-    misrouted.expect();
+    misrouted.onSlotsLeft();
     waits.onSlotsLeft();
-    recovery.holdClients();
+    inFlightCommands.holdClients();
     for (int i = 0; i < queue.size(); i++) {
       MisroutedCommands.holdClient(queue.get(i));
     }
@@ -619,10 +619,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     if (old != null) {
       old.close();
     }
-    recovery.resolveUnknown();
+    inFlightCommands.resolveUnknown();
     retry.succeeded();
     retry.atOnce();
-    core.dirty(this);
+    core.markDirty(this);
     core.scheduleTick();
   }
 
@@ -633,7 +633,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     if (old != null) {
       old.close();
     }
-    recovery.resolveUnknown();
+    inFlightCommands.resolveUnknown();
     failAll(error);
   }
 
@@ -646,26 +646,26 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
   private void onDisconnected() {
-    queue = misrouted.takeOut(recovery.decide(queue, sentCount));
+    queue = misrouted.takeOut(inFlightCommands.decide(queue, sentCount));
     sentCount = 0;
     boolean wasEstablished = state.isEstablished();
     transitionTo(UpstreamState.DISCONNECTED);
     if (wasEstablished) {
-      waits.lost();
+      waits.onConnectionLost();
       if (hasTrackedKeys) {
         hasTrackedKeys = false;
-        core.lost();
+        core.onUpstreamLost();
       }
       watchBroken |= watchAcknowledged;
     }
     recountParking();
-    recovery.answerEnded();
+    inFlightCommands.answerEnded();
     misrouted.send();
   }
 
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
-    long timeoutMs = core.parking().timeoutMs();
+    long timeoutMs = core.bufferLimit().timeoutMs();
     if (state.isHandshaking() && core.nowMs() - stateSinceMs > CONNECT_TIMEOUT_MS) {
       UpstreamSocket old = socket;
       onConnectFailed(old);
@@ -677,20 +677,20 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     for (PendingCommand expired = takeExpired(); expired != null; expired = takeExpired()) {
       fail(expired, UpstreamErrors.parkedTooLong(shard.name(), timeoutMs));
     }
-    recovery.expireUnknown(timeoutMs);
+    inFlightCommands.expireUnknown(timeoutMs);
     flush();
   }
 
   private PendingCommand takeExpired() {
-    return isParking() ? parking.takeExpired(queue, sentCount, core.nowMs()) : null;
+    return isParking() ? bufferQuota.takeExpired(queue, sentCount, core.nowMs()) : null;
   }
 
   boolean needsTick() {
-    return queue.size() > sentCount || !recovery.isEmpty() || state == UpstreamState.DRAINING;
+    return queue.size() > sentCount || !inFlightCommands.isEmpty() || state == UpstreamState.DRAINING;
   }
 
   private void fail(PendingCommand pending, String error) {
-    sendLog.release(pending);
+    resendBuffer.release(pending);
     core.fail(pending, error);
   }
 
@@ -702,7 +702,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
       if (state == UpstreamState.DISCONNECTED) {
         socket = core.connect(this);
       } else {
-        socket.shakeHands();
+        socket.repeatHandshake();
       }
       transitionTo(state.isEstablished() ? UpstreamState.REHANDSHAKING : UpstreamState.CONNECTING);
     }
@@ -710,16 +710,16 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   private void recountParking() {
     if (isParking()) {
-      parking.recount(queue, sentCount);
+      bufferQuota.recount(queue, sentCount);
     } else {
-      parking.clear();
+      bufferQuota.clear();
     }
   }
 
   /** Invalidates all client-side caches if keys were tracked on this connection. */
   void invalidateClientCaches() {
     if (hasTrackedKeys) {
-      core.lost();
+      core.onUpstreamLost();
     }
   }
 

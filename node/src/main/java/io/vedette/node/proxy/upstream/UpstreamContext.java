@@ -11,7 +11,7 @@ public interface UpstreamContext {
 
   PendingCommand.Pool pool();
 
-  FailoverBufferLimit parking();
+  FailoverBufferLimit bufferLimit();
 
   /** Returns a new id for a request that a push frame answers. */
   long nextWaitId();
@@ -20,7 +20,7 @@ public interface UpstreamContext {
   UpstreamSocket connect(SocketOwner upstream);
 
   /** The upstream connection has something to send at the end of the iteration. */
-  void dirty(UpstreamConnection upstream);
+  void markDirty(UpstreamConnection upstream);
 
   /** Has every {@link SubscriptionConnection} flush at the end of the iteration. */
   void flushSubscriptions();
@@ -40,22 +40,22 @@ public interface UpstreamContext {
   byte[] nullArray(int protocol);
 
   /** Whether the keys of a request that waits at an upstream connection are its shard's. */
-  boolean isAtHome(UpstreamConnection upstream, CommandBatch request);
+  boolean isRoutedCorrectly(UpstreamConnection upstream, CommandBatch request);
 
   /** Sends a command on for which that is not so. */
-  void sendHome(UpstreamConnection upstream, PendingCommand stray);
+  void reroute(UpstreamConnection upstream, PendingCommand stray);
 
   /** Some users' writes are confirmed by other policies from now on. */
   void policiesChanged();
 
   /** An upstream connection for clients' commands has a new socket. */
-  void connected(UpstreamConnection upstream);
+  void onUpstreamConnected(UpstreamConnection upstream);
 
   /** An upstream connection for clients' commands has lost its socket. */
-  void lost();
+  void onUpstreamLost();
 
   /** Takes a push frame about changed keys; false if it is another one. */
-  boolean tellOfChange(byte[] bytes, int from, int to);
+  boolean handleInvalidation(byte[] bytes, int from, int to);
 
   /** A message for the subscribers of a channel or pattern; its first byte may be changed. */
   void deliver(ChannelKind kind, ChannelName name, byte[] bytes, int from, int to);

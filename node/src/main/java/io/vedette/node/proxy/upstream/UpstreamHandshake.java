@@ -65,7 +65,7 @@ public final class UpstreamHandshake {
    * Whether a master that knows the connection refuses it for a moment only: it is about to be
    * appointed anew, has not heard yet that it was, or is at work on something long.
    */
-  public static boolean mayPass(byte[] bytes, int from, int to) {
+  public static boolean isTransientRefusal(byte[] bytes, int from, int to) {
     return UpstreamErrors.isRefusal(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to);
   }
 

@@ -19,7 +19,7 @@ public interface UpstreamSocket {
    * Asks a shard that refused commands whether it takes them now. If so, database 0 is selected, as
    * it is on a new connection.
    */
-  void shakeHands();
+  void repeatHandshake();
 
   void close();
 }

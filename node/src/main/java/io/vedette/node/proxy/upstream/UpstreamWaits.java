@@ -57,7 +57,7 @@ public final class UpstreamWaits {
   }
 
   /** Takes a wait whose reply says that it has begun; false if that is its result. */
-  boolean begins(PendingCommand wait, byte replyType) {
+  boolean tryRegisterWait(PendingCommand wait, byte replyType) {
     if (replyType != '+') {
       return false;
     }
@@ -67,7 +67,7 @@ public final class UpstreamWaits {
           wait.waitId, new MovableWait(wait.requestCopy(), wait.blockReplies, core.nowMs()));
     }
     upstream.release(wait);
-    wait.client.beginsToWait(wait, upstream);
+    wait.client.onBlocked(wait, upstream);
     return true;
   }
 
@@ -84,7 +84,7 @@ public final class UpstreamWaits {
       return;
     }
     movable.remove(wait.waitId);
-    wait.client.waitEnded(wait);
+    wait.client.onUnblocked(wait);
     upstream.endWait(wait.waitId);
     core.answer(wait, NONE);
   }
@@ -93,7 +93,7 @@ public final class UpstreamWaits {
   void interrupt(long id, boolean byError) {
     MovableWait wait = movable.get(id);
     if (wait != null) {
-      wait.end(byError);
+      wait.unblock(byError);
       upstream.addInternal(Kind.UNBLOCK, interruption(id, byError));
     }
   }
@@ -103,7 +103,7 @@ public final class UpstreamWaits {
     movable.forEach(
         (id, wait) -> {
           byte[] request = wait.request;
-          if (!core.isAtHome(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+          if (!core.isRoutedCorrectly(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
             upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
@@ -127,10 +127,10 @@ public final class UpstreamWaits {
     MovableWait forKeys = movable.remove(id);
     int countFrom = idTo + 2;
     if (wait != null) {
-      wait.client.waitEnded(wait);
+      wait.client.onUnblocked(wait);
     }
-    if (forKeys != null && forKeys.isToGoOn(bytes, countFrom, to)) {
-      upstream.retryBlockedCommand(wait, forKeys.rest(core.nowMs()), forKeys.blockReplies);
+    if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to)) {
+      upstream.retryBlockedCommand(wait, forKeys.remainingRequest(core.nowMs()), forKeys.blockReplies);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
@@ -142,12 +142,12 @@ public final class UpstreamWaits {
   }
 
   /** The connection is lost. */
-  void lost() {
+  void onConnectionLost() {
     PendingCommand[] all = begun.values().toArray(PendingCommand[]::new);
     begun.clear();
     movable.clear();
     for (PendingCommand wait : all) {
-      wait.client.waitEnded(wait);
+      wait.client.onUnblocked(wait);
       if (wait.mayWaitForKeys()) {
         core.fail(wait, UpstreamErrors.lostWhileWaiting(upstream.shard().name()));
       } else if (wait.kind == Kind.TRANSACTION) {

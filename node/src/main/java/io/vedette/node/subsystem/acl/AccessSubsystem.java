@@ -49,12 +49,12 @@ public final class AccessSubsystem implements Subsystem {
             // Their lines win over requirepass at the next start.
             remember();
           }
-          shared.changed();
+          shared.publishChanges();
         });
     port.passwordRequired = authenticator::isRequired;
-    DenialLog log = copy.stats().refusals();
-    settings.follow(AccessDirectives.LOG_MAX_LEN, log::maxEntries);
-    settings.follow(
+    DenialLog log = copy.stats().denialLog();
+    settings.subscribe(AccessDirectives.LOG_MAX_LEN, log::maxEntries);
+    settings.subscribe(
         AccessDirectives.PUBSUB_DEFAULT,
         value -> users.allChannelsByDefault(value == AccessDirectives.PubSubDefault.ALLCHANNELS));
     this.guard = new AccessGuard(log, copy.clock()::wallMs, copy.clock()::wallMs);
@@ -65,13 +65,13 @@ public final class AccessSubsystem implements Subsystem {
             spec -> !spec.isInternal(),
             () -> {
               remember();
-              shared.changed();
+              shared.publishChanges();
             });
     copy.commands()
-        .later(
+        .registerLazily(
             CommandCategory.ADMIN,
             all -> AclCommands.register(all, answers, UserFile.of(users, settings.config())))
-        .later(
+        .registerLazily(
             CommandCategory.CONNECTION,
             all ->
                 LoginCommands.register(

@@ -46,7 +46,7 @@ public final class AofAdapter implements AofDisk {
 
   @Override
   public void submit(long chain, AofTask task) {
-    wait.goesOn();
+    wait.onAsyncTask();
     disk().tell(new AofActor.Work(chain, task, false));
   }
 

@@ -14,7 +14,7 @@ public interface AofContext {
    * Has the next write say its database, since a new increment begins here. Where the stream is a
    * master's, nothing can be added to it; then the history tells which database it has selected.
    */
-  void selectAgain();
+  void forceSelect();
 
   /** Whether a snapshot is being written to a file, for this chain or for anybody. */
   boolean isSaving();

@@ -20,7 +20,7 @@ public interface AofDisk {
   boolean submitAndAwait(long chain, AofTask task, long maxNs);
 
   /**
-   * Has {@link AppendOnlyFile#woken} called once after about this time; 0: when the commands that
+   * Has {@link AppendOnlyFile#onWakeUp} called once after about this time; 0: when the commands that
    * are there already have been executed.
    */
   void wakeAfter(long delayNs);

@@ -27,7 +27,7 @@ final class AofErrorState {
   }
 
   /** A write succeeded. */
-  void wrote() {
+  void onWriteSucceeded() {
     if (!lost) {
       error = null;
     }
@@ -42,14 +42,14 @@ final class AofErrorState {
   }
 
   /** A complete fresh file is in place, or none is wanted any more. */
-  void healed() {
+  void clearErrors() {
     error = null;
     lost = false;
     freshDelayNs = FIRST_RETRY_NS;
   }
 
   /** Whether everything succeeded lately. */
-  boolean none() {
+  boolean isHealthy() {
     return error == null;
   }
 

@@ -30,7 +30,7 @@ public final class AofInfo {
    *
    * @param nowNs monotonic nanoseconds
    */
-  public static void tell(StatsSink out, AppendOnlyFile aof, long nowNs) {
+  public static void report(StatsSink out, AppendOnlyFile aof, long nowNs) {
     AofRewrite rewrite = aof.rewrite();
     boolean enabled = aof.isEnabled();
     boolean rewriting = rewrite.isShown();
@@ -42,7 +42,7 @@ public final class AofInfo {
     out.text("aof_last_bgrewrite_status", rewrite.lastFailed() ? "err" : "ok");
     out.count("aof_rewrites", rewrite.completed());
     out.count("aof_rewrites_consecutive_failures", rewrite.failuresInRow());
-    out.text("aof_last_write_status", aof.faults().none() ? "ok" : "err");
+    out.text("aof_last_write_status", aof.errorState().isHealthy() ? "ok" : "err");
     out.count("aof_last_cow_size", 0);
     if (enabled) {
       out.count("aof_current_size", aof.chain().size());
@@ -52,7 +52,7 @@ public final class AofInfo {
       out.count("aof_delayed_fsync", aof.writer().delayedFsyncs());
       out.count("aof_fsyncs", aof.writer().fsyncs());
       out.count("aof_fsync_usec", aof.writer().fsyncMicros());
-      out.count("aof_written_offset", aof.writer().pacing().writtenOffset());
+      out.count("aof_written_offset", aof.writer().fsyncScheduler().writtenOffset());
       out.count("aof_fsynced_offset", aof.durableOffset());
     }
     out.count("aof_pending_bio_fsync", enabled && !aof.isClean() ? 1 : 0);

@@ -31,7 +31,7 @@ final class AofLifecycle {
   private final BaseSnapshots bases;
   private final AofListener listener;
   private final Runnable goOn;
-  private final AofErrorState faults = new AofErrorState();
+  private final AofErrorState errorState = new AofErrorState();
   private final AofRewrite rewrite = new AofRewrite();
   private final AofWriter writer;
   private final AofChain chain;
@@ -72,7 +72,7 @@ final class AofLifecycle {
     this.bases = bases;
     this.listener = listener;
     this.goOn = goOn;
-    this.writer = new AofWriter(settings, log, context, faults);
+    this.writer = new AofWriter(settings, log, context, errorState);
     this.chain = new AofChain(settings.fileName);
   }
 
@@ -91,9 +91,9 @@ final class AofLifecycle {
     chainNumber++;
     writer.open();
     state = State.ON;
-    context.selectAgain();
+    context.forceSelect();
     if (checksummed) {
-      writer.sayHistory();
+      writer.requestHistoryAnnotation();
     } else {
       cutToNextIncrement(0);
     }
@@ -124,7 +124,7 @@ final class AofLifecycle {
     boolean fresh =
         switch (state) {
           case OFF, REPLACED -> true;
-          case LOST -> faults.mayRetry(nowNs);
+          case LOST -> errorState.mayRetry(nowNs);
           case ON, FRESH, ENDING -> false;
         };
     if (fresh && !prepared) {
@@ -152,7 +152,7 @@ final class AofLifecycle {
 
   private void beginRewrite(long nowNs) {
     if (!rewrite.isScheduled() && rewrite.isDue(settings, chain, nowNs)) {
-      listener.note("Starting automatic rewriting of AOF at " + chain.size() + " bytes");
+      listener.logInfo("Starting automatic rewriting of AOF at " + chain.size() + " bytes");
       rewrite.schedule();
     }
     if (rewrite.isRunning() || !rewrite.isScheduled() || !beginBase()) {
@@ -160,7 +160,7 @@ final class AofLifecycle {
     }
     rewrite.begin(nowNs, true);
     cutToNextIncrement(rewrite.number());
-    listener.note("Background append only file rewriting started");
+    listener.logInfo("Background append only file rewriting started");
   }
 
   private boolean beginBase() {
@@ -189,7 +189,7 @@ final class AofLifecycle {
   }
 
   private void cutToNextIncrement(long ofRewrite) {
-    context.selectAgain();
+    context.forceSelect();
     writer.cut(new AofRotationPoint.NextIncrement(log.offset(), context.history(), ofRewrite));
   }
 
@@ -205,7 +205,7 @@ final class AofLifecycle {
   void fileLost(String reason) {
     listener.warn("Discarding the append only file and creating a new one: " + reason);
     state = State.LOST;
-    faults.fileLost(reason, context.nowNs());
+    errorState.fileLost(reason, context.nowNs());
     abandon();
   }
 
@@ -215,7 +215,7 @@ final class AofLifecycle {
     writer.close();
     prepared = false;
     durableOffset = Durability.NOTHING;
-    listener.lost();
+    listener.onDurabilityLost();
   }
 
   private void cancelRewrite() {
@@ -226,9 +226,9 @@ final class AofLifecycle {
   }
 
   private void switchOff() {
-    listener.switchedOff();
+    listener.onDisabled();
     rewrite.unschedule();
-    if (state == State.ON && faults.none()) {
+    if (state == State.ON && errorState.isHealthy()) {
       cancelRewrite();
       state = State.ENDING;
       writer.cut(new AofRotationPoint.End(log.offset()));
@@ -239,7 +239,7 @@ final class AofLifecycle {
     if (open) {
       abandon();
     }
-    faults.healed();
+    errorState.clearErrors();
   }
 
   /** See {@link io.vedette.node.engine.Durability#historyReplaced}. */
@@ -270,8 +270,8 @@ final class AofLifecycle {
   }
 
   /** The stream up to the offset is synced. */
-  void synced(long offset) {
-    writer.pacing().synced(offset);
+  void onSynced(long offset) {
+    writer.fsyncScheduler().synced(offset);
     if (chain.isInForce()) {
       publish(offset);
     }
@@ -280,22 +280,22 @@ final class AofLifecycle {
   private void publish(long offset) {
     if (offset > durableOffset) {
       durableOffset = offset;
-      listener.durable(offset);
+      listener.onDurable(offset);
     }
   }
 
   /** The rewritten manifest is in force, and the stream up to the offset is synced. */
-  void installed(AofManifest rewritten, long offset) {
+  void onInstalled(AofManifest rewritten, long offset) {
     chain.installed(rewritten, rewrite.baseBytes());
     rewrite.succeeded(context.nowNs());
     if (state == State.FRESH) {
       state = State.ON;
       holdsWhileFresh = false;
-      faults.healed();
+      errorState.clearErrors();
     } else {
-      listener.note("Background AOF rewrite finished successfully");
+      listener.logInfo("Background AOF rewrite finished successfully");
     }
-    synced(offset);
+    onSynced(offset);
   }
 
   /** The increment of a rewrite could not be begun; the file before it is written on. */
@@ -311,13 +311,13 @@ final class AofLifecycle {
   }
 
   /** The file that was switched off is closed, in good order or not. */
-  void ended(String failure) {
+  void onClosed(String failure) {
     if (failure != null) {
       listener.warn("The append only file was not closed cleanly: " + failure);
     }
     state = State.OFF;
     abandon();
-    faults.healed();
+    errorState.clearErrors();
   }
 
   /** Looks for how long writes have been in no file since the first one is still being made. */
@@ -364,7 +364,7 @@ final class AofLifecycle {
         && (state == State.OFF || state == State.REPLACED || state == State.LOST);
   }
 
-  boolean isEnding() {
+  boolean isClosing() {
     return state == State.ENDING;
   }
 
@@ -377,7 +377,7 @@ final class AofLifecycle {
   }
 
   boolean canSync() {
-    return (state == State.ON || state == State.FRESH) && faults.none();
+    return (state == State.ON || state == State.FRESH) && errorState.isHealthy();
   }
 
   /** Whether replies wait where the policy says so. */
@@ -401,7 +401,7 @@ final class AofLifecycle {
     return chain;
   }
 
-  AofErrorState faults() {
-    return faults;
+  AofErrorState errorState() {
+    return errorState;
   }
 }

@@ -3,16 +3,16 @@ package io.vedette.node.subsystem.aof;
 /** Receives the events of an {@link AppendOnlyFile}. Called on the shard's thread. */
 public interface AofListener {
   /** Everything up to the offset is durable: {@link AppendOnlyFile#durableOffset} has grown. */
-  void durable(long offset);
+  void onDurable(long offset);
 
   /** What was not durable yet may be lost: nobody may hear of it. */
-  void lost();
+  void onDurabilityLost();
 
   /** The file is switched off: whoever waits for it waits in vain. */
-  void switchedOff();
+  void onDisabled();
 
   /** Something worth a line in the log. */
-  void note(String text);
+  void logInfo(String text);
 
   /** Something that an operator must see. */
   void warn(String text);

@@ -66,7 +66,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             new FileBaseSnapshots(own.directory, stream, snapshots),
             disk,
             this);
-    copy.commands().later(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
+    copy.commands().registerLazily(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));
     follow(copy.settings());
   }
 
@@ -79,7 +79,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   private void follow(CopySettings settings) {
-    settings.follow(
+    settings.subscribe(
         List.of(
             AofDirectives.NO_APPENDFSYNC_ON_REWRITE,
             AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE,
@@ -91,13 +91,13 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
           own.rewriteMinBytes = settings.get(AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE);
           own.timestamps = settings.get(AofDirectives.AOF_TIMESTAMP_ENABLED);
         });
-    settings.follow(
+    settings.subscribe(
         AofDirectives.APPENDONLY,
         value -> {
           own.enabled = value;
           aof.settingsChanged();
         });
-    settings.follow(
+    settings.subscribe(
         AofDirectives.APPENDFSYNC,
         value -> {
           configured = value;
@@ -131,7 +131,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   /** What was read is appended to from here on; what cannot be is replaced by a fresh file. */
   @Override
-  public void begins(Optional<RecoveredState> data) {
+  public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
     if (read != null && read.manifest().lastIncrement().isPresent()) {
       aof.resume(
@@ -151,14 +151,14 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return aof::afterBatch;
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
-      AofInfo.tell(out, aof, copy.clock().monotonicNs());
+      AofInfo.report(out, aof, copy.clock().monotonicNs());
     }
   }
 
@@ -169,32 +169,32 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   private void woken() {
-    aof.woken();
+    aof.onWakeUp();
   }
 
   @Override
-  public void durable(long offset) {
-    copy.held().durable(offset);
+  public void onDurable(long offset) {
+    copy.held().onDurable(offset);
     diskChanged();
   }
 
   @Override
-  public void lost() {
+  public void onDurabilityLost() {
     copy.held().drop();
     diskChanged();
   }
 
   private void diskChanged() {
-    stream.diskChanged(copy.clock().monotonicMs());
+    stream.onDurabilityChanged(copy.clock().monotonicMs());
   }
 
   @Override
-  public void switchedOff() {
-    stream.diskSwitchedOff();
+  public void onDisabled() {
+    stream.onAofDisabled();
   }
 
   @Override
-  public void note(String text) {
+  public void logInfo(String text) {
     LOG.info("{}", text);
   }
 
@@ -219,8 +219,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   @Override
-  public void selectAgain() {
-    stream.selectAgain();
+  public void forceSelect() {
+    stream.forceSelect();
   }
 
   @Override

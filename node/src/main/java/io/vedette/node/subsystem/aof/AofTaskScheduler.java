@@ -49,22 +49,22 @@ final class AofTaskScheduler {
 
   /** A task that changes which files there are, or null. */
   private AofTask nextOfChain() {
-    AofRotationPoint cut = writer.takeCut();
+    AofRotationPoint cut = writer.takeRotationPoint();
     if (cut instanceof AofRotationPoint.NextIncrement next) {
       boolean listed = life.chain().isInForce();
       if (listed) {
-        writer.pacing().syncBegins();
+        writer.fsyncScheduler().onSyncStarted();
       }
       switchingFor = next.rewrite();
       return new AofTask.Increment(life.chain().takeIncrement(), next.head(), listed);
     }
     if (cut != null) {
-      writer.pacing().syncBegins();
+      writer.fsyncScheduler().onSyncStarted();
       return new AofTask.Close(cut.offset());
     }
     if (life.rewrite().isComplete()) {
-      writer.pacing().syncBegins();
-      return new AofTask.Install(life.chain().rewritten(), writer.pacing().writtenOffset());
+      writer.fsyncScheduler().onSyncStarted();
+      return new AofTask.Install(life.chain().rewritten(), writer.fsyncScheduler().writtenOffset());
     }
     return null;
   }
@@ -77,7 +77,7 @@ final class AofTaskScheduler {
       return;
     }
     if (!done.succeeded()) {
-      writer.pacing().syncFailed();
+      writer.fsyncScheduler().syncFailed();
     }
     if (done.syncFailed()) {
       failed(done.failure());
@@ -88,8 +88,8 @@ final class AofTaskScheduler {
 
   /** The open increment cannot be relied on any more. */
   private void failed(String reason) {
-    if (life.isEnding()) {
-      life.ended(reason);
+    if (life.isClosing()) {
+      life.onClosed(reason);
     } else {
       life.fileLost(reason);
     }
@@ -114,23 +114,23 @@ final class AofTaskScheduler {
       }
       case AofTask.Install install -> {
         if (failure == null) {
-          life.installed(install.manifest(), install.offset());
+          life.onInstalled(install.manifest(), install.offset());
         } else {
           life.rewriteFailed(failure);
         }
       }
       case AofTask.Close close -> {
         if (failure == null) {
-          life.synced(close.offset());
+          life.onSynced(close.offset());
         }
-        life.ended(failure);
+        life.onClosed(failure);
       }
       case AofTask.Sync _, AofTask.Reopen _, AofTask.Prepare _ when failure != null ->
           failed(failure);
-      case AofTask.Sync sync -> life.synced(sync.offset());
+      case AofTask.Sync sync -> life.onSynced(sync.offset());
       case AofTask.Reopen reopen -> {
         life.chain().grown(done.fileBytes());
-        life.synced(reopen.offset());
+        life.onSynced(reopen.offset());
       }
       case AofTask.Prepare _ -> life.prepared(done.inForce());
     }
@@ -139,24 +139,24 @@ final class AofTaskScheduler {
   private void written(AofTask.Write write, long fileBytes) {
     life.chain().grown(fileBytes);
     if (writer.written(write)) {
-      listener.note("AOF write error looks solved, the server can write again.");
+      listener.logInfo("AOF write error looks solved, the server can write again.");
     }
     if (write.sync()) {
-      life.synced(write.endOffset());
+      life.onSynced(write.endOffset());
     }
   }
 
   private void writeFailed(AofTask.Write write, String reason) {
-    if (life.isEnding() || life.isFresh()) {
+    if (life.isClosing() || life.isFresh()) {
       failed(reason);
       return;
     }
-    boolean first = life.faults().none();
+    boolean first = life.errorState().isHealthy();
     writer.writeFailed(write, reason);
     if (first) {
       listener.warn("Error writing to the AOF file: " + reason);
       // Nobody knows when there will be space: whoever waits for this write is not left waiting.
-      listener.lost();
+      listener.onDurabilityLost();
     }
   }
 
@@ -165,7 +165,7 @@ final class AofTaskScheduler {
     life.rewrite().switched(switchingFor);
     if (life.chain().isInForce()) {
       // The file before it was synced to its end.
-      life.synced(writer.pacing().writtenOffset());
+      life.onSynced(writer.fsyncScheduler().writtenOffset());
     }
   }
 }

@@ -14,8 +14,8 @@ final class AofWriter {
   private final AofSettings settings;
   private final ReplicationLog log;
   private final AofContext context;
-  private final AofErrorState faults;
-  private final FsyncScheduler pacing = new FsyncScheduler();
+  private final AofErrorState errorState;
+  private final FsyncScheduler fsyncScheduler = new FsyncScheduler();
   private final AofCursor cursor;
 
   /** A write that failed and will be repeated. */
@@ -32,18 +32,18 @@ final class AofWriter {
   private long fsyncs;
   private long fsyncNs;
 
-  AofWriter(AofSettings settings, ReplicationLog log, AofContext context, AofErrorState faults) {
+  AofWriter(AofSettings settings, ReplicationLog log, AofContext context, AofErrorState errorState) {
     this.settings = settings;
     this.log = log;
     this.context = context;
-    this.faults = faults;
+    this.errorState = errorState;
     this.cursor = new AofCursor(log);
   }
 
   /** Writes what comes after the log's present end. */
   void open() {
     cursor.open();
-    pacing.restart(log.offset());
+    fsyncScheduler.restart(log.offset());
     seenOffset = log.offset();
     failed = null;
     newHistory = null;
@@ -65,13 +65,13 @@ final class AofWriter {
   }
 
   /** Whether the log has grown since the last call; it ends between two commands now. */
-  boolean grow() {
+  boolean pollGrowth() {
     long offset = log.offset();
     if (offset == seenOffset || !cursor.isOpen()) {
       return false;
     }
     seenOffset = offset;
-    pacing.arrived(offset, pacing.needsTime() ? context.nowNs() : 0);
+    fsyncScheduler.onAppended(offset, fsyncScheduler.needsTime() ? context.nowNs() : 0);
     cursor.boundary(offset);
     return true;
   }
@@ -81,12 +81,12 @@ final class AofWriter {
   }
 
   /** The next block says the present history. */
-  void sayHistory() {
+  void requestHistoryAnnotation() {
     newHistory = context.history();
   }
 
   /** The cut that has been reached and is for others to act on, or null. */
-  AofRotationPoint takeCut() {
+  AofRotationPoint takeRotationPoint() {
     for (AofRotationPoint cut = cursor.takeCut(); cut != null; cut = cursor.takeCut()) {
       if (cut instanceof AofRotationPoint.NewHistory changed) {
         newHistory = changed.history();
@@ -111,28 +111,28 @@ final class AofWriter {
    */
   AofTask next(boolean timed, long nowNs) {
     if (failed != null) {
-      return faults.mayRetry(nowNs) ? failed : null;
+      return errorState.mayRetry(nowNs) ? failed : null;
     }
-    FsyncScheduler.Step step = pacing.next(settings.policy, timed, nowNs);
-    boolean urged = newHistory != null || cursor.hasCuts() && pacing.untakenBytes() > 0;
+    FsyncScheduler.Step step = fsyncScheduler.next(settings.policy, timed, nowNs);
+    boolean urged = newHistory != null || cursor.hasCuts() && fsyncScheduler.untakenBytes() > 0;
     if (step == FsyncScheduler.Step.WRITE || urged) {
       long end = cursor.blockEnd();
-      boolean sync = pacing.syncsWith(end, settings.policy, timed, nowNs);
+      boolean sync = fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
       AofTask.Write write = new AofTask.Write(newHistory, timestamp(), cursor.take(end), end, sync);
       newHistory = null;
-      pacing.taking(end, sync, nowNs);
+      fsyncScheduler.onWriteStarted(end, sync, nowNs);
       return write;
     }
     if (step == FsyncScheduler.Step.SYNC) {
-      pacing.syncBegins();
-      return new AofTask.Sync(pacing.writtenOffset());
+      fsyncScheduler.onSyncStarted();
+      return new AofTask.Sync(fsyncScheduler.writtenOffset());
     }
     return null;
   }
 
   /** When {@link #next} may say something else though nothing happens. */
   long nextTimeNs(boolean timed) {
-    return failed != null ? faults.retryAtNs() : pacing.nextTimeNs(settings.policy, timed);
+    return failed != null ? errorState.retryAtNs() : fsyncScheduler.nextTimeNs(settings.policy, timed);
   }
 
   private long timestamp() {
@@ -148,26 +148,26 @@ final class AofWriter {
   /** A write failed and left the file as it was. */
   void writeFailed(AofTask.Write write, String reason) {
     failed = write;
-    faults.writeFailed(reason, context.nowNs());
+    errorState.writeFailed(reason, context.nowNs());
   }
 
   /** A write succeeded; says whether it is the first since one failed. */
   boolean written(AofTask.Write write) {
     boolean repaired = failed != null;
     failed = null;
-    faults.wrote();
+    errorState.onWriteSucceeded();
     cursor.written(write.endOffset());
-    pacing.written(write.endOffset());
+    fsyncScheduler.written(write.endOffset());
     return repaired;
   }
 
   /** Looks whether writers must wait for the disk; says whether an fsync has just become late. */
   boolean checkHolding(boolean timed, long nowNs) {
-    boolean isLate = cursor.isOpen() && pacing.isLate(settings.policy, timed, nowNs);
+    boolean isLate = cursor.isOpen() && fsyncScheduler.isLate(settings.policy, timed, nowNs);
     boolean nowLate = isLate && !late;
     late = isLate;
     delayedFsyncs += nowLate ? 1 : 0;
-    holding = cursor.isOpen() && pacing.holdsWrites(settings.policy, timed, nowNs);
+    holding = cursor.isOpen() && fsyncScheduler.holdsWrites(settings.policy, timed, nowNs);
     return nowLate;
   }
 
@@ -197,7 +197,7 @@ final class AofWriter {
     return fsyncNs / 1000;
   }
 
-  FsyncScheduler pacing() {
-    return pacing;
+  FsyncScheduler fsyncScheduler() {
+    return fsyncScheduler;
   }
 }

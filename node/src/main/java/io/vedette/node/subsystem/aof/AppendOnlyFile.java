@@ -25,8 +25,8 @@ public final class AppendOnlyFile implements Durability {
   private final AofLifecycle life;
   private final AofTaskScheduler tasks;
   private final AofWriter writer;
-  private final FsyncWaitPolicy resting = new FsyncWaitPolicy();
-  private final GroupCommitWindow gathering = new GroupCommitWindow();
+  private final FsyncWaitPolicy fsyncWaitPolicy = new FsyncWaitPolicy();
+  private final GroupCommitWindow groupCommitWindow = new GroupCommitWindow();
   private long wakeAtNs = FsyncScheduler.NEVER;
   private boolean attention;
 
@@ -79,8 +79,8 @@ public final class AppendOnlyFile implements Durability {
 
   /** The shard has handled a message; cheap when nothing was written. */
   public void afterBatch() {
-    resting.handled();
-    if (writer.grow() && !tasks.isBusy()) {
+    fsyncWaitPolicy.handled();
+    if (writer.pollGrowth() && !tasks.isBusy()) {
       grown();
     }
     if (attention) {
@@ -92,10 +92,10 @@ public final class AppendOnlyFile implements Durability {
 
   private void grown() {
     if (settings.policy == FsyncPolicy.ALWAYS) {
-      if (!gathering.isOn() || gathering.isComplete(context.heldReplies())) {
+      if (!groupCommitWindow.isOn() || groupCommitWindow.isComplete(context.heldReplies())) {
         wake(0, SOON);
       }
-    } else if (writer.pacing().untakenBytes() >= FsyncScheduler.COALESCE_BYTES) {
+    } else if (writer.fsyncScheduler().untakenBytes() >= FsyncScheduler.COALESCE_BYTES) {
       pump();
     } else if (wakeAtNs == FsyncScheduler.NEVER) {
       wake(context.nowNs(), FsyncScheduler.COALESCE_NS);
@@ -111,7 +111,7 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /** A wake-up that was asked for; also whenever the disk may have something to do. */
-  public void woken() {
+  public void onWakeUp() {
     wakeAtNs = FsyncScheduler.NEVER;
     attention |= !life.isOn();
     pump();
@@ -124,7 +124,7 @@ public final class AppendOnlyFile implements Durability {
     pump();
     life.checkFirstWrites(nowNs);
     if (writer.checkHolding(isTimed(), nowNs)) {
-      listener.note(
+      listener.logInfo(
           "Asynchronous AOF fsync is taking too long (disk is busy?). Writes are delayed.");
     }
   }
@@ -142,8 +142,8 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     long nowNs = context.nowNs();
-    if (!writer.pacing().isWanted() && gathering.waits(context.heldReplies(), nowNs)) {
-      wake(nowNs, gathering.againAfterNs(nowNs));
+    if (!writer.fsyncScheduler().isWanted() && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
+      wake(nowNs, groupCommitWindow.againAfterNs(nowNs));
       return;
     }
     boolean timed = isTimed();
@@ -160,8 +160,8 @@ public final class AppendOnlyFile implements Durability {
 
   private void submit(AofTask task) {
     boolean syncs = task instanceof AofTask.Write write && write.sync();
-    if (syncs && resting.isWorthwhile(context.heldReplies())) {
-      resting.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
+    if (syncs && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
+      fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
     } else {
       tasks.submit(task);
     }
@@ -172,8 +172,8 @@ public final class AppendOnlyFile implements Durability {
     attention = true;
     int writers = context.heldReplies();
     tasks.done(done);
-    if (settings.policy == FsyncPolicy.ALWAYS && !resting.isEnded()) {
-      gathering.begin(writers, context.heldReplies(), context.nowNs());
+    if (settings.policy == FsyncPolicy.ALWAYS && !fsyncWaitPolicy.isEnded()) {
+      groupCommitWindow.begin(writers, context.heldReplies(), context.nowNs());
     }
     if (writer.holdsWrites()) {
       writer.checkHolding(isTimed(), context.nowNs());
@@ -197,7 +197,7 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public void requestSync(long offset) {
-    writer.pacing().want(Math.min(offset, log.offset()));
+    writer.fsyncScheduler().requestSync(Math.min(offset, log.offset()));
     if (!tasks.isBusy() && writer.isOpen()) {
       wake(0, SOON);
     }
@@ -267,12 +267,12 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public String writeRefusal() {
-    return settings.enabled ? life.faults().writeRefusal() : null;
+    return settings.enabled ? life.errorState().writeRefusal() : null;
   }
 
   @Override
   public long unwrittenBytes() {
-    return settings.enabled ? writer.pacing().unwrittenBytes() : 0;
+    return settings.enabled ? writer.fsyncScheduler().unwrittenBytes() : 0;
   }
 
   AofWriter writer() {
@@ -292,8 +292,8 @@ public final class AppendOnlyFile implements Durability {
     return life.chain();
   }
 
-  AofErrorState faults() {
-    return life.faults();
+  AofErrorState errorState() {
+    return life.errorState();
   }
 
   /** Whether everything in the log is known to be durable. */

@@ -16,7 +16,7 @@ final class DiskWait {
   // ---- shard's thread
 
   /** The disk gets a task that is not waited for. */
-  void goesOn() {
+  void onAsyncTask() {
     if (disk != null) {
       disk.release();
     }

@@ -61,7 +61,7 @@ final class FsyncScheduler {
     arrivedDuringSyncNs = NEVER;
   }
 
-  /** Whether {@link #arrived} needs the time. */
+  /** Whether {@link #onAppended} needs the time. */
   boolean needsTime() {
     return appended == taken || unsyncedSinceNs == NEVER || syncing && arrivedDuringSyncNs == NEVER;
   }
@@ -71,7 +71,7 @@ final class FsyncScheduler {
    *
    * @param nowNs ignored unless {@link #needsTime}
    */
-  void arrived(long offset, long nowNs) {
+  void onAppended(long offset, long nowNs) {
     if (offset <= appended) {
       return;
     }
@@ -88,7 +88,7 @@ final class FsyncScheduler {
   }
 
   /** Somebody waits until this offset is synced. */
-  void want(long offset) {
+  void requestSync(long offset) {
     wanted = Math.max(wanted, offset);
   }
 
@@ -147,16 +147,16 @@ final class FsyncScheduler {
   }
 
   /** A block is on its way to the disk. */
-  void taking(long blockEnd, boolean sync, long nowNs) {
+  void onWriteStarted(long blockEnd, boolean sync, long nowNs) {
     taken = blockEnd;
     unwrittenSinceNs = appended > taken ? nowNs : NEVER;
     if (sync) {
-      syncBegins();
+      onSyncStarted();
     }
   }
 
   /** A sync without a write is on its way. */
-  void syncBegins() {
+  void onSyncStarted() {
     syncing = true;
     // What this sync does not cover is at least not older than what it does.
     arrivedDuringSyncNs = appended > taken ? unsyncedSinceNs : NEVER;

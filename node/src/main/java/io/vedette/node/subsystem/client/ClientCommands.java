@@ -84,9 +84,9 @@ public final class ClientCommands {
     }
     long id = x.integer(2);
     for (Session session : x.server().sessions()) {
-      ClientUnblocker waiting = session.interruption();
+      ClientUnblocker waiting = session.unblocker();
       if (session.id() == id && waiting != null) {
-        waiting.end(error);
+        waiting.unblock(error);
         x.reply().integer(1);
         return;
       }

@@ -23,7 +23,7 @@ final class ClientInfo {
 
   private ClientInfo() {}
 
-  static void tell(StatsSink out, ShardCopyContext copy, BlockedClients blocked) {
+  static void report(StatsSink out, ShardCopyContext copy, BlockedClients blocked) {
     Collection<Session> sessions = copy.server().sessions();
     long waiting =
         sessions.stream().filter(session -> session.isBlocked() || session.isPostponed()).count();
@@ -36,7 +36,7 @@ final class ClientInfo {
         .count(
             "client_recent_max_output_buffer",
             maximum(sessions, session -> session.socket().outputBytes()))
-        .count("blocked_clients", waiting + blocked.besideSessions())
+        .count("blocked_clients", waiting + blocked.proxiedCount())
         .count(
             "tracking_clients",
             sessions.stream().filter(session -> session.tracker() != null).count())

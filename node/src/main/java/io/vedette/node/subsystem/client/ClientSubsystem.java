@@ -46,7 +46,7 @@ public final class ClientSubsystem implements Subsystem {
     port.traffic = copy.stats().traffic();
     follow(copy.settings(), copy.policy(), port);
     copy.settings()
-        .follow(
+        .subscribe(
             ClientDirectives.PROTO_MAX_BULK_LEN,
             value -> {
               port.limits = new RespLimits(value.intValue(), Integer.MAX_VALUE);
@@ -54,16 +54,16 @@ public final class ClientSubsystem implements Subsystem {
             });
     RequestCoalescing coalescing = RequestCoalescing.of(copy.ports().loop());
     copy.settings()
-        .follow(
+        .subscribe(
             ClientDirectives.COALESCE_REQUESTS_US,
-            us -> coalescing.atMost(TimeUnit.MICROSECONDS.toNanos(us)));
+            us -> coalescing.setMaxPause(TimeUnit.MICROSECONDS.toNanos(us)));
     this.pause = new ClientPause(copy.clock(), copy.ports().resumeAll());
     ConnectionCommands.register(copy.commands(), copy.authenticator(), copy.clients()::reset);
     Users users = copy.authenticator().users();
     copy.commands()
-        .later(CommandCategory.CONNECTION, all -> ClientCommands.register(all, users))
-        .later(CommandCategory.CONNECTION, pause::register)
-        .later(CommandCategory.TRANSACTION, TransactionCommands::register);
+        .registerLazily(CommandCategory.CONNECTION, all -> ClientCommands.register(all, users))
+        .registerLazily(CommandCategory.CONNECTION, pause::register)
+        .registerLazily(CommandCategory.TRANSACTION, TransactionCommands::register);
   }
 
   public ClientPause pause() {
@@ -71,7 +71,7 @@ public final class ClientSubsystem implements Subsystem {
   }
 
   private static void follow(CopySettings settings, ClientPolicy policy, PortSettings port) {
-    settings.follow(
+    settings.subscribe(
         List.of(
             LoginDirectives.MAXCLIENTS,
             ClientDirectives.TIMEOUT,
@@ -90,9 +90,9 @@ public final class ClientSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.CLIENTS) {
-      ClientInfo.tell(out, copy, blocked.get());
+      ClientInfo.report(out, copy, blocked.get());
     }
   }
 }

@@ -90,14 +90,14 @@ public final class ConnectionCommands {
     session.select(0);
     session.name("");
     session.evictable(true);
-    session.hearsOfMaintenance(false);
+    session.wantsMaintenanceNotices(false);
     session.touchesKeys(true);
     session.readsReplicas(false);
     x.keyspace().notesAccess(true);
     session.replyMode(ReplyMode.ON);
     session.protocol(2);
     x.reply().protocol(2);
-    authenticator.opened(session);
+    authenticator.onConnected(session);
     x.reply().simple("RESET");
   }
 }

@@ -35,7 +35,7 @@ final class ClusterPubSub {
   void follow(boolean isOn) {
     pubSub.relay(isOn ? this::send : null);
     control.onPublished(
-        isOn ? message -> pubSub.relayed(message.channel(), message.payload()) : _ -> {});
+        isOn ? message -> pubSub.deliverRelayed(message.channel(), message.payload()) : _ -> {});
   }
 
   private Runnable send(byte[] channel, byte[] payload) {

@@ -27,15 +27,15 @@ public final class ClusterSubsystem implements Subsystem {
         new ClusterCommands(copy, membership, slots, control.control(), surroundings);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
     control.onFenceAck(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onFenceAck);
-    copy.settings().follow(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
+    copy.settings().subscribe(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
     copy.settings()
-        .follow(
+        .subscribe(
             SlotsSubsystem.CLUSTER_CLIENTS,
             isOn ->
                 commands
                     .handlers()
                     .forEach(
                         (name, handler) ->
-                            copy.commands().whileThere(name, isOn ? handler : null)));
+                            copy.commands().overrideUnsupported(name, isOn ? handler : null)));
   }
 }

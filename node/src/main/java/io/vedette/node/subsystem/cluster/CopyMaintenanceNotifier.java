@@ -33,7 +33,7 @@ final class CopyMaintenanceNotifier implements MaintenanceNotices.Port<Session> 
   private void tick() {
     long nowMs = copy.clock().monotonicMs();
     if (copy.state().awaitsSuccessor()) {
-      notices.waiting(Cause.at(shard, slots.topology()), shard, nowMs);
+      notices.reportWaiting(Cause.at(shard, slots.topology()), shard, nowMs);
     }
     ticks = notices.tick(nowMs);
     if (ticks) {

@@ -11,13 +11,13 @@ final class ActiveFallbacks {
   private final ConfirmPolicy[] inForce = ConfirmPolicy.values();
 
   private FallbackPolicy fallback = FallbackPolicy.NEVER;
-  private long made;
+  private long activations;
 
   /** Takes over what the operator prefers. */
-  void follow(FallbackPolicy now) {
+  void setFallbackPolicy(FallbackPolicy now) {
     if (now != fallback) {
       fallback = now;
-      endAll();
+      deactivateAll();
     }
   }
 
@@ -26,44 +26,44 @@ final class ActiveFallbacks {
   }
 
   /** Whether something weaker may take its place, and does not yet. */
-  boolean mayMake(ConfirmPolicy wanted) {
+  boolean canActivate(ConfirmPolicy wanted) {
     return fallback.policy != null
         && wanted != fallback.policy
         && wanted.covers(fallback.policy)
-        && !isMade(wanted);
+        && !isActive(wanted);
   }
 
-  void make(ConfirmPolicy wanted) {
+  void activate(ConfirmPolicy wanted) {
     inForce[wanted.ordinal()] = fallback.policy;
-    made++;
+    activations++;
   }
 
-  boolean isMade(ConfirmPolicy wanted) {
+  boolean isActive(ConfirmPolicy wanted) {
     return inForce(wanted) != wanted;
   }
 
   /** Whether there is any at present. */
-  boolean isAnyMade() {
+  boolean isAnyActive() {
     for (ConfirmPolicy wanted : ConfirmPolicy.values()) {
-      if (isMade(wanted)) {
+      if (isActive(wanted)) {
         return true;
       }
     }
     return false;
   }
 
-  void end(ConfirmPolicy wanted) {
+  void deactivate(ConfirmPolicy wanted) {
     inForce[wanted.ordinal()] = wanted;
   }
 
-  void endAll() {
+  void deactivateAll() {
     for (ConfirmPolicy wanted : ConfirmPolicy.values()) {
-      end(wanted);
+      deactivate(wanted);
     }
   }
 
   /** How many there have been. */
-  long made() {
-    return made;
+  long activations() {
+    return activations;
   }
 }

@@ -10,20 +10,20 @@ import java.util.Map;
  * own. Confined to the shard's thread.
  */
 final class ConfirmPolicyResolver {
-  private final ActiveFallbacks concessions;
-  private ConfirmPolicy ofDatabase = ConfirmPolicy.NO;
+  private final ActiveFallbacks fallbacks;
+  private ConfirmPolicy defaultPolicy = ConfirmPolicy.NO;
   private Map<String, ConfirmPolicy> ofUsers = Map.of();
 
   /** Connections that chose each, by its ordinal. */
   private final int[] choosing = new int[ConfirmPolicy.values().length];
 
-  ConfirmPolicyResolver(ActiveFallbacks concessions) {
-    this.concessions = concessions;
+  ConfirmPolicyResolver(ActiveFallbacks fallbacks) {
+    this.fallbacks = fallbacks;
   }
 
   /** Takes over what operators have set. */
-  void follow(ConfirmPolicy database, Map<String, ConfirmPolicy> users) {
-    ofDatabase = database;
+  void applySettings(ConfirmPolicy database, Map<String, ConfirmPolicy> users) {
+    defaultPolicy = database;
     ofUsers = users;
   }
 
@@ -52,35 +52,35 @@ final class ConfirmPolicyResolver {
 
   /** Whether anybody wants this policy. */
   boolean isWanted(ConfirmPolicy policy) {
-    return policy == ofDatabase || choosing[policy.ordinal()] > 0 || ofUsers.containsValue(policy);
+    return policy == defaultPolicy || choosing[policy.ordinal()] > 0 || ofUsers.containsValue(policy);
   }
 
   /** What is wanted for most, whatever can be had. */
-  ConfirmPolicy ofDatabase() {
-    return ofDatabase;
+  ConfirmPolicy defaultPolicy() {
+    return defaultPolicy;
   }
 
   /** Who must have what the client writes before it hears of it. */
-  ConfirmPolicy ofWrites(Session client) {
-    return concessions.inForce(wantedBy(client));
+  ConfirmPolicy writePolicy(Session client) {
+    return fallbacks.inForce(wantedBy(client));
   }
 
   private ConfirmPolicy wantedBy(Session client) {
     if (client == null) {
-      return ofDatabase;
+      return defaultPolicy;
     }
     ConfirmPolicy own = client.confirmedBy();
     // Proxies know their clients, and say on their connections what holds for these.
     if (own == null && !ofUsers.isEmpty() && client.proxy() == null && client.account() != null) {
       own = ofUsers.get(client.account().user().name());
     }
-    return own == null ? ofDatabase : own;
+    return own == null ? defaultPolicy : own;
   }
 
   /** Who must have what others wrote before the client may see it. */
-  ConfirmPolicy ofReads(Session client) {
-    ConfirmPolicy ofMost = ofWrites(null);
-    ConfirmPolicy own = ofWrites(client);
+  ConfirmPolicy readPolicy(Session client) {
+    ConfirmPolicy ofMost = writePolicy(null);
+    ConfirmPolicy own = writePolicy(client);
     return ofMost.covers(own) ? ofMost : own;
   }
 }

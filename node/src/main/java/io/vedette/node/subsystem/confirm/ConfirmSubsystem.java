@@ -52,8 +52,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   private final ShardCopyContext copy;
   private final HeldReplies held;
-  private final ActiveFallbacks concessions = new ActiveFallbacks();
-  private final ConfirmPolicyResolver whose = new ConfirmPolicyResolver(concessions);
+  private final ActiveFallbacks fallbacks = new ActiveFallbacks();
+  private final ConfirmPolicyResolver policyResolver = new ConfirmPolicyResolver(fallbacks);
   private Replication replication;
   private Durability disk;
   private Consumer<Boolean> diskConfirms;
@@ -79,7 +79,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   public ConfirmSubsystem(ShardCopyContext copy) {
     this.copy = copy;
     this.held = copy.held();
-    held.confirmedBy(this);
+    held.setConfirmation(this);
     copy.commands()
         .register(
             "client|confirm",
@@ -109,7 +109,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
             .toArray(ConfirmedOffset[]::new);
     tickedAtMs = copy.clock().monotonicMs();
     copy.settings()
-        .follow(
+        .subscribe(
             List.of(
                 ConfirmDirectives.WRITES,
                 ConfirmDirectives.USERS,
@@ -122,32 +122,32 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private void configure() {
     guardsReads = copy.settings().get(ConfirmDirectives.READS);
     timeoutMs = copy.settings().get(ConfirmDirectives.TIMEOUT);
-    ConfirmPolicy before = whose.ofWrites(null);
+    ConfirmPolicy before = policyResolver.writePolicy(null);
     ConfirmPolicy wanted = copy.settings().get(ConfirmDirectives.WRITES);
-    concessions.follow(copy.settings().get(ConfirmDirectives.FALLBACK));
-    whose.follow(wanted, copy.settings().get(ConfirmDirectives.USERS));
+    fallbacks.setFallbackPolicy(copy.settings().get(ConfirmDirectives.FALLBACK));
+    policyResolver.applySettings(wanted, copy.settings().get(ConfirmDirectives.USERS));
     diskConfirms.accept(wanted.wantsDisk());
-    ProxyPolicyNotifier.tell(copy);
+    ProxyPolicyNotifier.notifyProxies(copy);
     decideWhetherWanted();
-    ConfirmPolicy now = whose.ofWrites(null);
+    ConfirmPolicy now = policyResolver.writePolicy(null);
     if (now != before) {
-      held.move(before, now, client -> whose.ofWrites(client) != before);
+      held.move(before, now, client -> policyResolver.writePolicy(client) != before);
     }
   }
 
   /** A client wants a policy of its own; null: none any more. */
   private void choose(Session client, ConfirmPolicy policy) {
     if (client.confirmedBy() != policy) {
-      whose.choose(client, policy);
+      policyResolver.choose(client, policy);
       decideWhetherWanted();
     }
   }
 
   private void decideWhetherWanted() {
-    isWanted = whose.isAnyConfirmed();
+    isWanted = policyResolver.isAnyConfirmed();
     if ((guardsReads && isWanted) != (changes != null)) {
       // What the database acknowledged without a confirmation may be read without one.
-      boolean ofAll = whose.ofDatabase() != ConfirmPolicy.NO;
+      boolean ofAll = policyResolver.defaultPolicy() != ConfirmPolicy.NO;
       watch(ofAll ? Durability.NOTHING : replication.writtenOffset());
     }
   }
@@ -171,17 +171,17 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private void begin() {
     for (ConfirmedOffset each : thresholds) {
       if (each.policy != ConfirmPolicy.NO) {
-        each.forget();
-        held.confirmed(each.policy, Durability.NOTHING);
+        each.reset();
+        held.onConfirmed(each.policy, Durability.NOTHING);
       }
     }
-    concessions.endAll();
+    fallbacks.deactivateAll();
     tickedAtMs = copy.clock().monotonicMs();
     askWhereAwaited();
   }
 
   /** Has proxies hear of users' policies. */
-  public void answersProxies() {
+  public void enableProxyNotifications() {
     ProxyPolicyNotifier.register(copy);
   }
 
@@ -191,13 +191,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   @Override
-  public void follows(Optional<Endpoint> master) {
+  public void onMasterChanged(Optional<Endpoint> master) {
     master.ifPresent(_ -> held.refuseAll(DEMOTED));
     begin();
   }
 
   /** Sentinels made this copy the master: what only it has may be lost with it. */
-  public void appointed() {
+  public void onAppointed() {
     begin();
     watch(replication.writtenOffset());
   }
@@ -211,10 +211,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     if (!isWanted && held.unconfirmed() == 0) {
       return;
     }
-    held.pass(passedMs);
-    int good = replication.replicas().good(nowMs);
+    held.advanceTime(passedMs);
+    int good = replication.replicas().goodReplicaCount(nowMs);
     for (ConfirmedOffset each : thresholds) {
-      each.count(good, copies, passedMs);
+      each.trackMissingReplicas(good, copies, passedMs);
       concedeIfDue(each);
     }
     askWhereAwaited();
@@ -228,13 +228,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   /** Goes on with less where that is preferred to errors, and asks when it need not any more. */
   private void concedeIfDue(ConfirmedOffset wanted) {
     ConfirmPolicy policy = wanted.policy;
-    if (concessions.isMade(policy)) {
+    if (fallbacks.isActive(policy)) {
       wanted.ask(copies);
-    } else if (concessions.mayMake(policy)
-        && whose.isWanted(policy)
+    } else if (fallbacks.canActivate(policy)
+        && policyResolver.isWanted(policy)
         && (wanted.isLacking(timeoutMs) || held.isLate(policy, timeoutMs))) {
-      concessions.make(policy);
-      ConfirmPolicy weaker = concessions.inForce(policy);
+      fallbacks.activate(policy);
+      ConfirmPolicy weaker = fallbacks.inForce(policy);
       LOG.warn(
           "Write confirmation falls back from '{}' to '{}' (confirm-fallback) because"
               + " the policy was not met within {} ms. Acknowledged writes may be lost.",
@@ -255,7 +255,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return () -> {
       if (isWanted) {
         long written = replication.writtenOffset();
@@ -268,13 +268,13 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.CLIENTS) {
-      out.text("confirm_writes", whose.ofDatabase().word());
+      out.text("confirm_writes", policyResolver.defaultPolicy().word());
       out.count("unconfirmed_replies", held.unconfirmed());
       out.count("unconfirmed_timeouts", timeouts);
-      out.flag("confirm_fallback_active", concessions.isAnyMade());
-      out.count("confirm_fallbacks", concessions.made());
+      out.flag("confirm_fallback_active", fallbacks.isAnyActive());
+      out.count("confirm_fallbacks", fallbacks.activations());
     }
   }
 
@@ -286,23 +286,23 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   @Override
-  public ConfirmPolicy ofWrites(Session client) {
-    return whose.ofWrites(client);
+  public ConfirmPolicy writePolicy(Session client) {
+    return policyResolver.writePolicy(client);
   }
 
   @Override
-  public ConfirmPolicy ofReads(Session client) {
-    return whose.ofReads(client);
+  public ConfirmPolicy readPolicy(Session client) {
+    return policyResolver.readPolicy(client);
   }
 
   @Override
-  public ConfirmPolicy ofPushes() {
-    return guardsReads && replication.isMaster() ? whose.ofWrites(null) : ConfirmPolicy.NO;
+  public ConfirmPolicy pushPolicy() {
+    return guardsReads && replication.isMaster() ? policyResolver.writePolicy(null) : ConfirmPolicy.NO;
   }
 
   @Override
-  public long shownBy(CommandSpec spec, CommandBatch batch, int command) {
-    long shown = changes == null ? Durability.NOTHING : changes.shownBy(spec, batch, command);
+  public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
+    long shown = changes == null ? Durability.NOTHING : changes.offsetExposedBy(spec, batch, command);
     return shown > 0 ? shown : Durability.NOTHING;
   }
 
@@ -320,8 +320,8 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   }
 
   private void answered(ConfirmPolicy policy) {
-    if (concessions.isMade(policy)) {
-      concessions.end(policy);
+    if (fallbacks.isActive(policy)) {
+      fallbacks.deactivate(policy);
       LOG.warn("Writes are confirmed by '{}' again.", policy.word());
     }
     heard();
@@ -335,7 +335,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private void heard() {
     for (ConfirmedOffset each : thresholds) {
       if (held.isAwaited(each.policy) && each.advance(copies)) {
-        held.confirmed(each.policy, each.confirmedOffset());
+        held.onConfirmed(each.policy, each.confirmedOffset());
       }
     }
   }
@@ -351,7 +351,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     if (!isWanted) {
       return null;
     }
-    ConfirmPolicy policy = whose.ofWrites(client);
+    ConfirmPolicy policy = policyResolver.writePolicy(client);
     if (policy.wantsDisk() && !disk.isEnabled()) {
       return "MISCONF confirm-writes is '"
           + policy.word()
@@ -372,6 +372,6 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
    * @param client as for {@link #writeRefusal}
    */
   public boolean guardsReads(Session client) {
-    return guardsReads && isWanted && whose.ofReads(client) != ConfirmPolicy.NO;
+    return guardsReads && isWanted && policyResolver.readPolicy(client) != ConfirmPolicy.NO;
   }
 }

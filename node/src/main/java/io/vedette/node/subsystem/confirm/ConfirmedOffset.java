@@ -42,7 +42,7 @@ final class ConfirmedOffset {
   }
 
   /** Nothing is known to be confirmed, and nobody asks. */
-  void forget() {
+  void reset() {
     if (question != null) {
       Question former = question;
       question = null;
@@ -69,7 +69,7 @@ final class ConfirmedOffset {
       long offset = replication.writtenOffset();
       long nowMs = copy.clock().monotonicMs();
       if (policy.wantsDisk()) {
-        replication.durableWaits().await(this, offset, 1, replicas, 0, nowMs);
+        replication.waitAofTracker().await(this, offset, 1, replicas, 0, nowMs);
       } else {
         replication.await(this, offset, replicas, 0, nowMs);
       }
@@ -109,7 +109,7 @@ final class ConfirmedOffset {
     long elsewhere =
         replicas == 0
             ? replication.log().offset()
-            : replication.replicas().heldBy(replicas, policy.wantsDisk());
+            : replication.replicas().offsetHeldBy(replicas, policy.wantsDisk());
     long reached = Math.min(local, elsewhere);
     boolean more = reached > confirmedOffset;
     confirmedOffset = Math.max(confirmedOffset, reached);
@@ -121,7 +121,7 @@ final class ConfirmedOffset {
    *
    * @param good replicas that follow and were heard of lately
    */
-  void count(int good, int copies, long passedMs) {
+  void trackMissingReplicas(int good, int copies, long passedMs) {
     boolean lacks = good < policy.replicas(copies) && replication.isMaster();
     lackingForMs = lacks ? lackingForMs + passedMs : 0;
   }

@@ -32,13 +32,13 @@ final class ProxyPolicyNotifier {
   }
 
   /** The policies may have changed. */
-  static void tell(ShardCopyContext copy) {
+  static void notifyProxies(ShardCopyContext copy) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.pushFrame(2);
     frame.bulk(ProxyCommands.CONFIRM_PUSH);
     frame.bulk(policies(copy));
     for (Session session : copy.clients().sessions()) {
-      if (session.proxy() != null && session.proxy().isToldOfPolicies()) {
+      if (session.proxy() != null && session.proxy().wantsPolicyUpdates()) {
         session.socket().send(frame.bytes(), 0, frame.size());
       }
     }

@@ -67,7 +67,7 @@ final class RecentChanges implements ChangeListener {
   }
 
   /** Where what a command's reply may show changed last. */
-  long shownBy(CommandSpec spec, CommandBatch batch, int command) {
+  long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
     if (spec.has(CommandFlag.PUBLISHES)) {
       return OPEN;
     }

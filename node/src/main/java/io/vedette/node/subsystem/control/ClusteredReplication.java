@@ -38,8 +38,8 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
-  public void forget() {
-    replication.forget();
+  public void discardData() {
+    replication.discardData();
   }
 
   @Override
@@ -59,7 +59,7 @@ public final class ClusteredReplication implements CopyReplication {
 
   @Override
   public long fsyncedOffset() {
-    return Math.max(0, replication.durableWaits().durableOffset());
+    return Math.max(0, replication.waitAofTracker().durableOffset());
   }
 
   @Override

@@ -98,8 +98,8 @@ public final class ControlSubsystem implements Subsystem {
             membership.sentinels(),
             membership.outbox().of(membership.shard()),
             new ClusteredReplication(replication, clock));
-    copy.settings().follow(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
-    copy.settings().follow(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
+    copy.settings().subscribe(ReplicationDirectives.REPLICA_PRIORITY, control::priority);
+    copy.settings().subscribe(ReplicationDirectives.REPLICA_ANNOUNCED, control::announced);
     join(membership, access, shared);
   }
 
@@ -113,15 +113,15 @@ public final class ControlSubsystem implements Subsystem {
 
   /** The copy knows the users of the whole database, and the cluster's other processes. */
   private void join(CopyMembership membership, AccessSubsystem access, UserReplication shared) {
-    copy.authenticator().admit(membership.admission()::isMember);
-    replication.settings().memberPassword = membership.admission()::login;
-    shared.heard(membership.users().texts());
+    copy.authenticator().admitMembers(membership.admission()::isMember);
+    replication.settings().memberPassword = membership.admission()::loginPassword;
+    shared.applyRemoteChanges(membership.users().texts());
     membership
         .users()
-        .follow(
+        .subscribe(
             copy.settings().thread(),
             rules -> {
-              if (shared.heard(rules)) {
+              if (shared.applyRemoteChanges(rules)) {
                 access.closeForbidden();
               }
             });
@@ -135,12 +135,12 @@ public final class ControlSubsystem implements Subsystem {
    */
   public void connect(ProxiedBlockedClients waits) {
     ProxyHandlers.register(copy.commands(), control, replication, waits, clock);
-    confirm.answersProxies();
+    confirm.enableProxyNotifications();
     replicationSubsystem.onSynced(control::onSynced);
   }
 
   @Override
-  public void begins(Optional<RecoveredState> data) {
+  public void onStart(Optional<RecoveredState> data) {
     data.ifPresent(read -> control.onRecovered(read.epoch()));
     takeDeferred();
   }
@@ -151,7 +151,7 @@ public final class ControlSubsystem implements Subsystem {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return this::takeDeferred;
   }
 
@@ -163,8 +163,8 @@ public final class ControlSubsystem implements Subsystem {
   // ---- what sentinels say
 
   /** Says who sees to slots that move. */
-  public void slots(SlotMigrationControl duties) {
-    slots = duties;
+  public void slots(SlotMigrationControl migrationControl) {
+    slots = migrationControl;
   }
 
   /** Says who delivers what clients of other copies publish. */
@@ -223,15 +223,15 @@ public final class ControlSubsystem implements Subsystem {
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());
         confirm.copies(control.copies());
         if (changed && control.role() == CopyRole.MASTER) {
-          confirm.appointed();
+          confirm.onAppointed();
         }
         if (control.epoch() != epoch) {
           weighedUntilMs = clock.monotonicMs() + NEWS_MS;
         }
         if (changed) {
-          copy.clients().sendAway(slotGuard.get().guidesClients());
+          copy.clients().disconnectAll(slotGuard.get().redirectsClients());
         } else if (control.epoch() != epoch) {
-          copy.clients().reappointed();
+          copy.clients().onReappointed();
         }
         slots.onTopology(update.topology());
         topologyListener.accept(update.topology());

@@ -19,7 +19,7 @@ public interface CopyReplication {
   void cutLink();
 
   /** Follows nobody, and has no data any more. */
-  void forget();
+  void discardData();
 
   /** 40 hex digits. */
   String replicationId();

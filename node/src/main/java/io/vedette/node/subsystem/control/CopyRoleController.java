@@ -181,7 +181,7 @@ public final class CopyRoleController {
     master = Optional.empty();
     intact = false;
     lease.revoke();
-    replication.forget();
+    replication.discardData();
     return true;
   }
 

@@ -71,7 +71,7 @@ public final class ProxyHandlers {
   }
 
   private static void becomeMux(Execution x) {
-    Optional<String> offer = x.session().socket().becomeMux();
+    Optional<String> offer = x.session().socket().upgradeToMux();
     x.session().closeAfterReply(offer.isPresent());
     x.reply().simple(offer.orElse("NO"));
   }
@@ -97,13 +97,13 @@ public final class ProxyHandlers {
     waits.offers().end(x.session(), id);
     if (x.argumentCount() > 3) {
       x.reply().ok();
-      ClientUnblocker waiting = waits.interruption(x.session(), id);
+      ClientUnblocker waiting = waits.unblocker(x.session(), id);
       if (waiting != null) {
-        waiting.end(x.is(3, ClientUnblocker.ERROR));
+        waiting.unblock(x.is(3, ClientUnblocker.ERROR));
       }
       return;
     }
-    waits.end(x.session(), id);
+    waits.cancelWait(x.session(), id);
     replication.stopWaiting(
         waiting ->
             waiting instanceof ProxyWait wait && wait.session == x.session() && wait.id == id);
@@ -122,7 +122,7 @@ public final class ProxyHandlers {
     }
     ProxyWait wait = new ProxyWait(x.session(), id, false);
     if (replicas == ProxyCommands.AS_MANY_AS_FOLLOW) {
-      int follow = replication.replicas().good(clock.monotonicMs());
+      int follow = replication.replicas().goodReplicaCount(clock.monotonicMs());
       wait.needed = Math.min(follow, control.copies() / 2);
       replicas = wait.needed;
     }
@@ -142,7 +142,7 @@ public final class ProxyHandlers {
     if (local < 0 || local > 1 || replicas > Integer.MAX_VALUE || timeoutMs < 0) {
       throw CommandError.NOT_AN_INTEGER;
     }
-    WaitAofTracker waits = replication.durableWaits();
+    WaitAofTracker waits = replication.waitAofTracker();
     if (local > 0 && !waits.hasFile()) {
       throw new CommandError(WaitAofTracker.NO_FILE);
     }

@@ -139,7 +139,7 @@ public final class DebugCommands {
       log.accept("DEBUG LOG: " + x.text(2));
       x.reply().ok();
     } else if (x.is(1, "SET-ACTIVE-EXPIRE") && arguments == 3) {
-      x.keyspace().expiresUnasked(!x.is(2, "0"));
+      x.keyspace().activeExpiryEnabled(!x.is(2, "0"));
       x.reply().ok();
     } else if (x.is(1, "STRINGMATCH-LEN") && arguments == 4) {
       x.reply().integer(Glob.matches(x.copy(2), x.copy(3)) ? 1 : 0);

@@ -30,7 +30,7 @@ public final class DebugSubsystem implements Subsystem {
       Durability disk) {
     this.reload = new Reload(loading, saves, disk);
     copy.commands()
-        .later(
+        .registerLazily(
             CommandCategory.ADMIN,
             all ->
                 DebugCommands.register(
@@ -55,7 +55,7 @@ public final class DebugSubsystem implements Subsystem {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return reload::proceed;
   }
 }

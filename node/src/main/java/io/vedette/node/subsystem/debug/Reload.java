@@ -108,7 +108,7 @@ public final class Reload implements LoadingState.Listener {
       failed("a key or function library already exists");
       return;
     }
-    saves.loaded();
+    saves.onLoaded();
     copy.log.accept("DB reloaded from " + recovered.source());
     end(Optional.empty());
   }

@@ -114,24 +114,24 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   @Override
-  public void sampled(CommandSpec spec, CommandBatch batch, int command) {
+  public void recordSample(CommandSpec spec, CommandBatch batch, int command) {
     if (sampler == null) {
       untilSample = Integer.MAX_VALUE;
     } else {
       untilSample = random.nextInt(1, 2 * sampledEvery);
-      sampler.sampled(spec, batch, command, sampledEvery);
+      sampler.onSample(spec, batch, command, sampledEvery);
     }
   }
 
   @Override
-  public boolean times(CommandSpec spec) {
+  public boolean shouldTime(CommandSpec spec) {
     return maybeSlow[spec.id()] && settings.slowerThanMicros >= 0
         || latency.isOn()
         || settings.slowerThanMicros >= 0 && settings.slowerThanMicros < TIMES_ALL_BELOW_MICROS;
   }
 
   @Override
-  public void took(
+  public void recordDuration(
       CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs) {
     long micros = tookNs / 1000;
     if (settings.slowerThanMicros >= 0
@@ -143,18 +143,18 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   @Override
-  public void expiryTook(long atMs, long tookNs) {
+  public void recordExpiryCycle(long atMs, long tookNs) {
     latency.add("expire-cycle", atMs, tookNs);
   }
 
   @Override
-  public void show(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
-    monitors.show(spec, by, batch, command, nowMicros);
+  public void feedMonitors(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+    monitors.feed(spec, by, batch, command, nowMicros);
   }
 
   @Override
-  public void showCaller(Execution x, long nowMicros) {
-    monitors.showAny(x.spec(), x.session(), x.batch(), x.commandIndex(), nowMicros);
+  public void feedMonitorsWithCaller(Execution x, long nowMicros) {
+    monitors.feedUnfiltered(x.spec(), x.session(), x.batch(), x.commandIndex(), nowMicros);
   }
 
   /** Counts of times for {@link io.vedette.node.stats.CopyStats}; null if they are not wanted. */
@@ -171,11 +171,11 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   /** INFO's section Latencystats, and what is slow. */
-  public void tell(StatsSink out) {
+  public void report(StatsSink out) {
     out.slow(slowLog::entries);
-    out.beside("slowlog_length", slowLog.size())
-        .beside("slowlog_last_id", slowLog.lastId())
-        .beside("slowlog_last_usec", slowLog.lastMicros());
+    out.metricOnly("slowlog_length", slowLog.size())
+        .metricOnly("slowlog_last_id", slowLog.lastId())
+        .metricOnly("slowlog_last_usec", slowLog.lastMicros());
     for (int id = 0; id < table.size(); id++) {
       CommandSpec spec = table.byId(id);
       if (histograms.has(spec)) {

@@ -20,25 +20,25 @@ public final class DiagnosticsSubsystem implements Subsystem {
 
   private final ShardCopyContext copy;
   private final DiagnosticsSettings own = new DiagnosticsSettings();
-  private final CommandRecorder observation;
+  private final CommandRecorder recorder;
 
   public DiagnosticsSubsystem(ShardCopyContext copy) {
     this.copy = copy;
     // The copy's own generator takes a lock of the whole process, and this one is asked by
     // commands.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
-    this.observation = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
-    copy.commands().later(CommandCategory.ADMIN, observation::register);
-    copy.clients().onLeave(observation.monitors()::remove);
+    this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
+    copy.commands().registerLazily(CommandCategory.ADMIN, recorder::register);
+    copy.clients().onLeave(recorder.monitors()::remove);
     follow(copy.settings());
   }
 
-  public CommandRecorder observation() {
-    return observation;
+  public CommandRecorder recorder() {
+    return recorder;
   }
 
   private void follow(CopySettings settings) {
-    settings.follow(
+    settings.subscribe(
         List.of(
             DiagnosticsDirectives.SLOWLOG_LOG_SLOWER_THAN,
             DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD,
@@ -48,20 +48,20 @@ public final class DiagnosticsSubsystem implements Subsystem {
           own.latencyThresholdMs = settings.get(DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD);
           own.percentiles = settings.get(DiagnosticsDirectives.INFO_PERCENTILES);
         });
-    settings.follow(
+    settings.subscribe(
         DiagnosticsDirectives.SLOWLOG_MAX_LEN,
         value -> {
           own.slowLogEntries = value;
-          observation.settingsChanged();
+          recorder.settingsChanged();
         });
-    settings.follow(
+    settings.subscribe(
         DiagnosticsDirectives.LATENCY_TRACKING,
         on -> {
           own.tracksLatency = on;
-          observation.settingsChanged();
-          copy.stats().histograms(observation.histograms());
+          recorder.settingsChanged();
+          copy.stats().histograms(recorder.histograms());
         });
-    settings.follow(
+    settings.subscribe(
         DiagnosticsDirectives.NOTIFY_KEYSPACE_EVENTS,
         selection -> {
           copy.events().select(selection);
@@ -70,12 +70,12 @@ public final class DiagnosticsSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     switch (section) {
       case STATS -> StatsInfo.connections(out, copy.stats());
       case COMMANDSTATS -> StatsInfo.commands(out, copy.stats(), copy.commands().table());
       case ERRORSTATS -> copy.stats().errors().forEach(out::error);
-      case LATENCYSTATS -> observation.tell(out);
+      case LATENCYSTATS -> recorder.report(out);
       default -> {}
     }
   }

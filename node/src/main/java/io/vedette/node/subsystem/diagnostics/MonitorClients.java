@@ -17,14 +17,14 @@ public final class MonitorClients {
   }
 
   void add(Session session) {
-    session.monitors(true);
+    session.setMonitor(true);
     watching.add(session);
   }
 
   /** The client watches no more, or has left. */
   public void remove(Session session) {
     if (session.isMonitor()) {
-      session.monitors(false);
+      session.setMonitor(false);
       watching.remove(session);
     }
   }
@@ -34,13 +34,13 @@ public final class MonitorClients {
   }
 
   /** Shows a command that was executed; what administrates is not shown. */
-  void show(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+  void feed(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
     if (MonitorLine.isShown(spec)) {
-      showAny(spec, by, batch, command, nowMicros);
+      feedUnfiltered(spec, by, batch, command, nowMicros);
     }
   }
 
-  void showAny(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+  void feedUnfiltered(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
     byte[] line = MonitorLine.of(spec, by.db(), by.remoteAddress(), batch, command, nowMicros);
     for (Session session : watching) {
       server.push(session, line, 0, line.length);

@@ -30,7 +30,7 @@ final class StatsInfo {
     out.count("total_connections_received", stats.connections())
         .count("total_commands_processed", stats.commands())
         .count("instantaneous_ops_per_sec", stats.commandsPerSecond());
-    stats.traffic().tell(out);
+    stats.traffic().report(out);
     out.recent(stats.recent());
     out.count("rejected_connections", stats.rejectedConnections());
   }

@@ -31,16 +31,16 @@ public final class KeyspaceSubsystem implements Subsystem {
   public KeyspaceSubsystem(ShardCopyContext copy) {
     this.keyspace = copy.keyspace();
     Types.register(copy.commands());
-    copy.commands().later(CommandCategory.KEYSPACE, KeyCommands::register);
-    copy.settings().follow(KEEP_EXPIRED_UNTIL, seconds -> keyspace.sparesUntil(seconds * 1000));
+    copy.commands().registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
+    copy.settings().subscribe(KEEP_EXPIRED_UNTIL, seconds -> keyspace.suspendExpiryUntil(seconds * 1000));
     copy.settings()
-        .follow(
+        .subscribe(
             ValueDirectives.LIMITS,
             () -> ValueDirectives.take(copy.settings().config(), keyspace.limits()));
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.KEYSPACE) {
       for (Database database : keyspace.nonEmpty()) {
         long keys = database.visibleSize();

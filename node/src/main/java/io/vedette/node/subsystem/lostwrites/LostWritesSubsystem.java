@@ -44,10 +44,10 @@ public final class LostWritesSubsystem implements Subsystem {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final ShardCopyContext copy;
-  private final CopyDescriptor place;
+  private final CopyDescriptor descriptor;
   private final AofSubsystem aof;
   private final Replication replication;
-  private final OffsetTimeline moments = new OffsetTimeline();
+  private final OffsetTimeline timeline = new OffsetTimeline();
   private long maxBytes;
 
   /** Whether all that came since the last look came from a master: others have it. */
@@ -61,18 +61,18 @@ public final class LostWritesSubsystem implements Subsystem {
   private String lastFile = "";
 
   public LostWritesSubsystem(
-      ShardCopyContext copy, CopyDescriptor place, Replication replication, AofSubsystem aof) {
+      ShardCopyContext copy, CopyDescriptor descriptor, Replication replication, AofSubsystem aof) {
     this.copy = copy;
-    this.place = place;
+    this.descriptor = descriptor;
     this.aof = aof;
     this.replication = replication;
-    copy.settings().follow(MAX_BYTES, bytes -> maxBytes = bytes);
+    copy.settings().subscribe(MAX_BYTES, bytes -> maxBytes = bytes);
     replication.onLeavingHistory(this::leaves);
     replication.onMasterChange(_ -> isFollowing = false);
   }
 
   @Override
-  public void begins(Optional<RecoveredState> data) {
+  public void onStart(Optional<RecoveredState> data) {
     othersHaveBytes = replication.offset();
     tick();
   }
@@ -80,11 +80,11 @@ public final class LostWritesSubsystem implements Subsystem {
   @Override
   public void tick() {
     long offset = replication.offset();
-    moments.add(
+    timeline.add(
         new OffsetTimeline.Moment(
             offset, replication.identity().database(), copy.clock().wallMs()));
     if (replication.isMaster()) {
-      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().heldBy(1, false));
+      othersHaveBytes = Math.max(othersHaveBytes, replication.replicas().offsetHeldBy(1, false));
     } else if (replication.master().map(MasterView::isUp).orElse(false)) {
       othersHaveBytes = offset;
       isFollowing = true;
@@ -97,7 +97,7 @@ public final class LostWritesSubsystem implements Subsystem {
     boolean isShared = sharedBytes != ReplicationHistory.UNKNOWN;
     // Masters may have changed too often for the present one to remember. Of a copy whose master an
     // operator chooses, it is another data set then.
-    boolean isOurs = isShared || place.isMember();
+    boolean isOurs = isShared || descriptor.isMember();
     long from = isShared ? sharedBytes : isFollowing ? log.offset() : othersHaveBytes;
     othersHaveBytes = 0;
     if (maxBytes == 0 || !isOurs || from >= log.offset()) {
@@ -115,8 +115,8 @@ public final class LostWritesSubsystem implements Subsystem {
     LostWritesActor.start(
         copy.ports(),
         new LostWritesActor.Loss(
-            head, DivergedLogTail.of(log, moments, from, maxBytes), aof.place()),
-        new LostWritesDirectory(place.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
+            head, DivergedLogTail.of(log, timeline, from, maxBytes), aof.place()),
+        new LostWritesDirectory(descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
         this::kept,
         reason -> failed(head, reason));
   }
@@ -151,7 +151,7 @@ public final class LostWritesSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.REPLICATION) {
       out.count("lost_writes", writes);
       out.count("lost_writes_missing_bytes", missingBytes);

@@ -38,7 +38,7 @@ public final class MemoryInfo {
 
   private MemoryInfo() {}
 
-  static void tell(
+  static void report(
       StatsSink out, MemoryStats now, MemoryLimit memory, Keyspace keyspace, ProcessInfo process) {
     long used = memory.usedBytes();
     out.size("used_memory", used)
@@ -94,7 +94,7 @@ public final class MemoryInfo {
   }
 
   /** Keys that ran out or had to go, and those that were found, for the section Stats. */
-  static void tellKeys(StatsSink out, KeyspaceStats keys, long expiryMs, MemoryLimit memory) {
+  static void reportKeyStats(StatsSink out, KeyspaceStats keys, long expiryMs, MemoryLimit memory) {
     out.count("expired_keys", keys.expiredKeys())
         .measure("expired_stale_perc", keys.stalePercent(), 2)
         .count("expired_time_cap_reached_count", keys.expiryTimeouts())

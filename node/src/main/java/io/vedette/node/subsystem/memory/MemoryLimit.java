@@ -60,7 +60,7 @@ public final class MemoryLimit implements Evictor {
   private int ticksUnmeasured;
 
   /** What the process was told that the copy holds. */
-  private long toldBytes;
+  private long reportedBytes;
 
   private long peakBytes;
   private boolean full;
@@ -93,7 +93,7 @@ public final class MemoryLimit implements Evictor {
   }
 
   /** Makes room before a command, as far as time allows. */
-  public void makeRoom() {
+  public void evictIfNeeded() {
     if (countedBytes() > limitBytes) {
       evict();
     } else if (full || overSinceMs != 0) {
@@ -106,7 +106,7 @@ public final class MemoryLimit implements Evictor {
    * that ended in its midst for want of memory would end the process.
    */
   @Override
-  public void makeRoomFor(int commandBytes) {
+  public void ensureHeapFor(int commandBytes) {
     if (commandBytes < LONG_COMMAND_BYTES) {
       return;
     }
@@ -130,11 +130,11 @@ public final class MemoryLimit implements Evictor {
       clientBytes = measureClients();
     }
     long heldBytes = countedBytes();
-    share.changed(heldBytes - toldBytes);
-    toldBytes = heldBytes;
+    share.changed(heldBytes - reportedBytes);
+    reportedBytes = heldBytes;
     limitBytes = share.of(settings.maxBytes);
     peakBytes = Math.max(peakBytes, usedBytes());
-    makeRoom();
+    evictIfNeeded();
   }
 
   private void evict() {
@@ -163,7 +163,7 @@ public final class MemoryLimit implements Evictor {
   private void proceed() {
     continues = false;
     keyspace.advanceTo(clock.wallMs());
-    makeRoom();
+    evictIfNeeded();
   }
 
   private void relieved() {
@@ -201,7 +201,7 @@ public final class MemoryLimit implements Evictor {
     } catch (RuntimeException | VirtualMachineError e) {
       throw PartialWriteError.of("the deletion of an evicted key", e);
     }
-    events.tell(EventClass.EVICTED, "evicted", database, bytes, offset, length);
+    events.emit(EventClass.EVICTED, "evicted", database, bytes, offset, length);
   }
 
   /** Bytes of clients' buffers, after the largest were closed that are too much together. */

@@ -102,7 +102,7 @@ public final class MemorySubsystem implements Subsystem {
     this.limit = new MemoryLimit(own, share, copy, stream);
     share.joined();
     copy.commands()
-        .later(
+        .registerLazily(
             CommandCategory.ADMIN, all -> MemoryCommands.register(all, process, this::memoryStats));
     follow(copy.settings());
   }
@@ -117,10 +117,10 @@ public final class MemorySubsystem implements Subsystem {
 
   private void follow(CopySettings settings) {
     AccessClock uses = copy.keyspace().accessClock();
-    settings.follow(POLICY, limit.eviction()::policy);
-    settings.follow(SAMPLES, limit.eviction()::samples);
+    settings.subscribe(POLICY, limit.eviction()::policy);
+    settings.subscribe(SAMPLES, limit.eviction()::samples);
     LazyFree lazyFree = copy.keyspace().lazyFree();
-    settings.follow(
+    settings.subscribe(
         List.of(
             TENACITY,
             REPLICA_IGNORE_MAXMEMORY,
@@ -136,9 +136,9 @@ public final class MemorySubsystem implements Subsystem {
           lazyFree.byServer = settings.get(LAZYFREE_LAZY_SERVER_DEL);
           own.maxClientBytes = settings.get(MAXMEMORY_CLIENTS).bytes(settings.get(MAXMEMORY));
         });
-    settings.follow(LFU_LOG_FACTOR, uses::logFactor);
-    settings.follow(LFU_DECAY_TIME, uses::decayMinutes);
-    settings.follow(
+    settings.subscribe(LFU_LOG_FACTOR, uses::logFactor);
+    settings.subscribe(LFU_DECAY_TIME, uses::decayMinutes);
+    settings.subscribe(
         MAXMEMORY,
         bytes -> {
           own.maxBytes = bytes;
@@ -155,11 +155,11 @@ public final class MemorySubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.MEMORY) {
-      MemoryInfo.tell(out, memoryStats(), limit, copy.keyspace(), process);
+      MemoryInfo.report(out, memoryStats(), limit, copy.keyspace(), process);
     } else if (section == InfoSection.STATS) {
-      MemoryInfo.tellKeys(out, copy.keyspace().stats(), copy.stats().expiryMs(), limit);
+      MemoryInfo.reportKeyStats(out, copy.keyspace().stats(), copy.stats().expiryMs(), limit);
     }
   }
 }

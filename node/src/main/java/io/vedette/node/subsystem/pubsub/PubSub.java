@@ -99,13 +99,13 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** Delivers what was published elsewhere. Proxies have it from there. */
-  public void relayed(byte[] channel, byte[] payload) {
+  public void deliverRelayed(byte[] channel, byte[] payload) {
     ChannelName name = ChannelName.of(channel, 0, channel.length);
     publish(ChannelKind.CHANNEL, name, payload, 0, payload.length, to -> to.proxy() == null);
   }
 
   /** Ends the subscriptions to some shard channels, and tells their clients. Proxies know. */
-  public void endShardChannels(Predicate<byte[]> which) {
+  public void unsubscribeShardChannels(Predicate<byte[]> which) {
     ReplyBuffer push = new ReplyBuffer();
     for (ChannelName name : List.copyOf(index.allNames(ChannelKind.SHARD_CHANNEL))) {
       if (which.test(name.bytes())) {
@@ -116,7 +116,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
           unsubscribe(session, ChannelKind.SHARD_CHANNEL, name);
           push.clear();
           push.protocol(session.protocol());
-          int told = session.subscriptions().told(ChannelKind.SHARD_CHANNEL);
+          int told = session.subscriptions().reportedCount(ChannelKind.SHARD_CHANNEL);
           PubSubFrames.unsubscribed(push, ChannelKind.SHARD_CHANNEL, name, told);
           server.push(session, push.bytes(), 0, push.size());
         }
@@ -125,7 +125,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** Ends all subscriptions of a client, without a word to it. */
-  public void leave(Session session) {
+  public void unsubscribeAll(Session session) {
     Subscriptions own = session.subscriptions();
     if (!own.isEmpty()) {
       for (ChannelKind kind : ChannelKind.values()) {
@@ -224,7 +224,7 @@ public final class PubSub implements KeyspaceEvents.Publisher, HeldMessages {
   }
 
   /** What INFO's section Stats says of channels. */
-  public void tell(StatsSink out) {
+  public void reportStats(StatsSink out) {
     out.count("pubsub_channels", index.names(ChannelKind.CHANNEL))
         .count("pubsub_patterns", index.names(ChannelKind.PATTERN))
         .count("pubsubshard_channels", index.names(ChannelKind.SHARD_CHANNEL));

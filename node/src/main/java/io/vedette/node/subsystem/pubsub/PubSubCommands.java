@@ -52,7 +52,7 @@ public final class PubSubCommands {
         .register("pubsub|shardnumsub", x -> own.subscribers(x, ChannelKind.SHARD_CHANNEL))
         .register(
             "pubsub|numpat", x -> x.reply().integer(pubSub.index().names(ChannelKind.PATTERN)))
-        .register("vedette|hearers", PubSubCommands::tellHearers)
+        .register("vedette|hearers", PubSubCommands::setSubscriberCount)
         .register("pubsub|help", HelpText.handler(HELP.toArray(String[]::new)));
   }
 
@@ -67,7 +67,7 @@ public final class PubSubCommands {
     for (int i = 1; i < x.argumentCount(); i++) {
       ChannelName name = name(x, i);
       pubSub.subscribe(session, kind, name);
-      PubSubFrames.subscribed(x.reply(), kind, name, session.subscriptions().told(kind));
+      PubSubFrames.subscribed(x.reply(), kind, name, session.subscriptions().reportedCount(kind));
     }
   }
 
@@ -80,7 +80,7 @@ public final class PubSubCommands {
     }
     List<ChannelName> all = x.session().subscriptions().names(kind);
     if (all.isEmpty()) {
-      int told = x.session().subscriptions().told(kind);
+      int told = x.session().subscriptions().reportedCount(kind);
       PubSubFrames.unsubscribed(x.reply(), kind, null, told);
     }
     all.forEach(name -> unsubscribe(x, kind, name));
@@ -88,7 +88,7 @@ public final class PubSubCommands {
 
   private void unsubscribe(Execution x, ChannelKind kind, ChannelName name) {
     pubSub.unsubscribe(x.session(), kind, name);
-    int told = x.session().subscriptions().told(kind);
+    int told = x.session().subscriptions().reportedCount(kind);
     PubSubFrames.unsubscribed(x.reply(), kind, name, told);
   }
 
@@ -121,7 +121,7 @@ public final class PubSubCommands {
   }
 
   /** A proxy tells how many clients it has subscribed for. */
-  private static void tellHearers(Execution x) {
+  private static void setSubscriberCount(Execution x) {
     long count = x.integer(3);
     if (count < 1 || count > Integer.MAX_VALUE) {
       throw CommandError.NOT_AN_INTEGER;

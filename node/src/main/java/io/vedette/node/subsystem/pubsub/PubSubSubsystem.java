@@ -24,8 +24,8 @@ public final class PubSubSubsystem implements Subsystem {
 
   public PubSubSubsystem(ShardCopyContext copy) {
     this.pubSub = new PubSub(copy.server());
-    copy.commands().later(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
-    copy.clients().onLeave(pubSub::leave);
+    copy.commands().registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
+    copy.clients().onLeave(pubSub::unsubscribeAll);
     copy.events().publisher(pubSub);
   }
 
@@ -34,9 +34,9 @@ public final class PubSubSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.STATS) {
-      pubSub.tell(out);
+      pubSub.reportStats(out);
     }
   }
 }

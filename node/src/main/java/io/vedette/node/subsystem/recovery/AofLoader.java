@@ -140,7 +140,7 @@ final class AofLoader {
               new AofSource(channel::read, channel.size()),
               scanner,
               from,
-              at -> observer.loaded(doneBytes + at));
+              at -> observer.onProgress(doneBytes + at));
     } catch (AofException e) {
       throw new LoadException(path, e.getMessage());
     }
@@ -222,13 +222,13 @@ final class AofLoader {
     }
 
     @Override
-    public void begins(long bytes) {
+    public void onStart(long bytes) {
       // Said already, of all files.
     }
 
     @Override
-    public void loaded(long loaded) {
-      observer.loaded(by + loaded);
+    public void onProgress(long loaded) {
+      observer.onProgress(by + loaded);
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class CopyRecovery {
   private static AofReplayer executor(Keyspace keyspace) {
     Commands commands = new Commands(CommandTable.standard());
     Types.register(commands);
-    commands.later(CommandCategory.KEYSPACE, KeyCommands::register);
+    commands.registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
     LibraryCommands.register(commands);
     ServerContext nobody = new NoClients();
     // The file is the replication stream, in which messages are as well.
@@ -118,7 +118,7 @@ public final class CopyRecovery {
     }
 
     @Override
-    public void suspected(Session session) {
+    public void onCrossProtocolAttack(Session session) {
       // Nobody sent this.
     }
   }

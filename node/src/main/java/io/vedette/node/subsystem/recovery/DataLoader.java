@@ -31,7 +31,7 @@ public final class DataLoader {
       AofLocation place = files.aof().get();
       Optional<AofManifest> manifest = AofManifestFile.find(place, observer);
       if (manifest.isPresent()) {
-        observer.begins(AofLoader.bytes(place, manifest.get()));
+        observer.onStart(AofLoader.bytes(place, manifest.get()));
         AofReplayer executor = request.executors().apply(keyspace);
         RecoveredState recovered =
             new AofLoader(place, manifest.get(), keyspace, executor, observer).load();

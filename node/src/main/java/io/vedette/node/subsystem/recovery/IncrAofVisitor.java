@@ -52,7 +52,7 @@ final class IncrAofVisitor implements AofVisitor {
   }
 
   @Override
-  public void commands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+  public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException {
     long start = filePosition;
     int end = offset + length;
@@ -145,7 +145,7 @@ final class IncrAofVisitor implements AofVisitor {
   }
 
   @Override
-  public void history(AofAnnotation.History line) throws AofException {
+  public void onHistory(AofAnnotation.History line) throws AofException {
     if (atHead && expectedOffset != NOT_KNOWN && !line.follows(expectedOffset)) {
       throw new AofException(
           "the file starts at replication offset "

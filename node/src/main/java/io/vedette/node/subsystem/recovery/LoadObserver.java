@@ -6,12 +6,12 @@ public interface LoadObserver {
   LoadObserver NOBODY =
       new LoadObserver() {
         @Override
-        public void begins(long bytes) {
+        public void onStart(long bytes) {
           // Nobody asked.
         }
 
         @Override
-        public void loaded(long bytes) {
+        public void onProgress(long bytes) {
           // Nobody asked.
         }
 
@@ -27,10 +27,10 @@ public interface LoadObserver {
       };
 
   /** All the files together have so many bytes. */
-  void begins(long bytes);
+  void onStart(long bytes);
 
   /** So many bytes of all the files have been taken in. */
-  void loaded(long bytes);
+  void onProgress(long bytes);
 
   /** A key of a snapshot has been taken in. */
   default void keyLoaded() {}

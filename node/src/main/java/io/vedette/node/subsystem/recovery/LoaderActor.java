@@ -68,12 +68,12 @@ public final class LoaderActor {
     }
 
     @Override
-    public void begins(long bytes) {
+    public void onStart(long bytes) {
       shard.accept(new LoadEvent.Begun(bytes));
     }
 
     @Override
-    public void loaded(long bytes) {
+    public void onProgress(long bytes) {
       long nowNs = System.nanoTime();
       if (nowNs - toldNs >= TELL_EVERY_NS) {
         toldNs = nowNs;

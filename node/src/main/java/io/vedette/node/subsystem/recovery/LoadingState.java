@@ -44,7 +44,7 @@ public final class LoadingState {
   }
 
   /** Whether a data set is being read in. */
-  public boolean isUnderWay() {
+  public boolean isInProgress() {
     return listener != null;
   }
 
@@ -89,7 +89,7 @@ public final class LoadingState {
   }
 
   /** INFO's fields about the last load, and the one under way if there is one. */
-  public void tell(StatsSink out, long nowMs) {
+  public void report(StatsSink out, long nowMs) {
     // Keys whose time has come are loaded, and deleted as others are.
     out.count("rdb_last_load_keys_expired", 0).count("rdb_last_load_keys_loaded", lastEntries);
     if (listener == null) {

@@ -28,7 +28,7 @@ public final class RdbFile {
   public static RdbContents load(Path file, Keyspace into, LoadObserver observer)
       throws LoadException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      observer.begins(channel.size());
+      observer.onStart(channel.size());
       return load(file, channel, into, observer);
     } catch (IOException e) {
       throw new LoadException(file, String.valueOf(e.getMessage()));
@@ -39,7 +39,7 @@ public final class RdbFile {
   static RdbContents load(Path file, FileChannel channel, Keyspace into, LoadObserver observer)
       throws IOException, LoadException {
     SnapshotLoader loader = new SnapshotLoader(into);
-    loader.plausibleBytes(channel.size());
+    loader.setRdbSize(channel.size());
     RdbFileVisitor visitor = new RdbFileVisitor(loader, observer);
     long bytes = read(file, channel, visitor, observer);
     return visitor.contents(bytes);
@@ -66,7 +66,7 @@ public final class RdbFile {
       } catch (RdbException e) {
         throw new LoadException(file, reader.consumedBytes(), e.getMessage());
       }
-      observer.loaded(fed);
+      observer.onProgress(fed);
     }
     return fed;
   }

@@ -31,7 +31,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final ShardCopyContext copy;
-  private final CopyDescriptor place;
+  private final CopyDescriptor descriptor;
   private final CopyHost host;
   private final LoadingState loading;
   private long begunMs;
@@ -43,11 +43,11 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
    */
   public RecoverySubsystem(
       ShardCopyContext copy,
-      CopyDescriptor place,
+      CopyDescriptor descriptor,
       CopyHost host,
       Optional<LoadingState.Port> loader) {
     this.copy = copy;
-    this.place = place;
+    this.descriptor = descriptor;
     this.host = host;
     this.loading = new LoadingState(loader.orElse(this::load));
   }
@@ -63,15 +63,15 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   @Override
   public void begin() {
     begunMs = copy.clock().monotonicMs();
-    CopyRecovery.files(place.directory(), copy.settings().config(), place.isMember())
+    CopyRecovery.files(descriptor.directory(), copy.settings().config(), descriptor.isMember())
         .ifPresentOrElse(
             files -> loading.begin(files, this, copy.clock().wallMs()),
             () -> begins(Optional.empty(), copy.subsystems()));
   }
 
   private void begins(Optional<RecoveredState> data, List<Subsystem> parts) {
-    parts.forEach(part -> part.begins(data));
-    host.serves();
+    parts.forEach(part -> part.onStart(data));
+    host.onServing();
   }
 
   @Override
@@ -98,10 +98,10 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
       out.count("module_fork_in_progress", 0).count("module_fork_last_cow_size", 0);
-      loading.tell(out, copy.clock().wallMs());
+      loading.report(out, copy.clock().wallMs());
     }
   }
 }

@@ -33,7 +33,7 @@ final class AckWaiters {
   }
 
   private record Waiter(WaitRequest client, long offset, int local, int replicas, long deadlineMs) {
-    void tell(Holders holders) {
+    void complete(Holders holders) {
       client.resolved(holders.locally(offset), holders.onReplicas(offset));
     }
   }
@@ -67,7 +67,7 @@ final class AckWaiters {
   }
 
   /** Whether the replicas must be asked now; then the question counts as asked at this offset. */
-  boolean takeQuestion(long atOffset) {
+  boolean takeAckRequest(long atOffset) {
     if (!mustAsk || waiters.isEmpty() || oneQuestionAtATime && askedAtOffset != NO_QUESTION) {
       return false;
     }
@@ -78,7 +78,7 @@ final class AckWaiters {
   }
 
   /** A replica has told offsets. */
-  void answered(long appliedOffset) {
+  void onAck(long appliedOffset) {
     if (appliedOffset >= askedAtOffset) {
       askedAtOffset = NO_QUESTION;
     }
@@ -113,7 +113,7 @@ final class AckWaiters {
             nowMs >= waiter.deadlineMs
                 || holders.locally(waiter.offset) >= waiter.local
                     && holders.onReplicas(waiter.offset) >= waiter.replicas,
-        waiter -> waiter.tell(holders));
+        waiter -> waiter.complete(holders));
   }
 
   /** Ends the waiting of all of those with an error that wait for this copy's disk. */

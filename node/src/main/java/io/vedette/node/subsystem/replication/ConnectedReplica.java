@@ -40,12 +40,12 @@ final class ConnectedReplica {
   }
 
   /** Begins to feed it from the log when it says that it has loaded the snapshot. */
-  void feedOnceHeard() {
+  void feedAfterFirstAck() {
     feedsOnceHeard = true;
   }
 
   /** It has acknowledged something. */
-  void heard(ReplicationPort port) {
+  void onAck(ReplicationPort port) {
     if (feedsOnceHeard) {
       feedsOnceHeard = false;
       startFeeding(port, NOTHING);
@@ -66,7 +66,7 @@ final class ConnectedReplica {
   }
 
   /** Ends all that feeds it; the connection is not touched. */
-  void end() {
+  void stopFeeding() {
     endCatchUp();
     if (feed != null) {
       feed.stop();

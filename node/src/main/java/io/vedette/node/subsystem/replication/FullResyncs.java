@@ -64,8 +64,8 @@ final class FullResyncs {
 
   /** A replica needs a snapshot. */
   void add(ConnectedReplica member, String reason, long nowMs) {
-    member.progress.waitsForSnapshot();
-    port.note("Full resynchronization of " + member.describe() + ": " + reason);
+    member.progress.markWaitingForSnapshot();
+    port.logInfo("Full resynchronization of " + member.describe() + ": " + reason);
     if (transfer == null && dueMs == 0) {
       dueMs = nowMs + settings.snapshotDelayMs;
       port.requestTick(settings.snapshotDelayMs);
@@ -87,7 +87,7 @@ final class FullResyncs {
       }
     } catch (RuntimeException | Error e) {
       // Usually there is no memory: that costs the replicas a try, not the process.
-      port.note("Could not create a snapshot for replicas: " + e);
+      port.logInfo("Could not create a snapshot for replicas: " + e);
       abort();
       dueMs = dueMs == 0 ? 0 : nowMs + RETRY_MS;
     }
@@ -144,7 +144,7 @@ final class FullResyncs {
     if (!member.progress.cameWithSync()) {
       member.send(PsyncReply.fullResyncLine(identity.replicationId(), identity.offsetBytes()));
     }
-    member.progress.snapshotBegins(log.read(log.offset()), nowMs);
+    member.progress.onSnapshotStarted(log.read(log.offset()), nowMs);
   }
 
   /** A snapshot without keys is small: it is sent at once, beside all others. */
@@ -189,7 +189,7 @@ final class FullResyncs {
         member.output.closeAfterSending();
       } else if (member.progress.understandsMark()) {
         // What came right behind the mark could hide it: Redis looks for it at the end of a read.
-        member.feedOnceHeard();
+        member.feedAfterFirstAck();
       } else {
         member.startFeeding(port, NOTHING);
       }

@@ -128,7 +128,7 @@ public final class ManualFailover {
       end();
     } else if (nowMs >= nextAskMs) {
       nextAskMs = nowMs + ASK_EVERY_MS;
-      replication.askForOffsets();
+      replication.requestAcks();
       replication.port().requestTick(ASK_EVERY_MS);
     }
   }

@@ -24,7 +24,7 @@ public final class MasterInput {
     void send(byte[] bytes);
 
     /** A snapshot will come. */
-    void resyncBegins();
+    void onFullResync();
 
     /** So many bytes of the snapshot have come. */
     void receiving(long totalBytes);
@@ -33,7 +33,7 @@ public final class MasterInput {
     void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin);
 
     /** The stream follows where we asked. */
-    void continued(String replicationIdOrNull, LinkEvent.Origin origin);
+    void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin);
 
     /** Complete commands of the stream; the listener's from now on. */
     void stream(CommandBatch batch);
@@ -119,11 +119,11 @@ public final class MasterInput {
       case MasterHandshake.Effect.Failed reason -> fail(reason.reason());
       case MasterHandshake.Effect.Continue c -> {
         streaming = true;
-        listener.continued(c.replicationId(), origin());
+        listener.onPartialResync(c.replicationId(), origin());
       }
       case MasterHandshake.Effect.ExpectSnapshot e -> {
         expected = e;
-        listener.resyncBegins();
+        listener.onFullResync();
       }
       case MasterHandshake.Effect.Snapshot s -> {
         target = targets.get();

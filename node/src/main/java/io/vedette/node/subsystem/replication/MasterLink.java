@@ -226,7 +226,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void disconnect() {
-    socket.fallSilent();
+    socket.detachListener();
     hangUp.run();
   }
 
@@ -241,7 +241,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private CommandBatch takeBatch() {
     CommandBatch batch = freeBatches.pollLast();
-    return batch != null ? batch : new CommandBatch().sharesLongValues();
+    return batch != null ? batch : new CommandBatch().enableLargeValues();
   }
 
   private void recycle(CommandBatch batch) {
@@ -259,7 +259,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     }
 
     @Override
-    public void resyncBegins() {
+    public void onFullResync() {
       tell(new LinkEvent.Changed(target.number(), MasterView.Link.SYNC));
     }
 
@@ -274,7 +274,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     }
 
     @Override
-    public void continued(String replicationIdOrNull, LinkEvent.Origin origin) {
+    public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
       tell(new LinkEvent.Continued(target.number(), replicationIdOrNull, origin));
     }
 

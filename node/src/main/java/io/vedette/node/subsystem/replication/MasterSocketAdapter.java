@@ -53,7 +53,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
   }
 
   /** Nobody listens any more. */
-  void fallSilent() {
+  void detachListener() {
     silent = true;
   }
 
@@ -111,7 +111,7 @@ final class MasterSocketAdapter extends ChannelInboundHandlerAdapter implements 
   }
 
   @Override
-  public void failed(String reason) {
+  public void onConnectFailed(String reason) {
     if (!silent) {
       link.tell(new MasterLink.Closed(reason));
     }

@@ -53,7 +53,7 @@ public final class ReplicaProgress {
   private int listeningPort;
   private boolean understandsMark;
   private boolean understandsPsync2;
-  private boolean tellsEach;
+  private boolean acksEachBatch;
   private boolean keepsTransactions;
   private boolean readsValkey9;
   private SlotSet slots = SlotSet.NONE;
@@ -83,7 +83,7 @@ public final class ReplicaProgress {
       case Replconf.Capability c -> {
         understandsMark |= c.name().equals("eof");
         understandsPsync2 |= c.name().equals("psync2");
-        tellsEach |= c.name().equals(Replconf.TELLS_EACH);
+        acksEachBatch |= c.name().equals(Replconf.TELLS_EACH);
         keepsTransactions |= c.name().equals(Replconf.TRANSACTIONS);
       }
       case Replconf.ValkeyVersion v -> readsValkey9 = v.major() >= 9;
@@ -108,13 +108,13 @@ public final class ReplicaProgress {
   }
 
   /** It must be sent a snapshot. */
-  public void waitsForSnapshot() {
+  public void markWaitingForSnapshot() {
     requireState(State.ANNOUNCED);
     state = State.WAITING;
   }
 
   /** A snapshot begins; what is written from now on is read from {@code from} after it. */
-  public void snapshotBegins(LogReader from, long nowMs) {
+  public void onSnapshotStarted(LogReader from, long nowMs) {
     requireState(State.WAITING);
     state = State.RECEIVING;
     reader = from;
@@ -129,7 +129,7 @@ public final class ReplicaProgress {
   }
 
   /** It continues from the log. */
-  public void continues(LogReader from, long nowMs) {
+  public void startPartialResync(LogReader from, long nowMs) {
     requireState(State.ANNOUNCED);
     state = State.ONLINE;
     reader = from;
@@ -138,8 +138,8 @@ public final class ReplicaProgress {
   }
 
   /** It continues from files that reach up to where the reader stands. */
-  public void continuesFromFiles(LogReader behind, long fromOffset, long nowMs) {
-    continues(behind, nowMs);
+  public void startAofCatchUp(LogReader behind, long fromOffset, long nowMs) {
+    startPartialResync(behind, nowMs);
     appliedOffset = fromOffset;
   }
 
@@ -184,7 +184,7 @@ public final class ReplicaProgress {
    * Whether nothing was heard of it for so long that it must be taken for dead. Who came with SYNC
    * acknowledges once at most: {@code redis-cli --replica}.
    */
-  public boolean silent(long timeoutMs, long nowMs) {
+  public boolean isTimedOut(long timeoutMs, long nowMs) {
     boolean acknowledges = acknowledged && !cameWithSync;
     return state == State.ONLINE && acknowledges && nowMs - lastAckMs > timeoutMs;
   }
@@ -237,8 +237,8 @@ public final class ReplicaProgress {
   }
 
   /** Whether it tells of each piece that it applied, for a while after it was asked to. */
-  boolean tellsEach() {
-    return tellsEach;
+  boolean acksEachBatch() {
+    return acksEachBatch;
   }
 
   /** Whether it keeps locks and commit records, which earlier releases drop. */

@@ -88,7 +88,7 @@ public final class ReplicaRequests {
       return Optional.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     ReplicaProgress progress = replication.replicas().member(sessionId, host, output, nowMs);
-    if (!replication.mayGive(progress.slots())) {
+    if (!replication.mayExport(progress.slots())) {
       return Optional.of(
           "NOMASTERLINK Can't SYNC: this copy has not been told about the slot migration yet");
     }

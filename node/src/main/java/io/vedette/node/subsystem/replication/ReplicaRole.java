@@ -68,7 +68,7 @@ final class ReplicaRole {
   private int tries;
 
   /** Why links were lost since then. */
-  private final LinkErrorLogFilter losses = new LinkErrorLogFilter();
+  private final LinkErrorLogFilter errorLogFilter = new LinkErrorLogFilter();
 
   private long retryAtMs = NEVER;
   private long nextAckMs;
@@ -99,7 +99,7 @@ final class ReplicaRole {
   }
 
   /** The data here are worth continuing, whoever wrote them. */
-  void historyIsOurs() {
+  void markHistoryValid() {
     hasHistory = true;
   }
 
@@ -108,24 +108,24 @@ final class ReplicaRole {
   }
 
   /** Follows a master, in place of the one before or of being one. */
-  void begin(Endpoint endpoint, long nowMs) {
+  void startFollowing(Endpoint endpoint, long nowMs) {
     if (master == null) {
       hasHistory |= log.offset() > 0;
       applier.restart(Math.max(0, log.selectedDatabase()));
     } else {
-      cut();
+      disconnect();
     }
     log.keepBacklog();
     linkCut = false;
     tries = 0;
-    losses.forget();
+    errorLogFilter.forget();
     master = new MasterView(endpoint, nowMs);
     connect();
   }
 
   /** Is a master from now on. */
-  void end() {
-    cut();
+  void stopFollowing() {
+    disconnect();
     master = null;
   }
 
@@ -150,7 +150,7 @@ final class ReplicaRole {
   }
 
   /** Ends the link, if any, and does not try again until told to follow. */
-  void cut() {
+  void disconnect() {
     if (master == null) {
       return;
     }
@@ -167,7 +167,7 @@ final class ReplicaRole {
 
   /** The same, and there are no data here to continue from. */
   void forget() {
-    cut();
+    disconnect();
     hasHistory = false;
   }
 
@@ -193,7 +193,7 @@ final class ReplicaRole {
   }
 
   private void pause() {
-    if (master != null && paused != (held || replication.durableWaits().disk().holdsWrites())) {
+    if (master != null && paused != (held || replication.waitAofTracker().disk().holdsWrites())) {
       paused = !paused;
       replication.port().readFromMaster(!paused);
     }
@@ -220,10 +220,10 @@ final class ReplicaRole {
       case LinkEvent.Lost lost -> {
         applier.dropUnfinished();
         applier.from(null);
-        if (losses.isNews(lost.reason(), nowMs)) {
+        if (errorLogFilter.isNews(lost.reason(), nowMs)) {
           replication
               .port()
-              .note("Link to master " + master.endpoint() + " down: " + lost.reason());
+              .logInfo("Link to master " + master.endpoint() + " down: " + lost.reason());
         }
         if (master.link() == MasterView.Link.SYNC) {
           // Each try costs the master a snapshot.
@@ -256,7 +256,7 @@ final class ReplicaRole {
     replication.receivedFromMaster(log.offset() - reachedBefore);
     replication.replicas().wakeFeeds();
     caughtUp();
-    if (applier.takeEachWanted()) {
+    if (applier.takeAckEachRequested()) {
       eachUntilMs = nowMs + EACH_MS;
     }
     if (applier.takeAcknowledgementWanted() || nowMs < eachUntilMs) {
@@ -270,10 +270,10 @@ final class ReplicaRole {
       replication.persistence().saveUpTo(saveOffset);
     }
     if (unsupported != null) {
-      cut();
+      disconnect();
       replication
           .port()
-          .note(
+          .logInfo(
               "Stopped replicating from "
                   + master.endpoint()
                   + ": it sent the unsupported command '"
@@ -300,11 +300,11 @@ final class ReplicaRole {
   }
 
   private long fsyncedOffset() {
-    return Math.min(replication.durableWaits().durableOffset(), log.offset());
+    return Math.min(replication.waitAofTracker().durableOffset(), log.offset());
   }
 
   private void fsyncAndAcknowledge(long nowMs) {
-    Durability disk = replication.durableWaits().disk();
+    Durability disk = replication.waitAofTracker().disk();
     if (disk.canSync()) {
       fsyncAskedAt = log.offset();
       disk.requestSync(fsyncAskedAt);
@@ -318,12 +318,12 @@ final class ReplicaRole {
    * More is fsynced here, or nothing is known to be any more. Until all is that the master asked
    * for, it is told of every step: on a slow disk it asks anew before the last one is done.
    */
-  void durable(long nowMs) {
+  void onDurabilityChanged(long nowMs) {
     if (fsyncAskedAt == NOT_ASKED) {
       return;
     }
-    boolean lost = !replication.durableWaits().disk().canSync();
-    boolean done = replication.durableWaits().disk().durableOffset() >= fsyncAskedAt;
+    boolean lost = !replication.waitAofTracker().disk().canSync();
+    boolean done = replication.waitAofTracker().disk().durableOffset() >= fsyncAskedAt;
     if (done || lost) {
       fsyncAskedAt = NOT_ASKED;
     }
@@ -331,9 +331,9 @@ final class ReplicaRole {
   }
 
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
-    replication.leavesHistory(loaded.origin().sharedBytes());
+    replication.notifyLeavingHistory(loaded.origin().sharedBytes());
     replication.replicas().closeAll();
-    replication.durableWaits().disk().historyReplaced();
+    replication.waitAofTracker().disk().historyReplaced();
     keyspace.adopt(loaded.data());
     SnapshotIdentity identity = loaded.identity();
     history.adopt(identity.replicationId());
@@ -342,7 +342,7 @@ final class ReplicaRole {
     linkUp(loaded.origin(), nowMs);
     replication
         .port()
-        .note("Loaded " + keyspace.size() + " keys from master, offset " + log.offset());
+        .logInfo("Loaded " + keyspace.size() + " keys from master, offset " + log.offset());
   }
 
   private void continued(LinkEvent.Continued continued, long nowMs) {
@@ -350,17 +350,17 @@ final class ReplicaRole {
     if (id != null && !id.equals(history.id())) {
       history.branch(id, log.offset());
       replication.replicas().closeAll();
-      replication.durableWaits().disk().historyChanged();
+      replication.waitAofTracker().disk().historyChanged();
     }
     linkUp(continued.origin(), nowMs);
-    replication.port().note("Partial resynchronization with master from offset " + log.offset());
+    replication.port().logInfo("Partial resynchronization with master from offset " + log.offset());
   }
 
   private void linkUp(LinkEvent.Origin origin, long nowMs) {
     hasHistory = true;
     catchUp(origin.epoch());
     tries = 0;
-    losses.forget();
+    errorLogFilter.forget();
     master.upstream(origin.upstream());
     master.changed(MasterView.Link.CONNECTED, nowMs);
     applier.from(session);
@@ -382,7 +382,7 @@ final class ReplicaRole {
 
   private void enter(long epoch) {
     history.epoch(epoch);
-    replication.durableWaits().disk().historyChanged();
+    replication.waitAofTracker().disk().historyChanged();
   }
 
   private void caughtUp() {

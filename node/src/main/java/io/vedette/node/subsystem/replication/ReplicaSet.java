@@ -93,10 +93,10 @@ public final class ReplicaSet {
       case PsyncDecision.Continue c -> {
         partialResyncs++;
         String id = continuedId(member);
-        member.progress.continues(log.read(c.fromOffset()), nowMs);
+        member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
         member.startFeeding(port, ascii(PsyncReply.continueLine(id)));
         port.requestTick(0);
-        port.note("Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
+        port.logInfo("Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
       }
       case PsyncDecision.FromFiles f -> fromFiles(member, f, nowMs);
       case PsyncDecision.Full f -> {
@@ -113,7 +113,7 @@ public final class ReplicaSet {
     String runId = member.progress.runId();
     for (ConnectedReplica other : List.copyOf(members.values())) {
       if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
-        port.note("Replica " + other.describe() + " reconnected; closing its previous connection");
+        port.logInfo("Replica " + other.describe() + " reconnected; closing its previous connection");
         other.output.close();
       }
     }
@@ -136,10 +136,10 @@ public final class ReplicaSet {
     switch (event) {
       case BacklogEvent.Covered _ -> {
         partialResyncs++;
-        member.progress.continuesFromFiles(catchUp.behind(), catchUp.from(), nowMs);
+        member.progress.startAofCatchUp(catchUp.behind(), catchUp.from(), nowMs);
         member.send(PsyncReply.continueLine(continuedId(member)));
         port.requestTick(0);
-        port.note(
+        port.logInfo(
             "Partial resynchronization of " + member.describe() + " from the append only file");
         catchUp.covered();
       }
@@ -156,7 +156,7 @@ public final class ReplicaSet {
           fullResyncs.add(member, failed.reason(), nowMs);
         } else {
           catchUps.failed(nowMs);
-          port.note(
+          port.logInfo(
               "Partial resynchronization of replica "
                   + member.describe()
                   + " failed: "
@@ -188,7 +188,7 @@ public final class ReplicaSet {
     ConnectedReplica member = members.get(sessionId);
     if (member != null && member.progress.state() == ReplicaProgress.State.ONLINE) {
       member.progress.acknowledged(ack, log.offset(), nowMs);
-      member.heard(port);
+      member.onAck(port);
     }
   }
 
@@ -199,9 +199,9 @@ public final class ReplicaSet {
       return;
     }
     fullResyncs.remove(sessionId);
-    member.end();
+    member.stopFeeding();
     if (member.progress.state() != ReplicaProgress.State.ANNOUNCED) {
-      port.note("Connection with replica " + member.describe() + " lost");
+      port.logInfo("Connection with replica " + member.describe() + " lost");
     }
   }
 
@@ -216,9 +216,9 @@ public final class ReplicaSet {
         continue;
       }
       members.remove(member.progress.sessionId());
-      member.end();
+      member.stopFeeding();
       member.output.close();
-      port.note("Disconnected replica " + member.describe() + " to make it resynchronize");
+      port.logInfo("Disconnected replica " + member.describe() + " to make it resynchronize");
     }
   }
 
@@ -240,11 +240,11 @@ public final class ReplicaSet {
     for (ConnectedReplica member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
-        port.note(
+        port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
         member.output.close();
-      } else if (progress.silent(settings.timeoutMs, nowMs)) {
-        port.note("Disconnecting timed out replica " + member.describe());
+      } else if (progress.isTimedOut(settings.timeoutMs, nowMs)) {
+        port.logInfo("Disconnecting timed out replica " + member.describe());
         member.output.close();
       } else if (keepAlive && progress.awaitsPayload()) {
         member.output.send(KEEP_ALIVE, 0, KEEP_ALIVE.length);
@@ -268,9 +268,9 @@ public final class ReplicaSet {
   }
 
   /** Whether all that follow can tell of each piece that they applied. */
-  boolean allTellEach() {
+  boolean allAckEachBatch() {
     for (ConnectedReplica member : members.values()) {
-      if (member.progress.isReplicaOnline() && !member.progress.tellsEach()) {
+      if (member.progress.isReplicaOnline() && !member.progress.acksEachBatch()) {
         return false;
       }
     }
@@ -305,7 +305,7 @@ public final class ReplicaSet {
    *
    * @param onDisk whether it must be fsynced there
    */
-  public long heldBy(int replicas, boolean onDisk) {
+  public long offsetHeldBy(int replicas, boolean onDisk) {
     long highest = -1;
     for (ConnectedReplica member : members.values()) {
       long offset = onDisk ? member.progress.fsyncedOffset() : member.progress.appliedOffset();
@@ -330,7 +330,7 @@ public final class ReplicaSet {
   }
 
   /** How many replicas follow and were heard of lately. */
-  public int good(long nowMs) {
+  public int goodReplicaCount(long nowMs) {
     int count = 0;
     for (ConnectedReplica member : members.values()) {
       if (member.progress.isGood(settings.minReplicasMaxLagMs, nowMs)) {

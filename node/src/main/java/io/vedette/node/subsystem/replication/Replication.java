@@ -48,11 +48,11 @@ public final class Replication implements WriteStream {
   private final ReplicationLog log;
   private final ReplicationHistory history;
   private final ReplicaSet replicas;
-  private final ReplicaRole following;
+  private final ReplicaRole replicaRole;
   private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
   private final ReplicaRequests requests = new ReplicaRequests(this);
   private final ManualFailover failover = new ManualFailover(this);
-  private final WaitAofTracker durableWaits = new WaitAofTracker(this);
+  private final WaitAofTracker waitAofTracker = new WaitAofTracker(this);
   private final ShardPersistence persistence = new ShardPersistence(this);
   private Consumer<Optional<Endpoint>> masterListener = master -> {};
 
@@ -96,7 +96,7 @@ public final class Replication implements WriteStream {
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
     this.replicas = new ReplicaSet(settings, log, history, port, snapshots, random);
     replicas.onSlotSnapshot(this::announceToImporter);
-    this.following = new ReplicaRole(this, keyspace, new StreamApplier(log, executor));
+    this.replicaRole = new ReplicaRole(this, keyspace, new StreamApplier(log, executor));
   }
 
   @Override
@@ -140,32 +140,32 @@ public final class Replication implements WriteStream {
   /** Ends a message's handling: replicas get what is new, and are asked if somebody waits. */
   public void afterBatch() {
     waits.askIfDue();
-    durableWaits.waits().askIfDue();
+    waitAofTracker.waits().askIfDue();
     replicas.wakeFeeds();
   }
 
   /** Does what time asks for. */
   public void tick(long nowMs) {
     tickedAtMs = nowMs;
-    replicas.tick(following.streamDatabase(), isMaster(), nowMs);
-    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.good(nowMs) : 0;
+    replicas.tick(replicaRole.streamDatabase(), isMaster(), nowMs);
+    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.goodReplicaCount(nowMs) : 0;
     waits.tick(nowMs);
-    durableWaits.waits().tick(nowMs);
+    waitAofTracker.waits().tick(nowMs);
     failover.tick(nowMs);
     if (!isMaster()) {
-      following.tick(nowMs);
+      replicaRole.tick(nowMs);
     } else if (nowMs - lastPingMs >= settings.pingPeriodMs) {
       lastPingMs = nowMs;
       if (replicas.isFollowed()) {
-        log.appendAside(PING);
+        log.appendControl(PING);
         replicas.wakeFeeds();
       }
     }
   }
 
   /** What is fsynced, and who waits for it. */
-  public WaitAofTracker durableWaits() {
-    return durableWaits;
+  public WaitAofTracker waitAofTracker() {
+    return waitAofTracker;
   }
 
   /** What the shard's copies have on disk. */
@@ -173,12 +173,12 @@ public final class Replication implements WriteStream {
     return persistence;
   }
 
-  ReplicaRole following() {
-    return following;
+  ReplicaRole replicaRole() {
+    return replicaRole;
   }
 
   @Override
-  public void selectAgain() {
+  public void forceSelect() {
     if (isMaster() && !restored) {
       log.forgetDatabase();
     }
@@ -207,7 +207,7 @@ public final class Replication implements WriteStream {
     leavingListener = sharedBytes;
   }
 
-  void leavesHistory(long sharedBytes) {
+  void notifyLeavingHistory(long sharedBytes) {
     leavingListener.accept(sharedBytes);
   }
 
@@ -225,13 +225,13 @@ public final class Replication implements WriteStream {
     boolean unchanged = isMaster() && inEpoch == epoch && !restored;
     epoch = inEpoch;
     history.epoch(Math.max(history.epoch(), inEpoch));
-    following.historyIsOurs();
+    replicaRole.markHistoryValid();
     if (unchanged) {
       return;
     }
     epochBeganAt = log.offset();
     openStream();
-    durableWaits.disk().historyChanged();
+    waitAofTracker.disk().historyChanged();
     replicas.closeAll();
   }
 
@@ -240,12 +240,12 @@ public final class Replication implements WriteStream {
       restored = false;
       if (!isMaster()) {
         masterListener.accept(Optional.empty());
-        following.end();
+        replicaRole.stopFollowing();
       }
       keyspace.expiryPolicy(ExpiryPolicy.DELETE);
       history.branch(ReplicationHistory.newId(random), log.offset());
       log.forgetDatabase();
-      port.note(
+      port.logInfo(
           "Master mode enabled; the previous replication ID is valid up to offset " + log.offset());
     }
   }
@@ -257,7 +257,7 @@ public final class Replication implements WriteStream {
    * @param inEpoch of the decision; 0 for an operator's. A master of an older one is refused.
    */
   public void follow(Endpoint endpoint, long inEpoch, long nowMs) {
-    if (following.alreadyFollows(endpoint) && inEpoch == epoch) {
+    if (replicaRole.alreadyFollows(endpoint) && inEpoch == epoch) {
       return;
     }
     epoch = inEpoch;
@@ -266,12 +266,12 @@ public final class Replication implements WriteStream {
       log.endTransaction();
       keyspace.expiryPolicy(ExpiryPolicy.HIDE);
       waits.demoted();
-      durableWaits.waits().demoted();
+      waitAofTracker.waits().demoted();
     }
     replicas.closeAll();
-    port.note("Replicating from master " + endpoint);
+    port.logInfo("Replicating from master " + endpoint);
     masterListener.accept(Optional.of(endpoint));
-    following.begin(endpoint, nowMs);
+    replicaRole.startFollowing(endpoint, nowMs);
   }
 
   /** Whether nobody has said yet what becomes of restored data. */
@@ -280,7 +280,7 @@ public final class Replication implements WriteStream {
   }
 
   /** Without anybody who decides: what was restored, if anything, is served as a master's. */
-  public void beMasterAgain() {
+  public void resumeAsMaster() {
     if (restored) {
       becomeMaster(0);
     }
@@ -295,13 +295,13 @@ public final class Replication implements WriteStream {
     if (from.isKnown()) {
       history.restore(from.id(), from.secondId(), from.secondOffset());
       log.restart(from.offsetBytes());
-      log.databaseSelected(from.database());
-      following.historyIsOurs();
+      log.setSelectedDatabase(from.database());
+      replicaRole.markHistoryValid();
     }
   }
 
   /** Says which slots may be copied from here by those who want no others; none: at any time. */
-  public void gives(Supplier<SlotSet> leaving) {
+  public void setExportedSlots(Supplier<SlotSet> leaving) {
     given = leaving;
   }
 
@@ -314,12 +314,12 @@ public final class Replication implements WriteStream {
       persistence.announce();
       keyspace.scripts().all().stream()
           .filter(CachedScript::isKept)
-          .forEach(script -> log.appendAside(ScriptReplication.of(script)));
+          .forEach(script -> log.appendControl(ScriptReplication.of(script)));
     }
   }
 
   /** Whether somebody may copy these slots, so that the stream is made plain for that. */
-  boolean mayGive(SlotSet slots) {
+  boolean mayExport(SlotSet slots) {
     return slots.isEmpty() || slots.without(given.get()).isEmpty();
   }
 
@@ -348,40 +348,40 @@ public final class Replication implements WriteStream {
    * Ends the link to the master and deletes all data, with the history that they came from: whoever
    * is followed next sends everything.
    */
-  public void forget() {
-    leavesHistory(ReplicationHistory.UNKNOWN);
-    following.forget();
+  public void discardData() {
+    notifyLeavingHistory(ReplicationHistory.UNKNOWN);
+    replicaRole.forget();
     replicas.closeAll();
-    durableWaits.disk().historyReplaced();
+    waitAofTracker.disk().historyReplaced();
     keyspace.reset();
     history.adopt(ReplicationHistory.newId(random));
     history.epoch(0);
     log.restart(0);
     epoch = 0;
     restored = false;
-    port.note("This copy was removed from its shard; deleted all local data");
+    port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
   /** Ends the link to the master, if any, and does not try again until told to follow. */
   public void cutLink() {
-    following.cut();
+    replicaRole.disconnect();
   }
 
   @Override
   public void holdStream(boolean now) {
-    following.hold(now);
+    replicaRole.hold(now);
   }
 
   /** A message of the link to the master. */
   public void onLink(LinkEvent event, long nowMs) {
-    following.onLink(event, nowMs);
+    replicaRole.onLink(event, nowMs);
   }
 
   // ---- what commands must know
 
   @Override
   public boolean isMaster() {
-    return following.master() == null;
+    return replicaRole.master() == null;
   }
 
   /** Whether a client's write must be refused because this is a replica. */
@@ -395,13 +395,13 @@ public final class Replication implements WriteStream {
       return false;
     }
     // One may have come since they were counted, or fewer be wanted.
-    goodReplicas = replicas.good(tickedAtMs);
+    goodReplicas = replicas.goodReplicaCount(tickedAtMs);
     return goodReplicas < settings.minReplicasToWrite;
   }
 
   /** Whether commands on data are refused with MASTERDOWN. */
   public boolean refusesStaleReads() {
-    return !isMaster() && !settings.serveStaleData && !following.master().isUp();
+    return !isMaster() && !settings.serveStaleData && !replicaRole.master().isUp();
   }
 
   // ---- the master's end
@@ -413,9 +413,9 @@ public final class Replication implements WriteStream {
 
   void acknowledged(long sessionId, Replconf.Acknowledge ack, long nowMs) {
     replicas.acknowledged(sessionId, ack, nowMs);
-    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.good(nowMs) : 0;
+    goodReplicas = settings.minReplicasToWrite > 0 ? replicas.goodReplicaCount(nowMs) : 0;
     waits.answered(ack.appliedBytes(), nowMs);
-    durableWaits.waits().answered(ack.appliedBytes(), nowMs);
+    waitAofTracker.waits().answered(ack.appliedBytes(), nowMs);
     acknowledgementListener.run();
   }
 
@@ -430,7 +430,7 @@ public final class Replication implements WriteStream {
   }
 
   /** Has the replicas tell their offsets. */
-  public void askForOffsets() {
+  public void requestAcks() {
     waits.ask();
     replicas.wakeFeeds();
   }
@@ -463,7 +463,7 @@ public final class Replication implements WriteStream {
   /** These wait for replicas and disks no more, and are told nothing. */
   public void stopWaiting(Predicate<WaitRequest> whom) {
     waits.forget(whom);
-    durableWaits.waits().forget(whom);
+    waitAofTracker.waits().forget(whom);
   }
 
   /** A connection takes more bytes again. */
@@ -477,18 +477,18 @@ public final class Replication implements WriteStream {
   }
 
   @Override
-  public boolean isHeard() {
+  public boolean hasEverHadReplicas() {
     return replicas.partialResyncs() + replicas.fullResyncs() > 0 || !replicas.attached().isEmpty();
   }
 
   @Override
-  public void diskChanged(long nowMs) {
-    durableWaits.diskChanged(nowMs);
+  public void onDurabilityChanged(long nowMs) {
+    waitAofTracker.diskChanged(nowMs);
   }
 
   @Override
-  public void diskSwitchedOff() {
-    durableWaits.switchedOff();
+  public void onAofDisabled() {
+    waitAofTracker.switchedOff();
   }
 
   // ---- what others read
@@ -513,7 +513,7 @@ public final class Replication implements WriteStream {
 
   /** The view of the master; empty at a master. */
   public Optional<MasterView> master() {
-    return Optional.ofNullable(following.master());
+    return Optional.ofNullable(replicaRole.master());
   }
 
   /** Says whom it will follow once it has loaded its data; empty: nobody, or that is over. */
@@ -522,13 +522,13 @@ public final class Replication implements WriteStream {
   }
 
   /** The master as everybody is told: one that is still expected counts as well. */
-  Optional<MasterView> toldMaster() {
+  Optional<MasterView> reportedMaster() {
     return master().or(() -> expected);
   }
 
   @Override
   public SnapshotIdentity identity() {
-    int database = isMaster() ? Math.max(0, log.selectedDatabase()) : following.streamDatabase();
+    int database = isMaster() ? Math.max(0, log.selectedDatabase()) : replicaRole.streamDatabase();
     return new SnapshotIdentity(history.id(), log.offset(), database, history.epoch());
   }
 
@@ -540,7 +540,7 @@ public final class Replication implements WriteStream {
   /** What replicas are told of the epoch. */
   MasterEpoch masterEpoch() {
     MasterEpoch own = new MasterEpoch(epoch, epochBeganAt, log.offset());
-    return isMaster() ? own : following.masterEpoch(epoch);
+    return isMaster() ? own : replicaRole.masterEpoch(epoch);
   }
 
   /** The 40 hexadecimal digits by which this process is known. */

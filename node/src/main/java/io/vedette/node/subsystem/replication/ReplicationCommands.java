@@ -166,7 +166,7 @@ public final class ReplicationCommands {
     x.server().block(session);
     int count = (int) Math.min(replicas, Integer.MAX_VALUE);
     WaitingClient waiting = new WaitingClient(session, x.server(), false);
-    session.interruption(
+    session.unblocker(
         interruption(
             session,
             () -> waiting.resolved(0, replication.replicas().acknowledged(offset)),
@@ -183,7 +183,7 @@ public final class ReplicationCommands {
           "ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
               + " replicas are just local and are not propagated.");
     }
-    WaitAofTracker waits = replication.durableWaits();
+    WaitAofTracker waits = replication.waitAofTracker();
     if (local > 0 && !waits.hasFile()) {
       throw new CommandError(WaitAofTracker.NO_FILE);
     }
@@ -199,7 +199,7 @@ public final class ReplicationCommands {
     }
     x.server().block(session);
     WaitingClient waiting = new WaitingClient(session, x.server(), true);
-    session.interruption(
+    session.unblocker(
         interruption(
             session,
             () -> waiting.resolved(waits.locally(offset), waits.onReplicas(offset)),

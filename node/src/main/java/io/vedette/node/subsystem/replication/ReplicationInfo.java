@@ -26,14 +26,14 @@ public final class ReplicationInfo {
   private ReplicationInfo() {}
 
   /** The fields of INFO's replication section. */
-  public static void tell(StatsSink out, Replication replication, long nowMs) {
-    Optional<MasterView> master = replication.toldMaster();
+  public static void report(StatsSink out, Replication replication, long nowMs) {
+    Optional<MasterView> master = replication.reportedMaster();
     out.text("role", master.isEmpty() ? "master" : "slave");
     master.ifPresent(view -> masterFields(out, replication, view, nowMs));
     var replicas = replication.replicas().attached();
     out.count("connected_slaves", replicas.size());
     if (replication.settings().minReplicasToWrite > 0) {
-      out.count("min_slaves_good_slaves", replication.replicas().good(nowMs));
+      out.count("min_slaves_good_slaves", replication.replicas().goodReplicaCount(nowMs));
     }
     int index = 0;
     for (ReplicaProgress replica : replicas) {
@@ -86,7 +86,7 @@ public final class ReplicationInfo {
   }
 
   /** The resync counters of INFO's stats section. */
-  public static void tellResyncs(StatsSink out, Replication replication) {
+  public static void reportResyncs(StatsSink out, Replication replication) {
     out.count("sync_full", replication.replicas().fullResyncs());
     out.count("sync_partial_ok", replication.replicas().partialResyncs());
     out.count("sync_partial_err", replication.replicas().refusedPartialResyncs());
@@ -94,7 +94,7 @@ public final class ReplicationInfo {
 
   /** Writes the reply to ROLE. */
   public static void role(Replication replication, ReplyBuffer reply) {
-    Optional<MasterView> master = replication.toldMaster();
+    Optional<MasterView> master = replication.reportedMaster();
     if (master.isPresent()) {
       MasterView view = master.get();
       reply.array(5);

@@ -67,5 +67,5 @@ public interface ReplicationPort {
   void newerEpochSeen(long epoch);
 
   /** Something worth a line in the log. */
-  void note(String text);
+  void logInfo(String text);
 }

@@ -165,7 +165,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
-  public void note(String text) {
+  public void logInfo(String text) {
     LOG.info("{}", text);
   }
 }

@@ -32,7 +32,7 @@ public final class ReplicationSubsystem implements Subsystem {
   private static final long SECOND_MS = 1000;
 
   private final ShardCopyContext copy;
-  private final CopyDescriptor place;
+  private final CopyDescriptor descriptor;
   private final ReplicationSettings own = new ReplicationSettings();
   private final KeyspaceSnapshots snapshots;
   private final Replication replication;
@@ -45,13 +45,13 @@ public final class ReplicationSubsystem implements Subsystem {
    */
   public ReplicationSubsystem(
       ShardCopyContext copy,
-      CopyDescriptor place,
+      CopyDescriptor descriptor,
       CommandObserver observer,
       MasterLink.Sockets sockets,
       Optional<ReplicationPort> port) {
     this.copy = copy;
-    this.place = place;
-    own.listeningPort = place.port();
+    this.descriptor = descriptor;
+    own.listeningPort = descriptor.port();
     follow(copy.settings());
     this.snapshots =
         new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
@@ -59,7 +59,7 @@ public final class ReplicationSubsystem implements Subsystem {
         new StreamExecutor(copy.keyspace(), copy.commands(), copy.server(), copy.clock());
     stream.events(copy.events());
     stream.observe(copy.stats(), observer);
-    stream.onMaster(copy.clients()::follows);
+    stream.onMaster(copy.clients()::setMasterSession);
     this.replication =
         new Replication(
             ReplicationHistory.newId(copy.random()),
@@ -69,15 +69,15 @@ public final class ReplicationSubsystem implements Subsystem {
             stream,
             port.orElseGet(() -> adapter(sockets)),
             copy.random());
-    replication.onInput(copy.stats().traffic()::fromMaster);
-    replication.onMasterChange(master -> copy.subsystems().forEach(part -> part.follows(master)));
+    replication.onInput(copy.stats().traffic()::recordFromMaster);
+    replication.onMasterChange(master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
     copy.clients().onWritable(session -> replication.writable(session.id()));
     copy.settings()
-        .follow(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
-    boolean managed = place.isMember();
+        .subscribe(ReplicationDirectives.REPL_BACKLOG_SIZE, bytes -> replication.backlogResized());
+    boolean managed = descriptor.isMember();
     copy.commands()
-        .later(
+        .registerLazily(
             CommandCategory.ADMIN,
             all ->
                 ReplicationCommands.register(all, replication, managed, copy.clock()::monotonicMs));
@@ -97,7 +97,7 @@ public final class ReplicationSubsystem implements Subsystem {
   }
 
   private void follow(CopySettings settings) {
-    settings.follow(
+    settings.subscribe(
         List.of(
             ReplicationDirectives.MASTERUSER,
             ReplicationDirectives.MASTERAUTH,
@@ -145,17 +145,17 @@ public final class ReplicationSubsystem implements Subsystem {
    * Connects the components that themselves depend on the replication stream. Called once, before
    * the copy starts.
    */
-  public void connect(ScriptScheduler turn, RdbSaver saves, AofSubsystem aof) {
-    snapshots.holdWhile(turn::isPaused);
-    replication.durableWaits().disk(aof.appendOnly());
-    if (place.isMember()) {
+  public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
+    snapshots.holdWhile(scriptScheduler::isPaused);
+    replication.waitAofTracker().disk(aof.appendOnly());
+    if (descriptor.isMember()) {
       replication.persistence().attach(saves);
     }
     replication.replicas().backlogFiles(aof::place);
   }
 
   @Override
-  public void begins(Optional<RecoveredState> data) {
+  public void onStart(Optional<RecoveredState> data) {
     data.ifPresent(read -> replication.restore(read.history(), read.epoch()));
   }
 
@@ -165,16 +165,16 @@ public final class ReplicationSubsystem implements Subsystem {
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return replication::afterBatch;
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.REPLICATION) {
-      ReplicationInfo.tell(out, replication, copy.clock().monotonicMs());
+      ReplicationInfo.report(out, replication, copy.clock().monotonicMs());
     } else if (section == InfoSection.STATS) {
-      ReplicationInfo.tellResyncs(out, replication);
+      ReplicationInfo.reportResyncs(out, replication);
     }
   }
 

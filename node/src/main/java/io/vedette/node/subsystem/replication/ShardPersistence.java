@@ -79,7 +79,7 @@ public final class ShardPersistence {
 
   private void appendAside(byte[] command) {
     if (mayAppend()) {
-      replication.log().appendAside(command);
+      replication.log().appendControl(command);
       replication.replicas().wakeFeeds();
     }
   }
@@ -98,7 +98,7 @@ public final class ShardPersistence {
    * @param snapshotOffset must be saved on the other copies; -1 if no snapshot is needed
    */
   public boolean isPersisted(long offset, long snapshotOffset, int replicas) {
-    return covers(local(), replication.durableWaits().durableOffset(), offset, snapshotOffset)
+    return covers(local(), replication.waitAofTracker().durableOffset(), offset, snapshotOffset)
         && replication.replicas().attached().stream()
                 .filter(replica -> hasPersisted(replica, offset, snapshotOffset))
                 .count()
@@ -166,6 +166,6 @@ public final class ShardPersistence {
   }
 
   private Durability disk() {
-    return replication.durableWaits().disk();
+    return replication.waitAofTracker().disk();
   }
 }

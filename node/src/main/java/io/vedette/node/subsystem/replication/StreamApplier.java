@@ -82,7 +82,7 @@ public final class StreamApplier {
   public String apply(CommandBatch batch) {
     unsupported = null;
     applyAndHold(batch);
-    executor.pause();
+    executor.endBatch();
     return unsupported;
   }
 
@@ -267,7 +267,7 @@ public final class StreamApplier {
   }
 
   /** Whether the master asked since the last call to be told of each piece from now on. */
-  boolean takeEachWanted() {
+  boolean takeAckEachRequested() {
     boolean wanted = eachWanted;
     eachWanted = false;
     return wanted;
@@ -289,7 +289,7 @@ public final class StreamApplier {
 
   /** Whose stream it is from now on; null: nobody's. */
   void from(Session master) {
-    executor.from(master);
+    executor.setMaster(master);
   }
 
   /** The database that the stream has selected. */

@@ -72,7 +72,7 @@ public final class WaitAofTracker implements AckWaiters.Holders {
     if (replication.isMaster()) {
       waits.resolve(nowMs);
     } else {
-      replication.following().durable(nowMs);
+      replication.replicaRole().onDurabilityChanged(nowMs);
     }
   }
 

@@ -85,13 +85,13 @@ final class WaitTracker {
     if (!waiters.isEmpty()
         && replication.isMaster()
         && replication.replicas().isFollowed()
-        && waiters.takeQuestion(replication.offset())) {
+        && waiters.takeAckRequest(replication.offset())) {
       long nowMs = replication.tickedAtMs();
-      if (!untilApplied || nowMs - askedMs >= STEADY_MS || !replication.replicas().allTellEach()) {
+      if (!untilApplied || nowMs - askedMs >= STEADY_MS || !replication.replicas().allAckEachBatch()) {
         ask();
       } else if (nowMs - askedForEachMs >= ASK_FOR_EACH_MS) {
         askedForEachMs = nowMs;
-        replication.log().appendAside(TELL_EACH);
+        replication.log().appendControl(TELL_EACH);
       }
       askedMs = nowMs;
     }
@@ -99,12 +99,12 @@ final class WaitTracker {
 
   /** Has the replicas tell their offsets. */
   void ask() {
-    replication.log().appendAside(question);
+    replication.log().appendControl(question);
   }
 
   /** A replica has told offsets. */
   void answered(long appliedOffset, long nowMs) {
-    waiters.answered(appliedOffset);
+    waiters.onAck(appliedOffset);
     waiters.resolve(nowMs);
   }
 

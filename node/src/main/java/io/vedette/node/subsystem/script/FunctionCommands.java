@@ -41,7 +41,7 @@ final class FunctionCommands {
   }
 
   private void call(Execution x, boolean readOnly) {
-    port.show(x);
+    port.feedMonitors(x);
     FunctionLibrary.Function function = functions.find(x.bytes(), x.offset(1), x.length(1));
     if (function == null) {
       throw new CommandError("ERR Function not found");
@@ -70,7 +70,7 @@ final class FunctionCommands {
       replace = true;
     }
     String name = functions.load(x.copy(last), replace);
-    x.changed();
+    x.markChanged();
     x.reply().bulk(name);
   }
 
@@ -78,7 +78,7 @@ final class FunctionCommands {
     if (!functions.delete(x.text(2))) {
       throw new CommandError("ERR Library not found");
     }
-    x.changed();
+    x.markChanged();
     x.reply().ok();
   }
 
@@ -90,7 +90,7 @@ final class FunctionCommands {
       throw new CommandError("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
     }
     functions.clear();
-    x.changed();
+    x.markChanged();
     x.reply().ok();
   }
 
@@ -179,7 +179,7 @@ final class FunctionCommands {
     } catch (RdbException e) {
       throw new CommandError("ERR " + e.getMessage());
     }
-    x.changed();
+    x.markChanged();
     x.reply().ok();
   }
 }

@@ -96,11 +96,11 @@ final class FunctionRegistry {
     if (world == null) {
       world = new FunctionEnvironment(redis, watch);
     }
-    watch.loadingBegins();
+    watch.onLoadStarted();
     try {
       return world.load(source, header);
     } finally {
-      watch.loadingEnds();
+      watch.onLoadFinished();
     }
   }
 

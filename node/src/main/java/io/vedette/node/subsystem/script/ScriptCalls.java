@@ -101,7 +101,7 @@ final class ScriptCalls {
     }
     if (run.timeMoved) {
       run.timeMoved = false;
-      execution.moveTime();
+      execution.advanceTime();
     }
     reply.clear();
     reply.protocol(run.protocol);
@@ -179,7 +179,7 @@ final class ScriptCalls {
     }
     Denial denial = access.denial(session.client(), spec, words, 0);
     if (denial != null) {
-      access.keep(session.client(), denial, DenialLog.Context.SCRIPT);
+      access.logDenial(session.client(), denial, DenialLog.Context.SCRIPT);
       String user = session.client().account().user().name();
       return "ERR ACL failure in script: " + denial.toClient(user).substring("NOPERM ".length());
     }

@@ -76,14 +76,14 @@ final class ScriptCommands {
   }
 
   private void eval(Execution x, boolean readOnly) {
-    port.show(x);
+    port.feedMonitors(x);
     int behindKeys = ScriptRunner.behindKeys(x);
     CachedScript script = cache.findSource(x.bytes(), x.offset(1), x.length(1));
     call(x, script != null ? script : add(x, 1, false), behindKeys, readOnly);
   }
 
   private void evalSha(Execution x, boolean readOnly) {
-    port.show(x);
+    port.feedMonitors(x);
     if (x.length(1) != DIGEST_LENGTH) {
       throw NO_SCRIPT;
     }
@@ -134,7 +134,7 @@ final class ScriptCommands {
     CachedScript script = new CachedScript(x.copy(argument), kept);
     compile(script);
     cache.add(script);
-    port.learnt(script);
+    port.onScriptCached(script);
     return script;
   }
 
@@ -144,7 +144,7 @@ final class ScriptCommands {
       script = add(x, 2, true);
     } else if (!script.isKept()) {
       cache.keep(script);
-      port.learnt(script);
+      port.onScriptCached(script);
     }
     x.reply().bulk(script.sha());
   }
@@ -152,7 +152,7 @@ final class ScriptCommands {
   /** Another shard's script, which was compiled there. */
   private void learn(Execution x) {
     if (cache.findSource(x.bytes(), x.offset(2), x.length(2)) == null) {
-      port.learnt(cache.add(x.copy(2), false));
+      port.onScriptCached(cache.add(x.copy(2), false));
     }
     x.reply().ok();
   }
@@ -170,7 +170,7 @@ final class ScriptCommands {
     }
     cache.clear();
     world = null;
-    port.forgotten();
+    port.onScriptsFlushed();
     x.reply().ok();
   }
 

@@ -60,7 +60,7 @@ public final class ScriptEngine implements RunningScripts {
     ScriptCache cache = execution.keyspace().scripts();
     FunctionRegistry functions =
         new FunctionRegistry(redis, watch, execution.keyspace().libraries());
-    commands.later(
+    commands.registerLazily(
         CommandCategory.SCRIPTING,
         all -> {
           new ScriptCommands(runner, redis, watch, cache, port).register(all);
@@ -93,7 +93,7 @@ public final class ScriptEngine implements RunningScripts {
   }
 
   @Override
-  public boolean onlyReads(CommandSpec spec, CommandBatch batch, int command) {
+  public boolean isReadOnlyCall(CommandSpec spec, CommandBatch batch, int command) {
     if (batch.argumentCount(command) < 2) {
       return false;
     }

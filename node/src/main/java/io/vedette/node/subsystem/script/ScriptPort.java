@@ -13,7 +13,7 @@ import io.vedette.store.keyspace.CachedScript;
  */
 public interface ScriptPort {
   /** Shows a call of a script to who watches, whether it succeeds or not. */
-  void show(Execution caller);
+  void feedMonitors(Execution caller);
 
   /** A script begins: what its commands change belongs together until {@link #end}. */
   void begin(Execution caller);
@@ -41,10 +41,10 @@ public interface ScriptPort {
   CommandError end(Execution caller);
 
   /** A script became known, or is to stay from now on. */
-  void learnt(CachedScript script);
+  void onScriptCached(CachedScript script);
 
   /** All scripts were forgotten. */
-  void forgotten();
+  void onScriptsFlushed();
 
   /** A command was refused before its execution; null if it is unknown. */
   void rejected(CommandSpec spec, String error);

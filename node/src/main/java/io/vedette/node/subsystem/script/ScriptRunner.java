@@ -139,7 +139,7 @@ final class ScriptRunner {
       throw new CommandError(refusal);
     }
     run.begin(x, callee, readOnly);
-    watch.begins();
+    watch.onCallStarted();
     calls.begin(x.session());
     port.begin(x);
     int before = x.reply().size();

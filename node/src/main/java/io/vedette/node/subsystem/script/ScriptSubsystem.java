@@ -28,7 +28,7 @@ public final class ScriptSubsystem implements Subsystem {
       ShardCopyContext copy,
       WriteStream stream,
       AccessGuard access,
-      CommandInvoker calls,
+      CommandInvoker invoker,
       KeyIsolation isolation,
       ShardClock clock) {
     Execution execution =
@@ -45,11 +45,11 @@ public final class ScriptSubsystem implements Subsystem {
             copy.commands(),
             copy.state(),
             access,
-            new ScriptTransaction(copy, stream, calls, isolation.speculation(), isolation.guard()),
+            new ScriptTransaction(copy, stream, invoker, isolation.speculation(), isolation.guard()),
             isolation.speculation(),
             execution,
             clock::monotonicMs);
-    copy.settings().follow(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
+    copy.settings().subscribe(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
   }
 
   public RunningScripts scripts() {

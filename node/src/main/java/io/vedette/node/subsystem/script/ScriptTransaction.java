@@ -51,8 +51,8 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
-  public void show(Execution caller) {
-    calls.showCaller(caller);
+  public void feedMonitors(Execution caller) {
+    calls.monitorCaller(caller);
   }
 
   @Override
@@ -106,12 +106,12 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
-  public void learnt(CachedScript script) {
+  public void onScriptCached(CachedScript script) {
     tell(ScriptReplication.of(script));
   }
 
   @Override
-  public void forgotten() {
+  public void onScriptsFlushed() {
     tell(ScriptReplication.FORGOTTEN);
   }
 
@@ -130,7 +130,7 @@ public final class ScriptTransaction implements ScriptPort {
   @Override
   public void failed(CommandSpec spec, String error, boolean counted) {
     if (counted) {
-      stats.failedAgain(spec);
+      stats.recordNestedFailure(spec);
     } else {
       stats.failed(spec, error);
     }

@@ -41,17 +41,17 @@ final class ScriptWatchdog implements LuaHost {
   }
 
   /** A script or function is called. Its start is taken when it turns out to run long. */
-  void begins() {
+  void onCallStarted() {
     startedMs = NEVER;
     warned = false;
   }
 
   /** A library is loaded: it has half a second. */
-  void loadingBegins() {
+  void onLoadStarted() {
     loadingEndsMs = monotonicMs.getAsLong() + LOADING_MS;
   }
 
-  void loadingEnds() {
+  void onLoadFinished() {
     loadingEndsMs = NEVER;
   }
 

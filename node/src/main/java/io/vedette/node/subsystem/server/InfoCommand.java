@@ -30,9 +30,9 @@ public final class InfoCommand {
    * Tells everything to whoever wants it in another form, and what the copy may do at present; on
    * the shard's thread.
    */
-  public static void tellAll(ShardCopyContext copy, StatsSink out) {
+  public static void reportAll(ShardCopyContext copy, StatsSink out) {
     for (InfoSection section : InfoSection.values()) {
-      tell(copy, section, out);
+      reportSection(copy, section, out);
     }
     CopyState state = copy.state();
     out.flag("accepts_reads", !state.isLoading() && state.readRefusal(null) == null)
@@ -40,9 +40,9 @@ public final class InfoCommand {
         .flag("has_lease", state.mayAcknowledge());
   }
 
-  private static void tell(ShardCopyContext copy, InfoSection section, StatsSink out) {
+  private static void reportSection(ShardCopyContext copy, InfoSection section, StatsSink out) {
     out.section(section.title());
-    copy.subsystems().forEach(part -> part.tell(section, out));
+    copy.subsystems().forEach(part -> part.reportStats(section, out));
   }
 
   private void info(Execution x) {
@@ -54,7 +54,7 @@ public final class InfoCommand {
       want("default", wanted);
     }
     InfoText out = new InfoText();
-    wanted.forEach(section -> tell(copy, section, out));
+    wanted.forEach(section -> reportSection(copy, section, out));
     x.reply().verbatim(out.toString());
   }
 
@@ -62,7 +62,7 @@ public final class InfoCommand {
     boolean all = word.equalsIgnoreCase("all") || word.equalsIgnoreCase("everything");
     boolean usual = word.equalsIgnoreCase("default");
     for (InfoSection section : InfoSection.values()) {
-      if (all || usual && !section.isOnRequest() || word.equalsIgnoreCase(section.word())) {
+      if (all || usual && !section.isOnRequest() || word.equalsIgnoreCase(section.argumentName())) {
         wanted.add(section);
       }
     }

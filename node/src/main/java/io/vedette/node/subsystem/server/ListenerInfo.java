@@ -15,7 +15,7 @@ final class ListenerInfo {
    *
    * @param port that the copy is known by
    */
-  static void tell(StatsSink out, ConfigSet config, int port) {
+  static void report(StatsSink out, ConfigSet config, int port) {
     int encrypted = config.get(TlsDirectives.PORT);
     int plain = port == encrypted ? config.get(ServerDirectives.PORT) : port;
     List<String> addresses = config.get(ServerDirectives.BIND);

@@ -76,8 +76,8 @@ final class ServerInfo {
         .text("executable", process.executable())
         .text("config_file", process.configFile())
         .count("io_threads_active", 0);
-    out.beside("start_time_ms", process.startedAtMs());
-    ListenerInfo.tell(out, copy.settings().config(), port);
+    out.metricOnly("start_time_ms", process.startedAtMs());
+    ListenerInfo.report(out, copy.settings().config(), port);
   }
 
   static void cpu(StatsSink out, ProcessInfo process) {
@@ -97,10 +97,10 @@ final class ServerInfo {
         .count("slave_expires_tracked_keys", 0);
     ABSENT.forEach(name -> out.count(name, 0));
     out.count("unexpected_error_replies", 0).count("total_error_replies", stats.errorReplies());
-    stats.tellWork(out);
-    out.count("acl_access_denied_auth", stats.refusals().total("auth"))
-        .count("acl_access_denied_cmd", stats.refusals().total("command"))
-        .count("acl_access_denied_key", stats.refusals().total("key"))
-        .count("acl_access_denied_channel", stats.refusals().total("channel"));
+    stats.reportEventLoopStats(out);
+    out.count("acl_access_denied_auth", stats.denialLog().total("auth"))
+        .count("acl_access_denied_cmd", stats.denialLog().total("command"))
+        .count("acl_access_denied_key", stats.denialLog().total("key"))
+        .count("acl_access_denied_channel", stats.denialLog().total("channel"));
   }
 }

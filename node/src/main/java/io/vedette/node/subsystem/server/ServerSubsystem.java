@@ -49,8 +49,8 @@ public final class ServerSubsystem implements Subsystem {
     this.slots = slots;
     ConfigSet config = copy.settings().config();
     copy.commands()
-        .later(CommandCategory.DANGEROUS, all -> InfoCommand.register(all, copy))
-        .later(
+        .registerLazily(CommandCategory.DANGEROUS, all -> InfoCommand.register(all, copy))
+        .registerLazily(
             CommandCategory.ADMIN,
             all -> {
               ConfigCommands.register(
@@ -62,7 +62,7 @@ public final class ServerSubsystem implements Subsystem {
               ProcessCommands.register(all, ServerSubsystem::microseconds, shutdowns);
               LolwutCommand.register(all);
             })
-        .later(CommandCategory.CONNECTION, CommandCommands::register);
+        .registerLazily(CommandCategory.CONNECTION, CommandCommands::register);
   }
 
   private static void rewrite(ConfigSet config, Optional<ConfigFile> file) {
@@ -84,12 +84,12 @@ public final class ServerSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     switch (section) {
       case SERVER -> ServerInfo.server(out, copy, process.identity(), replication, slots);
       case CPU -> ServerInfo.cpu(out, process);
       case STATS -> ServerInfo.rest(out, copy.stats());
-      case CLUSTER -> out.count("cluster_enabled", slots.guidesClients() ? 1 : 0);
+      case CLUSTER -> out.count("cluster_enabled", slots.redirectsClients() ? 1 : 0);
       default -> {}
     }
   }

@@ -86,7 +86,7 @@ public final class CopyShutdown {
     request = wanted;
     done = whenDone;
     attempt++;
-    if (loading.isUnderWay()) {
+    if (loading.isInProgress()) {
       // There is nothing yet that is not on disk already.
       ready();
       return;
@@ -97,7 +97,7 @@ public final class CopyShutdown {
     deadlineMs = clock.monotonicMs() + waitMs;
     if (waitMs > 0 && !replicasHaveAll()) {
       log.accept("Waiting for replicas before shutting down.");
-      replication.askForOffsets();
+      replication.requestAcks();
     }
     proceed();
   }

@@ -76,13 +76,13 @@ public final class ShutdownSubsystem implements Subsystem {
   }
 
   /** The process does not end after all. */
-  public void stay() {
+  public void cancelShutdown() {
     shutdown.cancel();
     copy.ports().resumeAll().run();
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return shutdown::proceed;
   }
 }

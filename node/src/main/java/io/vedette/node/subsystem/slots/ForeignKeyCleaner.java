@@ -28,7 +28,7 @@ public final class ForeignKeyCleaner {
   private final BooleanSupplier scriptPaused;
   private final WriteStream stream;
 
-  /** Null before the first, and after {@link #end}. */
+  /** Null before the first, and after {@link #stop}. */
   private SlotSweep sweep;
 
   public ForeignKeyCleaner(
@@ -46,7 +46,7 @@ public final class ForeignKeyCleaner {
   }
 
   /** Leaves what is not deleted yet. */
-  public void end() {
+  public void stop() {
     sweep = null;
   }
 

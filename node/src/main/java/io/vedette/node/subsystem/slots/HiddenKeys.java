@@ -27,7 +27,7 @@ final class HiddenKeys {
   private final BooleanSupplier scriptPaused;
   private final Replication replication;
   private final SlotMigrationState moving;
-  private final ForeignKeyCleaner cleaning;
+  private final ForeignKeyCleaner cleaner;
 
   /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
   private ForeignKeyCleaner rest;
@@ -63,7 +63,7 @@ final class HiddenKeys {
     this.scriptPaused = scriptPaused;
     this.replication = replication;
     this.moving = moving;
-    this.cleaning = new ForeignKeyCleaner(copy, replication, scriptPaused);
+    this.cleaner = new ForeignKeyCleaner(copy, replication, scriptPaused);
   }
 
   /** Another topology holds, or another role. */
@@ -74,12 +74,12 @@ final class HiddenKeys {
     List<TopologyVersion> names = toClean.stream().map(SlotMove::since).toList();
     long epoch = moving.shard().map(Shard::epoch).orElse(0L);
     if (names.isEmpty()) {
-      cleaning.end();
+      cleaner.stop();
       deletion = null;
     } else if (!names.equals(cleaned) || epoch != cleanedEpoch) {
       cleanOffset = -1;
       deletion = null;
-      cleaning.begin(toClean.stream().map(SlotMove::slots).reduce(SlotSet.NONE, SlotSet::with));
+      cleaner.begin(toClean.stream().map(SlotMove::slots).reduce(SlotSet.NONE, SlotSet::with));
     }
     cleanRest(epoch != cleanedEpoch);
     cleaned = names;
@@ -94,7 +94,7 @@ final class HiddenKeys {
     boolean begins =
         (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
     if (rest != null && (!isMaster || rest.isDone())) {
-      rest.end();
+      rest.stop();
       rest = null;
     }
     if (isMaster && (begins || rest != null)) {
@@ -185,7 +185,7 @@ final class HiddenKeys {
    * does not delay the move: it deletes the keys itself if it is promoted.
    */
   private boolean isClean() {
-    if (!cleaning.isDone()) {
+    if (!cleaner.isDone()) {
       return false;
     }
     if (cleanOffset < 0) {
@@ -201,12 +201,12 @@ final class HiddenKeys {
   }
 
   /** What INFO says while slots move. */
-  void tell(StatsSink out) {
+  void report(StatsSink out) {
     if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
       out.count("moving_slots_hidden", moving.hidden().size())
           .count("moving_slots_leaving", moving.leaving().size())
           .count("moving_keys", copy.keyspace().movingKeys())
-          .count("moving_keys_deleted", cleaning.keysDeleted());
+          .count("moving_keys_deleted", cleaner.keysDeleted());
     }
   }
 }

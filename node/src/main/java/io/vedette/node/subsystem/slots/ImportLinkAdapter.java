@@ -100,14 +100,14 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   }
 
   @Override
-  public void sayAlive() {
+  public void sendHeartbeat() {
     if (link != null) {
       link.tell(new MasterLink.Acknowledge(0, -1));
     }
   }
 
   @Override
-  public void sliceSoon() {
+  public void requestSlice() {
     // A timer of the loop, so that the sockets come first.
     copy.ports()
         .loop()
@@ -132,7 +132,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   }
 
   @Override
-  public void note(String text) {
+  public void logInfo(String text) {
     LOG.info("{}", text);
   }
 }

@@ -67,7 +67,7 @@ final class ImportedKeys {
       KeyRestoreEffect.append(stream, database, key, entry);
     }
     keyspace.database(database).putMoved(entry, key, 0, key.length, expiresAtMs);
-    stats.changed(1);
+    stats.recordChanges(1);
     return true;
   }
 
@@ -78,7 +78,7 @@ final class ImportedKeys {
   /** Executes a command of the other master's stream, and has it in ours. */
   void execute(CommandBatch batch, int command, int database) {
     executor.executeWithoutExpiry(batch, command, database);
-    stats.changed(1);
+    stats.recordChanges(1);
     int start = batch.rawStart(command);
     int end = batch.rawEnd(command);
     if (start == end) {

@@ -60,10 +60,10 @@ final class SlotImport {
     void disconnect();
 
     /** Says that we live, which a master wants to hear of whoever follows its stream. */
-    void sayAlive();
+    void sendHeartbeat();
 
     /** Has {@link #slice} called soon, behind what clients want. */
-    void sliceSoon();
+    void requestSlice();
 
     /** Whether there is no memory for more keys. */
     boolean lacksMemory();
@@ -71,7 +71,7 @@ final class SlotImport {
     /** Whether this shard's own replicas have to catch up first, lest they be cut off. */
     boolean areReplicasBehind();
 
-    void note(String text);
+    void logInfo(String text);
   }
 
   private static final String SELECT = "select";
@@ -85,7 +85,7 @@ final class SlotImport {
 
   private final SlotMove move;
   private final Surroundings surroundings;
-  private final ForeignKeyCleaner cleaning;
+  private final ForeignKeyCleaner cleaner;
   private final ImportedKeys keys;
   private final SlotStreamFilter stream;
   private final Commands commands;
@@ -128,19 +128,19 @@ final class SlotImport {
       SlotMove move,
       Endpoint master,
       Surroundings surroundings,
-      ForeignKeyCleaner cleaning,
+      ForeignKeyCleaner cleaner,
       ImportedKeys keys,
       Commands commands,
       LongSupplier clockNs) {
     this.move = move;
     this.master = master;
     this.surroundings = surroundings;
-    this.cleaning = cleaning;
+    this.cleaner = cleaner;
     this.keys = keys;
     this.stream = new SlotStreamFilter(move.slots());
     this.commands = commands;
     this.clockNs = clockNs;
-    cleaning.begin(move.slots());
+    cleaner.begin(move.slots());
   }
 
   SlotMove move() {
@@ -171,11 +171,11 @@ final class SlotImport {
    * Whole databases were flushed here, or exchanged. Once the slots are about to change hands that
    * concerns their keys as well: then it counts only if they do not.
    */
-  void flushed() {
+  void onFlushed() {
     if (stage != Stage.CLEANING) {
       isFlushed = true;
       if (promisedEpoch == 0) {
-        surroundings.note(
+        surroundings.logInfo(
             "Restarting the copy of slots " + move.slots() + ": databases were flushed");
         startOver();
       }
@@ -183,17 +183,17 @@ final class SlotImport {
   }
 
   /** The slots are this shard's, or stay where they were; or this is no master any more. */
-  void end() {
+  void stop() {
     link++;
     loaded = null;
     // An unfinished cleanup would resume after a promotion, when the shard may own the slots.
-    cleaning.end();
+    cleaner.stop();
     surroundings.disconnect();
   }
 
   void tick(long nowMs) {
     if (stage == Stage.CLEANING) {
-      if (cleaning.isDone()) {
+      if (cleaner.isDone()) {
         stage = Stage.LOADING;
         connect();
       }
@@ -201,15 +201,15 @@ final class SlotImport {
       connect();
     } else if (nowMs >= aliveAtMs) {
       aliveAtMs = nowMs + ALIVE_MS;
-      surroundings.sayAlive();
+      surroundings.sendHeartbeat();
     }
     if (waits && !surroundings.areReplicasBehind()) {
       waits = false;
-      surroundings.sliceSoon();
+      surroundings.requestSlice();
     }
     if (paused && !surroundings.lacksMemory()) {
       paused = false;
-      surroundings.sliceSoon();
+      surroundings.requestSlice();
     }
   }
 
@@ -234,7 +234,7 @@ final class SlotImport {
     taken = 0;
     expected = 0;
     stage = Stage.CLEANING;
-    cleaning.begin(move.slots());
+    cleaner.begin(move.slots());
   }
 
   // ---- what the link brings
@@ -259,7 +259,7 @@ final class SlotImport {
       }
       case LinkEvent.Stream piece -> onStream(piece);
       case LinkEvent.Lost lost -> {
-        surroundings.note(
+        surroundings.logInfo(
             "Link to " + master + " for slots " + move.slots() + " down: " + lost.reason());
         retryAtMs = nowMs + RETRY_MS;
       }
@@ -270,7 +270,7 @@ final class SlotImport {
   /** The other side does not know any more where we were. */
   private void mustStartOver(long nowMs) {
     if (promisedEpoch == 0) {
-      surroundings.note("Restarting the copy of slots " + move.slots() + " from " + master);
+      surroundings.logInfo("Restarting the copy of slots " + move.slots() + " from " + master);
       startOver();
     } else {
       link++;
@@ -292,7 +292,7 @@ final class SlotImport {
     aliveAtMs = nowMs;
     keys.takeLibraries(loaded);
     loaded.scripts().all().forEach(keys::takeScript);
-    surroundings.sliceSoon();
+    surroundings.requestSlice();
   }
 
   /** Takes some of the keys that were loaded. */
@@ -319,19 +319,19 @@ final class SlotImport {
         takingDatabase++;
       }
       if (clockNs.getAsLong() - untilNs >= 0) {
-        surroundings.sliceSoon();
+        surroundings.requestSlice();
         return;
       }
     }
     if (loaded.size() > 0) {
       // Keys may change their places while others are taken away.
       takingDatabase = 0;
-      surroundings.sliceSoon();
+      surroundings.requestSlice();
       return;
     }
     loaded = null;
     stage = Stage.FOLLOWING;
-    surroundings.note("Copied " + taken + " keys of slots " + move.slots() + " from " + master);
+    surroundings.logInfo("Copied " + taken + " keys of slots " + move.slots() + " from " + master);
   }
 
   private void take(Database from, byte[] key) {
@@ -351,7 +351,7 @@ final class SlotImport {
     if (translated) {
       reachedOffset += bytes;
     } else {
-      surroundings.note(
+      surroundings.logInfo(
           "Restarting the copy of slots " + move.slots() + ": a command changed a whole database");
       startOver();
     }

@@ -30,7 +30,7 @@ final class SlotLoad implements CommandSampler {
 
   /** It is charged to the slot of its first key: all the others are mostly there as well. */
   @Override
-  public void sampled(CommandSpec spec, CommandBatch batch, int command, int standsFor) {
+  public void onSample(CommandSpec spec, CommandBatch batch, int command, int standsFor) {
     int[] keys = spec.keysIn(batch, command, 0);
     if (keys.length > 0) {
       int offset = batch.offset(command, keys[0]);

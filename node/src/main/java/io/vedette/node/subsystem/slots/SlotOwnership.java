@@ -57,7 +57,7 @@ final class SlotOwnership implements SlotGuard {
       slotsLeft.accept(this);
     }
     if (!left.isEmpty() && redirection != null) {
-      pubSub.endShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
+      pubSub.unsubscribeShardChannels(channel -> !own.contains(Slots.slotOf(channel)));
     }
     if (!left.isEmpty()) {
       copy.keyspace().leave(left);
@@ -70,7 +70,7 @@ final class SlotOwnership implements SlotGuard {
   }
 
   @Override
-  public boolean guidesClients() {
+  public boolean redirectsClients() {
     return redirection != null;
   }
 

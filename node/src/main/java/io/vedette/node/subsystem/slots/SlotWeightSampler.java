@@ -20,15 +20,15 @@ final class SlotWeightSampler {
   private static final long PAUSE_MS = 10_000;
 
   private final ShardCopyContext copy;
-  private final CommandRecorder observation;
+  private final CommandRecorder recorder;
   private final MemoryLimit memory;
   private final SlotBytes bytes;
   private final SlotLoad load;
   private long walksAtMs;
 
-  SlotWeightSampler(ShardCopyContext copy, CommandRecorder observation, MemoryLimit memory) {
+  SlotWeightSampler(ShardCopyContext copy, CommandRecorder recorder, MemoryLimit memory) {
     this.copy = copy;
-    this.observation = observation;
+    this.recorder = recorder;
     this.memory = memory;
     this.bytes = new SlotBytes(copy.keyspace());
     this.load = new SlotLoad(copy.clock().monotonicMs());
@@ -37,7 +37,7 @@ final class SlotWeightSampler {
   void tick() {
     long nowMs = copy.clock().monotonicMs();
     load.tick(nowMs);
-    observation.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
+    recorder.sample(SlotLoad.interval(copy.stats().commandsPerSecond()), load);
     if (nowMs >= walksAtMs && bytes.run(copy.clock()::monotonicNs, SLICE_NS)) {
       walksAtMs = nowMs + PAUSE_MS;
     }

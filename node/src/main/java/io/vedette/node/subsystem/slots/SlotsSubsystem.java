@@ -64,12 +64,12 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private final Optional<MasterConnector> connector;
   private final CommandPath commandPath;
   private final CopyMembership membership;
-  private final SlotMigrationState moving;
+  private final SlotMigrationState migrationState;
   private final Replication replication;
 
   private final SlotOwnership own;
   private final HiddenKeys hidden;
-  private final SlotWeightSampler weighing;
+  private final SlotWeightSampler weightSampler;
   private final ImportDurability durability;
 
   /** Slots that are copied from another master; null: none are. */
@@ -92,7 +92,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       Replication replication,
       ControlSubsystem control,
       PubSub pubSub,
-      CommandRecorder observation,
+      CommandRecorder recorder,
       MemoryLimit memory,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
@@ -103,18 +103,18 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     this.connector = connector;
     this.commandPath = commandPath;
     this.membership = membership;
-    this.moving = new SlotMigrationState(membership.shard());
+    this.migrationState = new SlotMigrationState(membership.shard());
     this.replication = replication;
-    this.own = new SlotOwnership(copy, moving, pubSub, commandPath::onSlotsLeft);
-    this.hidden = new HiddenKeys(copy, moving, replication, commandPath::isScriptPaused);
-    this.weighing = new SlotWeightSampler(copy, observation, memory);
-    this.durability = new ImportDurability(copy, moving, replication);
-    replication.gives(moving::leaving);
+    this.own = new SlotOwnership(copy, migrationState, pubSub, commandPath::onSlotsLeft);
+    this.hidden = new HiddenKeys(copy, migrationState, replication, commandPath::isScriptPaused);
+    this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
+    this.durability = new ImportDurability(copy, migrationState, replication);
+    replication.setExportedSlots(migrationState::leaving);
     control.slots(this);
   }
 
-  public SlotMigrationState moving() {
-    return moving;
+  public SlotMigrationState migrationState() {
+    return migrationState;
   }
 
   public SlotGuard guard() {
@@ -128,9 +128,9 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    * state depends on this subsystem, and redirections depend on the state.
    */
   public void connect() {
-    ClusterRedirection redirection = new ClusterRedirection(copy, control.control(), moving);
+    ClusterRedirection redirection = new ClusterRedirection(copy, control.control(), migrationState);
     copy.settings()
-        .follow(
+        .subscribe(
             CLUSTER_CLIENTS,
             isOn -> {
               own.redirect(isOn ? redirection : null);
@@ -149,16 +149,16 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   }
 
   @Override
-  public void follows(Optional<Endpoint> master) {
+  public void onMasterChanged(Optional<Endpoint> master) {
     if (master.isPresent()) {
       endImport();
     }
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.CLUSTER) {
-      hidden.tell(out);
+      hidden.report(out);
       if (arriving != null) {
         out.count("moving_keys_copied", arriving.keysTaken());
       }
@@ -168,7 +168,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public void tick() {
     hidden.tick();
-    weighing.tick();
+    weightSampler.tick();
     lookAtData();
     if (arriving != null) {
       arriving.tick(copy.clock().monotonicMs());
@@ -176,13 +176,13 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     durability.tick(
         arriving != null && arriving.hasAllKeys(),
         arriving == null ? SourcePersistence.UNKNOWN : arriving.sourcePersistence());
-    if (!moving.leaving().isEmpty()) {
+    if (!migrationState.leaving().isEmpty()) {
       replication.persistence().announceIfChanged();
     }
   }
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return durability::replyIfConfirmed;
   }
 
@@ -191,7 +191,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
     if (now != exchanges) {
       exchanges = now;
       if (arriving != null) {
-        arriving.flushed();
+        arriving.onFlushed();
       }
     }
   }
@@ -200,19 +200,19 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   @Override
   public void onTopology(Topology topology) {
-    moving.onTopology(topology);
-    if (moving.shard().isEmpty()) {
+    migrationState.onTopology(topology);
+    if (migrationState.shard().isEmpty()) {
       endImport();
       rest();
     }
     own.onTopology();
     hidden.onTopology();
     durability.onTopology();
-    commandPath.setLeaving(moving.leaving());
+    commandPath.setLeaving(migrationState.leaving());
     boolean isHere =
-        moving.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
+        migrationState.shard().flatMap(shard -> shard.copy(membership.node().name())).isPresent();
     Optional<SlotMove> wanted =
-        isHere && replication.isMaster() ? moving.arriving() : Optional.empty();
+        isHere && replication.isMaster() ? migrationState.arriving() : Optional.empty();
     if (arriving != null
         && wanted.filter(move -> move.since().equals(arriving.move().since())).isEmpty()) {
       endImport();
@@ -239,7 +239,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       keys.execute(last, 1, 0);
     }
     replication.cutLink();
-    copy.clients().sendAway(own.guidesClients());
+    copy.clients().disconnectAll(own.redirectsClients());
   }
 
   private static byte[] ascii(String word) {
@@ -251,7 +251,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
         move,
         master,
         new ImportLinkAdapter(
-            copy, replication, sockets, connector, moving, () -> arriving, this::answer),
+            copy, replication, sockets, connector, migrationState, () -> arriving, this::answer),
         new ForeignKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),
@@ -260,7 +260,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   private void endImport() {
     if (arriving != null) {
-      arriving.end();
+      arriving.stop();
       durability.resetImport();
       arriving = null;
       asked = null;
@@ -302,20 +302,20 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   /** Slots change hands only when a majority has their keys: until then writes would wait. */
   private boolean areReplicasNear() {
-    int others = moving.shard().map(shard -> shard.copies().size() / 2).orElse(0);
+    int others = migrationState.shard().map(shard -> shard.copies().size() / 2).orElse(0);
     return others == 0
-        || replication.offset() - replication.replicas().heldBy(others, false) <= MAX_BEHIND_BYTES;
+        || replication.offset() - replication.replicas().offsetHeldBy(others, false) <= MAX_BEHIND_BYTES;
   }
 
   @Override
   public boolean mayHandOver() {
-    return commandPath.drainTransactions(moving.leaving());
+    return commandPath.drainTransactions(migrationState.leaving());
   }
 
   @Override
   public CopyWeight weight() {
-    SlotSet own = moving.shard().map(Shard::slots).orElse(SlotSet.NONE);
-    return weighing.weight(replication.isMaster() ? own : SlotSet.NONE);
+    SlotSet own = migrationState.shard().map(Shard::slots).orElse(SlotSet.NONE);
+    return weightSampler.weight(replication.isMaster() ? own : SlotSet.NONE);
   }
 
   @Override

@@ -244,14 +244,14 @@ public final class FileSnapshots {
     }
 
     @Override
-    public void filled(RdbDraft draft) {
+    public void submit(RdbDraft draft) {
       unwrittenBytes += draft.length();
       peakUnwrittenBytes = Math.max(peakUnwrittenBytes, unwrittenBytes);
       file.write(draft);
     }
 
     @Override
-    public void end() {
+    public void finish() {
       walked = true;
       file.end();
     }

@@ -135,7 +135,7 @@ public final class RdbSaver implements SnapshotSaver {
             new SnapshotTarget(settings.path(), false), identity, new Ending(background));
     if (begun) {
       started = identity;
-      saving.begins(background, copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
+      saving.onSaveStarted(background, copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
     }
     return begun;
   }
@@ -181,7 +181,7 @@ public final class RdbSaver implements SnapshotSaver {
    * All data were deleted: where saving is on, the deleted shall not come back with a restart, and
    * a save of them is of no use any more.
    */
-  public void flushed() {
+  public void onFlushed() {
     if (!saving.points().isNone()) {
       if (saving.isBackground()) {
         abort("FLUSHALL");
@@ -191,7 +191,7 @@ public final class RdbSaver implements SnapshotSaver {
   }
 
   /** The data were just read from disk: there is nothing to save. */
-  public void loaded() {
+  public void onLoaded() {
     saving.loaded(copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
   }
 

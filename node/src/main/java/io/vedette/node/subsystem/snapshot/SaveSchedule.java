@@ -74,7 +74,7 @@ public final class SaveSchedule {
    *
    * @param background whether clients are served meanwhile
    */
-  public void begins(boolean background, long changes, long nowMs) {
+  public void onSaveStarted(boolean background, long changes, long nowMs) {
     inProgress = true;
     isBackground = background;
     scheduled = false;

@@ -78,7 +78,7 @@ final class SnapshotFileWriter {
   /** Completes the file; returns its size in bytes. */
   long finish() throws IOException {
     try {
-      finisher.end();
+      finisher.finish();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -23,7 +23,7 @@ final class SnapshotInfo {
    * The fields about snapshots of INFO's section Persistence. What Redis calls copy-on-write memory
    * is here the memory of a snapshot that waits for the disk.
    */
-  static void tell(StatsSink out, FileSnapshots snapshots, RdbSaver saves, long nowMs) {
+  static void report(StatsSink out, FileSnapshots snapshots, RdbSaver saves, long nowMs) {
     SaveSchedule saving = saves.saving();
     long total = snapshots.entriesTotal();
     long done = snapshots.entriesDone();

@@ -25,7 +25,7 @@ public final class SnapshotSubsystem implements Subsystem {
   private final ShardCopyContext copy;
   private final SaveSettings own = new SaveSettings();
   private final FileSnapshots snapshots;
-  private final RdbSaver saves;
+  private final RdbSaver saver;
 
   /**
    * Creates the subsystem.
@@ -34,19 +34,19 @@ public final class SnapshotSubsystem implements Subsystem {
    */
   public SnapshotSubsystem(
       ShardCopyContext copy,
-      CopyDescriptor place,
+      CopyDescriptor descriptor,
       WriteStream stream,
       KeyspaceSnapshots source,
       Optional<SnapshotPorts> files) {
     this.copy = copy;
-    own.directory = place.directory();
+    own.directory = descriptor.directory();
     this.snapshots =
         new FileSnapshots(
             source,
             files.orElseGet(() -> new SnapshotFileAdapter(copy.ports(), this::onFile, this::slice)),
             () -> own.file,
             copy.clock()::monotonicNs);
-    this.saves =
+    this.saver =
         new RdbSaver(
             snapshots,
             own,
@@ -57,8 +57,8 @@ public final class SnapshotSubsystem implements Subsystem {
                 copy.clock()::wallMs,
                 text -> LOG.info("{}", text)));
     copy.commands()
-        .later(CommandCategory.ADMIN, all -> SaveCommands.register(all, saves))
-        .after("flushall", saves::flushed);
+        .registerLazily(CommandCategory.ADMIN, all -> SaveCommands.register(all, saver))
+        .after("flushall", saver::onFlushed);
     follow(copy.settings());
   }
 
@@ -66,16 +66,16 @@ public final class SnapshotSubsystem implements Subsystem {
     return snapshots;
   }
 
-  public RdbSaver saves() {
-    return saves;
+  public RdbSaver saver() {
+    return saver;
   }
 
   private void follow(CopySettings settings) {
-    settings.follow(SnapshotDirectives.SAVE, saves.saving()::points);
-    settings.follow(SnapshotDirectives.DBFILENAME, value -> own.fileName = value);
-    settings.follow(
+    settings.subscribe(SnapshotDirectives.SAVE, saver.saving()::points);
+    settings.subscribe(SnapshotDirectives.DBFILENAME, value -> own.fileName = value);
+    settings.subscribe(
         SnapshotDirectives.STOP_WRITES_ON_BGSAVE_ERROR, on -> own.stopWritesOnError = on);
-    settings.follow(
+    settings.subscribe(
         SnapshotDirectives.RDB_SAVE_INCREMENTAL_FSYNC,
         on -> own.file = new SnapshotSettings(settings.get(SnapshotDirectives.RDBCHECKSUM), on));
   }
@@ -89,22 +89,22 @@ public final class SnapshotSubsystem implements Subsystem {
   }
 
   @Override
-  public void begins(Optional<RecoveredState> data) {
-    data.ifPresent(_ -> saves.markRecovered());
+  public void onStart(Optional<RecoveredState> data) {
+    data.ifPresent(_ -> saver.markRecovered());
   }
 
   @Override
   public void tick() {
     if (!copy.state().isLoading()) {
-      saves.tick();
+      saver.tick();
     }
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
       out.flag("loading", copy.state().isLoading()).count("async_loading", 0);
-      SnapshotInfo.tell(out, snapshots, saves, copy.clock().monotonicMs());
+      SnapshotInfo.report(out, snapshots, saver, copy.clock().monotonicMs());
     }
   }
 }

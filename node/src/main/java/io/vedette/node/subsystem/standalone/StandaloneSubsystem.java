@@ -27,11 +27,11 @@ public final class StandaloneSubsystem implements Subsystem {
     this.config = copy.settings().config();
     this.replication = replication;
     copy.commands().rename(config.get(ServerDirectives.RENAME_COMMAND));
-    copy.settings().follow(ServerDirectives.DIR, path -> saves.settings().directory = path);
+    copy.settings().subscribe(ServerDirectives.DIR, path -> saves.settings().directory = path);
     for (Directive<?> said :
         List.of(ServerDirectives.PORT, TlsDirectives.PORT, TlsDirectives.REPLICATION)) {
       copy.settings()
-          .follow(
+          .subscribe(
               said,
               _ -> replication.settings().listeningPort = ServerDirectives.announcedPort(config));
     }
@@ -39,17 +39,17 @@ public final class StandaloneSubsystem implements Subsystem {
 
   /** {@code replicaof}, from the start on; it shows and keeps what REPLICAOF says later. */
   @Override
-  public void begins(Optional<RecoveredState> data) {
+  public void onStart(Optional<RecoveredState> data) {
     config
         .get(ServerDirectives.REPLICAOF)
         .ifPresentOrElse(
             master -> replication.follow(master, 0, copy.clock().monotonicMs()),
-            replication::beMasterAgain);
+            replication::resumeAsMaster);
     hasRole = true;
   }
 
   @Override
-  public void follows(Optional<Endpoint> master) {
+  public void onMasterChanged(Optional<Endpoint> master) {
     if (hasRole) {
       config.put(ServerDirectives.REPLICAOF, master);
     }

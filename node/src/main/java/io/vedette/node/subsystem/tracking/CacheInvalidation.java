@@ -77,7 +77,7 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /** The client tracks from now on, as the tracker says. */
-  void begin(Tracker tracker) {
+  void startTracking(Tracker tracker) {
     if (trackers.add(tracker)) {
       keyspace.addChangeListener(this);
     }
@@ -88,27 +88,27 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /** The client tracks no more, or is gone. */
-  public void end(Session session) {
+  public void stopTracking(Session session) {
     Tracker tracker = session.tracker();
     session.tracker(null);
     Map<Long, Tracker> clients = proxied.remove(session);
     if (clients != null) {
-      clients.values().forEach(this::end);
+      clients.values().forEach(this::stopTracking);
     } else if (tracker != null) {
-      end(tracker);
+      stopTracking(tracker);
     }
   }
 
   /** A client of a proxy tracks no more. */
-  void end(Session proxy, long client) {
+  void stopTracking(Session proxy, long client) {
     Map<Long, Tracker> clients = proxied.get(proxy);
     Tracker tracker = clients == null ? null : clients.remove(client);
     if (tracker != null) {
-      end(tracker);
+      stopTracking(tracker);
     }
   }
 
-  private void end(Tracker tracker) {
+  private void stopTracking(Tracker tracker) {
     trackers.remove(tracker);
     broadcasts.leave(tracker);
     if (trackers.isEmpty()) {
@@ -154,7 +154,7 @@ public final class CacheInvalidation implements ChangeListener {
     Tracker by = writer == null ? null : writer.tracker();
     for (Tracker reader : keys.remove(bytes, offset, length)) {
       if (!(reader.noLoop && reader == by)) {
-        tellOfOne(reader, bytes, offset, length);
+        sendKeyInvalidation(reader, bytes, offset, length);
       }
     }
     if (broadcasts.changed(bytes, offset, length, by) && !broadcasting) {
@@ -181,12 +181,12 @@ public final class CacheInvalidation implements ChangeListener {
   public void onExchange() {
     keys.clear();
     for (Tracker tracker : List.copyOf(trackers)) {
-      tellOfAll(tracker);
+      sendFlushInvalidation(tracker);
     }
   }
 
   /** Has a client drop everything that it keeps. */
-  void tellOfAll(Tracker tracker) {
+  void sendFlushInvalidation(Tracker tracker) {
     if (opens(tracker)) {
       if (tracker.isProxied()) {
         frame.array(0);
@@ -213,12 +213,12 @@ public final class CacheInvalidation implements ChangeListener {
       }
       HashedBytes key = keys.any();
       for (Tracker reader : keys.remove(key.bytes(), key.offset(), key.length())) {
-        tellOfOne(reader, key.bytes(), key.offset(), key.length());
+        sendKeyInvalidation(reader, key.bytes(), key.offset(), key.length());
       }
     }
   }
 
-  private void tellOfOne(Tracker reader, byte[] bytes, int offset, int length) {
+  private void sendKeyInvalidation(Tracker reader, byte[] bytes, int offset, int length) {
     // Who has changed to hearing of prefixes is told of these alone.
     if (trackers.contains(reader) && reader.mode != Mode.BCAST && opens(reader)) {
       frame.array(1);
@@ -276,7 +276,7 @@ public final class CacheInvalidation implements ChangeListener {
   }
 
   /** What INFO's section Stats says of tracked keys. */
-  public void tell(StatsSink out) {
+  public void report(StatsSink out) {
     out.count("tracking_total_keys", keys.size())
         .count("tracking_total_items", keys.items())
         .count("tracking_total_prefixes", broadcasts.size());

@@ -47,7 +47,7 @@ public final class ProxiedTracking {
       tracker.mode = Mode.OPTIN;
       tracker.caching = x.integer(3) != 0;
       tracker.noLoop = x.integer(4) != 0;
-      tracking.begin(tracker);
+      tracking.startTracking(tracker);
     }
     x.session().tracker(tracker);
     x.reply().ok();
@@ -56,22 +56,22 @@ public final class ProxiedTracking {
   private void track(Execution x) {
     checkHandshake(x);
     long client = x.integer(2);
-    tracking.end(x.session(), client);
+    tracking.stopTracking(x.session(), client);
     Tracker tracker = tracking.of(x.session(), client);
     tracker.mode = Mode.BCAST;
     tracker.noLoop = x.integer(3) != 0;
     for (int i = 5; i < x.argumentCount(); i++) {
       tracker.prefixes.add(new HashedBytes(x.copy(i)));
     }
-    tracking.begin(tracker);
+    tracking.startTracking(tracker);
     x.reply().ok();
     if (x.integer(4) != 0) {
-      tracking.tellOfAll(tracker);
+      tracking.sendFlushInvalidation(tracker);
     }
   }
 
   private void untrack(Execution x) {
-    tracking.end(x.session(), x.integer(2));
+    tracking.stopTracking(x.session(), x.integer(2));
     x.reply().ok();
   }
 }

@@ -38,9 +38,9 @@ public final class TrackingCommands {
       options.check(x.session().tracker());
       Tracker tracker = tracking.of(x.session());
       options.applyTo(tracker);
-      tracking.begin(tracker);
+      tracking.startTracking(tracker);
     } else if (x.is(2, "OFF")) {
-      tracking.end(x.session());
+      tracking.stopTracking(x.session());
     } else {
       throw CommandError.SYNTAX;
     }

@@ -24,9 +24,9 @@ public final class TrackingSubsystem implements Subsystem {
     this.tracking =
         new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().shard()::execute);
     copy.commands()
-        .later(CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
-    copy.clients().onLeave(tracking::end);
-    copy.settings().follow(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
+        .registerLazily(CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
+    copy.clients().onLeave(tracking::stopTracking);
+    copy.settings().subscribe(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
     if (place.isMember()) {
       ProxiedTracking.register(copy.commands(), tracking);
     }
@@ -37,9 +37,9 @@ public final class TrackingSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.STATS) {
-      tracking.tell(out);
+      tracking.report(out);
     }
   }
 }

@@ -227,7 +227,7 @@ final class CoordinatedTransaction {
       throw new CommandError(TransactionErrors.TOO_LARGE);
     }
     checkAdmission();
-    if (steps.isWrite() && coordinator.runner.lacksMemory(shippedBytes) && needsMemory()) {
+    if (steps.isWrite() && coordinator.runner.evictAndCheckFull(shippedBytes) && needsMemory()) {
       throw new CommandError(CommandPreconditions.OOM);
     }
     enter(State.EXECUTING);

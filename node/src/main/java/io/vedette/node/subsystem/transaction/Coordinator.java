@@ -78,7 +78,7 @@ final class Coordinator {
             waitId,
             proxy.db(),
             proxy.protocol(),
-            steps.isWrite() ? confirmation.ofWrites(proxy) : confirmation.ofReads(proxy),
+            steps.isWrite() ? confirmation.writePolicy(proxy) : confirmation.readPolicy(proxy),
             request);
     CoordinatedTransaction transaction = new CoordinatedTransaction(this, call, steps);
     context.post(() -> transaction.on(new Event.Start()));

@@ -144,7 +144,7 @@ final class DurabilityWaits {
     int needed = wait.policy.replicas(copies);
     return (!wait.needsDisk || disk.durableOffset() >= wait.offset)
         && (needed == 0
-            || replication.replicas().heldBy(needed, wait.policy.wantsDisk()) >= wait.offset);
+            || replication.replicas().offsetHeldBy(needed, wait.policy.wantsDisk()) >= wait.offset);
   }
 
   /** Returns the highest offset that a majority holds; -1 if too few replicas are connected. */
@@ -235,7 +235,7 @@ final class DurabilityWaits {
     long nowMs = copy.clock().monotonicMs();
     replication.await(QUESTION, offset, needed, ASK_TIMEOUT_MS, nowMs);
     if (needsDisk) {
-      replication.durableWaits().await(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS, nowMs);
+      replication.waitAofTracker().await(QUESTION, offset, 1, needed, ASK_TIMEOUT_MS, nowMs);
     }
   }
 

@@ -131,7 +131,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
       return LOCKED;
     }
     String refusal = UndeclaredKeysError.error(ProxyCommands.LOCKED, List.of(key));
-    caller.proxy().refused(refusal);
+    caller.proxy().onRefused(refusal);
     return new CommandError(refusal);
   }
 

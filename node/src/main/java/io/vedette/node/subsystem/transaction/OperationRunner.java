@@ -20,19 +20,19 @@ final class OperationRunner {
 
   private final TransactionContext context;
   private final Commands commands;
-  private final Evictor room;
+  private final Evictor evictor;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
-  OperationRunner(TransactionContext context, Evictor room) {
+  OperationRunner(TransactionContext context, Evictor evictor) {
     this.context = context;
     this.commands = context.copy.commands();
-    this.room = room;
+    this.evictor = evictor;
   }
 
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
-  boolean lacksMemory(long bytes) {
-    room.makeRoom();
-    room.makeRoomFor((int) Math.min(bytes, Integer.MAX_VALUE));
+  boolean evictAndCheckFull(long bytes) {
+    evictor.evictIfNeeded();
+    evictor.ensureHeapFor((int) Math.min(bytes, Integer.MAX_VALUE));
     return context.copy.state().lacksMemory();
   }
 

@@ -140,7 +140,7 @@ final class Participant {
     }
     Lock lock = new Lock(id, coordinator, 0, prepare.scope(), isWrite);
     context.locks.put(lock);
-    Prepared vote = new Prepared(id, isWrite && runner.lacksMemory(0), values);
+    Prepared vote = new Prepared(id, isWrite && runner.evictAndCheckFull(0), values);
     if (isWrite) {
       context.log(TransactionRecords.prepare(lock));
       context.durability.awaitMajority(() -> context.peers.send(coordinator, vote));

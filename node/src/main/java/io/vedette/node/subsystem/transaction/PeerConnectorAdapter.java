@@ -89,7 +89,7 @@ record PeerConnectorAdapter(
     }
 
     @Override
-    public void failed(String reason) {
+    public void onConnectFailed(String reason) {
       listener.onClosed();
     }
 

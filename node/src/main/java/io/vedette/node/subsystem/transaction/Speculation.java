@@ -216,7 +216,7 @@ public final class Speculation implements TransactionHooks.Rollback {
   public void rollBack(Mark mark) {
     if (isOn && undo.canUndo(mark.keys())) {
       undo.undo(mark.keys());
-      stream.log().backTo(mark.written());
+      stream.log().rollBackTo(mark.written());
       expired.subList(mark.expired(), expired.size()).forEach(each -> each.toReplicas().run());
     }
   }
@@ -260,7 +260,7 @@ public final class Speculation implements TransactionHooks.Rollback {
     List<byte[]> keys = result.missing().stream().map(DatabaseKey::bytes).toList();
     String refusal = UndeclaredKeysError.error(ProxyCommands.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.
-    client.proxy().refused(refusal);
+    client.proxy().onRefused(refusal);
     return new CommandError(refusal);
   }
 }

@@ -71,7 +71,7 @@ final class TransactionContext {
     this.commands = commands;
     this.durability = new DurabilityWaits(copy, replication, disk);
     copy.settings()
-        .follow(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
+        .subscribe(ConfirmDirectives.TIMEOUT, ms -> stepTimeoutMs = Math.max(ms, STEP_TIMEOUT_MS));
   }
 
   /** The protocol's commands carry other commands, which only such a user may run. */

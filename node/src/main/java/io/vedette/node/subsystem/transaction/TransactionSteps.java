@@ -64,7 +64,7 @@ final class TransactionSteps {
     CommandBatch plain = batch;
     for (int i = 0; i < commandCount; i++) {
       CommandSpec spec = commands.resolveNamed(batch, i);
-      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
+      if (ProxiedUsers.isWrapper(spec) && spec.accepts(batch.argumentCount(i))) {
         plain = unwrap(batch, commands);
         break;
       }
@@ -84,8 +84,8 @@ final class TransactionSteps {
     CommandBatch plain = new CommandBatch();
     for (int i = 0; i < batch.size(); i++) {
       CommandSpec spec = commands.resolveNamed(batch, i);
-      if (ProxiedUsers.areNamedBy(spec) && spec.accepts(batch.argumentCount(i))) {
-        actor = ProxiedUsers.takeFrom(batch, i);
+      if (ProxiedUsers.isWrapper(spec) && spec.accepts(batch.argumentCount(i))) {
+        actor = ProxiedUsers.unwrap(batch, i);
       }
       plain.addCopyOf(batch, i);
     }

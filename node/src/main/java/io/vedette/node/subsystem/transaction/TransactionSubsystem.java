@@ -77,7 +77,7 @@ public final class TransactionSubsystem implements Subsystem {
       Replication replication,
       Durability disk,
       WriteConfirmation confirmation,
-      Evictor room,
+      Evictor evictor,
       KeyIsolation isolation,
       InternalCommands commands,
       PeerConnector connector,
@@ -95,7 +95,7 @@ public final class TransactionSubsystem implements Subsystem {
     context =
         new TransactionContext(
             copy, shard, replication, disk, isolation, commands, peers, this::schedule);
-    OperationRunner runner = new OperationRunner(context, room);
+    OperationRunner runner = new OperationRunner(context, evictor);
     participant = new Participant(context, runner);
     delivery = new CommitDelivery(context);
     coordinator = new Coordinator(context, delivery, runner, results, confirmation);
@@ -128,7 +128,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   @Override
-  public void tell(InfoSection section, StatsSink out) {
+  public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.CLUSTER) {
       CommitRecords records = copy.keyspace().commitRecords();
       out.count("transaction_locks", context.locks.all().size())
@@ -178,7 +178,7 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   @Override
-  public void follows(Optional<Endpoint> master) {
+  public void onMasterChanged(Optional<Endpoint> master) {
     if (master.isPresent()) {
       reset();
       copy.ports().resumeAll().run();
@@ -292,7 +292,7 @@ public final class TransactionSubsystem implements Subsystem {
   // ---- work
 
   @Override
-  public Runnable behindEach() {
+  public Runnable afterMessageHook() {
     return () -> {
       if (!isScheduled && hasWork()) {
         schedule();

@@ -103,7 +103,7 @@ final class ValueShipping {
               if (type != RdbFormat.TYPE_STRING) {
                 out.length(1);
               }
-              out.stringValue(ELEMENT, 0, ELEMENT.length);
+              out.writeString(ELEMENT, 0, ELEMENT.length);
             });
     return new KeyValue(key, 0, payload);
   }

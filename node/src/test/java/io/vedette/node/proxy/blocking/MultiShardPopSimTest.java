@@ -137,7 +137,7 @@ class MultiShardPopSimTest {
     for (Waiting each : List.copyOf(waiting)) {
       if (which.test(each)) {
         waiting.remove(each);
-        after(random.nextInt(5), each.look::lost);
+        after(random.nextInt(5), each.look::onLost);
       }
     }
     for (int key = 0; key < KEYS; key++) {
@@ -162,7 +162,7 @@ class MultiShardPopSimTest {
   private void offer(Waiting to, int key) {
     to.offered = key;
     int which = Arrays.binarySearch(to.keys, key);
-    after(1 + random.nextInt(4), () -> to.look.offers(which));
+    after(1 + random.nextInt(4), () -> to.look.onOffer(which));
   }
 
   /** Pops again and again, until it leaves. */
@@ -205,13 +205,13 @@ class MultiShardPopSimTest {
           () -> {
             if (isTroubled() && random.nextInt(50) == 0
                 || Arrays.stream(keys).anyMatch(key -> home[key] != shard)) {
-              after(2, look::lost);
+              after(2, look::onLost);
               return;
             }
             waiting.add(here);
             Arrays.stream(keys).forEach(MultiShardPopSimTest.this::serve);
             if (here.offered < 0) {
-              after(isTroubled() && random.nextInt(20) == 0 ? 400 : 2, look::begins);
+              after(isTroubled() && random.nextInt(20) == 0 ? 400 : 2, look::onWaiting);
             }
           });
       return () -> {
@@ -241,7 +241,7 @@ class MultiShardPopSimTest {
     private void taken(int shard, int[] keys) {
       int fate = isTroubled() ? random.nextInt(30) : 9;
       if (fate == 0 || Arrays.stream(keys).anyMatch(key -> home[key] != shard)) {
-        answer(pop::couldNotTake);
+        answer(pop::onPopFailed);
         return;
       }
       Integer element = null;
@@ -249,11 +249,11 @@ class MultiShardPopSimTest {
         element = element == null ? lists.get(key).poll() : element;
       }
       if (element == null) {
-        answer(pop::tookNothing);
+        answer(pop::onEmptyPop);
       } else {
         boolean isKnown = fate > 1;
         assertThat((isKnown ? given : unknown).add(element)).as("given once").isTrue();
-        answer(pop::answered);
+        answer(pop::onAnswered);
       }
     }
 
@@ -272,7 +272,7 @@ class MultiShardPopSimTest {
     }
 
     @Override
-    public void silent(int shard) {
+    public void markSilent(int shard) {
       // Asked like the others the next time.
     }
 

@@ -19,7 +19,7 @@ class LoopMaintenanceNotifierTest {
     client.send("HELLO 3", "CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type internal-ip");
     assertThat(client.replies()).endsWith("+OK");
     client.send(more).replies();
-    client.session.info().active(proxy.core.nowMs());
+    client.session.info().markActive(proxy.core.nowMs());
     return client;
   }
 
@@ -59,7 +59,7 @@ class LoopMaintenanceNotifierTest {
     proxy.topology(ProxyHarness.topology(1, 2, 2));
     pass(50);
     assertThat(client.replies()).isEmpty();
-    client.session.info().active(proxy.core.nowMs());
+    client.session.info().markActive(proxy.core.nowMs());
     pass(500);
     assertThat(client.replies()).isEqualTo(BEGIN + "|" + END);
   }

@@ -100,12 +100,12 @@ class PolicyUpstreamsTest {
   private void greetEarlier(ConfirmPolicy policy, boolean isOfUse) {
     ProxyHarness.FakeLink link = link(policy);
     ReplyBuffer said = new ReplyBuffer();
-    assertThat(link.upstream.greet(said)).isEqualTo(3);
+    assertThat(link.upstream.writeSetup(said)).isEqualTo(3);
     byte[] unknown = "-ERR unknown subcommand 'CONFIRM'.\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isTrue();
-    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isTrue();
+    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isTrue();
 
-    assertThat(link.upstream.onGreeted(unknown, 0, unknown.length)).isEqualTo(isOfUse);
+    assertThat(link.upstream.onSetupReply(unknown, 0, unknown.length)).isEqualTo(isOfUse);
     link.lose();
   }
 }

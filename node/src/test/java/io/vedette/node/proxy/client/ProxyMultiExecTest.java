@@ -120,7 +120,7 @@ class ProxyMultiExecTest {
     proxy.topology(topology(2, 2, 2));
     client.send("MULTI", "SET foo 2", "EXEC");
     assertThat(client.replies()).isEqualTo("+OK|+OK|+QUEUED|*-1");
-    assertThat(client.session.transaction.isAtRest()).isTrue();
+    assertThat(client.session.transaction.isIdle()).isTrue();
   }
 
   @Test
@@ -142,7 +142,7 @@ class ProxyMultiExecTest {
     assertThat(client.replies())
         .startsWith("+OK|+OK|+OK|-ERR unknown command")
         .endsWith("|-EXECABORT Transaction discarded because of previous errors.");
-    assertThat(client.session.transaction.isAtRest()).isTrue();
+    assertThat(client.session.transaction.isIdle()).isTrue();
     assertThat(proxy.link(1).closed).isTrue();
   }
 
@@ -185,7 +185,7 @@ class ProxyMultiExecTest {
     assertThat(proxy.link(1).received()).isEqualTo("WATCH foo, UNWATCH");
     proxy.link(1).reply("+OK");
     assertThat(client.replies()).isEqualTo("+OK|+OK|+QUEUED|+OK");
-    assertThat(client.session.transaction.isAtRest()).isTrue();
+    assertThat(client.session.transaction.isIdle()).isTrue();
     client.send("UNWATCH");
     assertThat(client.replies()).isEqualTo("+OK");
   }

@@ -46,7 +46,7 @@ class QueuedCommandsTest {
     assertThat(proxy.link(1).received()).isEqualTo("WATCH foo, MULTI, INCR foo, EXEC");
     proxy.link(1).reply("+OK", "+QUEUED", "*1|:1");
     assertThat(client.replies()).isEqualTo("*2|+OK|:1");
-    assertThat(client.session.transaction.isAtRest()).isTrue();
+    assertThat(client.session.transaction.isIdle()).isTrue();
   }
 
   @ParameterizedTest
@@ -111,7 +111,7 @@ class QueuedCommandsTest {
     client.session.push(frame.bytes(), 0, frame.size());
     frame.clear();
     frame.simple("behind");
-    client.session.pushBehindReplies(frame);
+    client.session.pushAfterReplies(frame);
     proxy.link(0).reply(":7");
     assertThat(client.replies()).isEqualTo("+now|*2|+OK|:7|+behind");
   }
@@ -267,7 +267,7 @@ class QueuedCommandsTest {
     assertThat(coordinator.commands.watched().to(proxy.core.shard(1))).isNotNull();
     coordinator.answer("*1|+OK");
     assertThat(client.replies()).isEqualTo("*2|+OK|+OK");
-    assertThat(client.session.transaction.isAtRest()).isTrue();
+    assertThat(client.session.transaction.isIdle()).isTrue();
   }
 
   @Test
@@ -303,7 +303,7 @@ class QueuedCommandsTest {
     @Override
     public boolean start(ProxySession session, CrossShardCommands joint) {
       run(session, session.begin(Kind.WRITE, 0), joint);
-      session.waitForAnswers();
+      session.pauseUntilAnswered();
       return true;
     }
 
@@ -315,7 +315,7 @@ class QueuedCommandsTest {
     }
 
     @Override
-    public boolean goOn(PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
+    public boolean takeOver(PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
       from.release(stray);
       run((ProxySession) stray.client, stray, joint);
       return true;

@@ -29,7 +29,7 @@ class ReplyLatenciesTest {
 
   private String told() {
     FamilyLatencies times = new FamilyLatencies();
-    proxy.core.replyTimes().tell(times);
+    proxy.core.replyLatencies().addTo(times);
     MetricSet out = new MetricSet();
     times.tell(out, "wait_seconds", "Waits");
     return new String(out.answer().body(), StandardCharsets.UTF_8);

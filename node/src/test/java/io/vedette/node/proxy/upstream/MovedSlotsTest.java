@@ -59,7 +59,7 @@ class MovedSlotsTest {
     proxy.link(0).reply("+OK", "$1|1");
     assertThat(client.replies()).isEqualTo("+OK|+OK|$1|1");
     assertThat(proxy.links).hasSize(2);
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test

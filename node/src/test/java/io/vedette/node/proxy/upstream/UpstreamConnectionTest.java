@@ -110,7 +110,7 @@ class UpstreamConnectionTest {
     other.send("SET b 1");
     proxy.advance(ProxyHarness.PARK_TIMEOUT_MS + 10);
     assertThat(other.replies()).startsWith("-MASTERDOWN The master of shard-0");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test
@@ -175,7 +175,7 @@ class UpstreamConnectionTest {
     assertThat(proxy.link(0).received()).isEqualTo("SET b 2, SET c 3");
     proxy.link(0).reply("+OK", "+OK");
     assertThat(client.replies()).isEqualTo("+OK|+OK|+OK");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test
@@ -190,7 +190,7 @@ class UpstreamConnectionTest {
     assertThat(proxy.link(0).received()).isEqualTo("SET a 1, SET b 2");
     proxy.link(0).reply("+OK", "+OK");
     assertThat(client.replies()).isEqualTo("+OK|+OK");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test
@@ -258,7 +258,7 @@ class UpstreamConnectionTest {
         .isEqualTo(
             "-MASTERDOWN The master of shard-0 could not be reached for 1000 ms: the command was"
                 + " not executed.|+PONG");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test
@@ -390,7 +390,7 @@ class UpstreamConnectionTest {
     assertThat(proxy.link(0).received()).isEqualTo("SET a 1, SET b 2");
     proxy.link(0).reply("+OK");
     assertThat(client.replies()).isEqualTo("+OK|+OK");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test

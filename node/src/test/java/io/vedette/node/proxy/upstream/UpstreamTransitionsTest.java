@@ -86,7 +86,7 @@ class UpstreamTransitionsTest {
     assertThat(link.received()).as("a late reply does not replace the handshake").isEmpty();
     link.accept();
     assertThat(link.received()).isEqualTo("SET b 2");
-    assertThat(proxy.core.parking().bytes()).isZero();
+    assertThat(proxy.core.bufferLimit().bytes()).isZero();
   }
 
   @Test
@@ -94,7 +94,7 @@ class UpstreamTransitionsTest {
     FakeLink link = send("SET a 1");
     proxy.advance(UpstreamConnection.STALL_MS + 5);
     client.send("SET b 2");
-    proxy.core.shard(0).tell(UpstreamHeartbeat.PING);
+    proxy.core.shard(0).sendOnAllConnections(UpstreamHeartbeat.PING);
     link.reply("+OK");
     assertThat(link.received()).isEqualTo("SET b 2, PING");
   }

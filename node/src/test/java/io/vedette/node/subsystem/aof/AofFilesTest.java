@@ -267,12 +267,12 @@ class AofFilesTest {
         new AofScanner(
             new AofVisitor() {
               @Override
-              public void commands(byte[] from, int offset, int length, long at, long streamAt) {
+              public void onCommands(byte[] from, int offset, int length, long at, long streamAt) {
                 executed.write(from, offset, length);
               }
 
               @Override
-              public void history(AofAnnotation.History history) {
+              public void onHistory(AofAnnotation.History history) {
                 assertThat(history.replicationId()).isEqualTo(ID);
               }
             },

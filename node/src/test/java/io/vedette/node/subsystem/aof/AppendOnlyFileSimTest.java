@@ -119,7 +119,7 @@ class AppendOnlyFileSimTest {
           nowNs += random.nextInt(400_000_000);
           aof.tick();
         }
-        case 16 -> aof.woken();
+        case 16 -> aof.onWakeUp();
         case 17 -> finishSnapshot(random.nextInt(100) >= sickPercent);
         case 18 -> aof.requestSync(random.nextLong(log.offset() + 1));
         case 19 -> rarely();
@@ -229,7 +229,7 @@ class AppendOnlyFileSimTest {
     }
 
     @Override
-    public void durable(long offset) {
+    public void onDurable(long offset) {
       durableCalls++;
       assertThat(offset).as("durable").isGreaterThan(lastDurable);
       assertThat(offset).as("durable").isLessThanOrEqualTo(disk.safeOffset());
@@ -243,19 +243,19 @@ class AppendOnlyFileSimTest {
     }
 
     @Override
-    public void lost() {
+    public void onDurabilityLost() {
       losses++;
       lastDurable = -1;
       held.clear();
     }
 
     @Override
-    public void switchedOff() {
+    public void onDisabled() {
       assertThat(aof.isEnabled()).isFalse();
     }
 
     @Override
-    public void note(String text) {
+    public void logInfo(String text) {
       assertThat(text).isNotEmpty();
     }
 
@@ -274,7 +274,7 @@ class AppendOnlyFileSimTest {
     }
 
     @Override
-    public void selectAgain() {
+    public void forceSelect() {
       // The stream here knows no databases.
     }
 

@@ -42,7 +42,7 @@ class DiskWaitTest {
     // The disk's thread is known now: it is moved here and let go again.
     assertThat(wait.await(1)).as("answered before").isTrue();
     wait.begin();
-    wait.goesOn();
+    wait.onAsyncTask();
     over.countDown();
     disk.join();
   }

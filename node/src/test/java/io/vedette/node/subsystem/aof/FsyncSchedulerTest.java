@@ -12,7 +12,7 @@ class FsyncSchedulerTest {
   @Test
   void alwaysWritesAndSyncsAtOnce() {
     pacing.restart(0);
-    pacing.arrived(10, 0);
+    pacing.onAppended(10, 0);
     assertThat(next(FsyncPolicy.ALWAYS, 0)).isEqualTo(FsyncScheduler.Step.WRITE);
     assertThat(pacing.syncsWith(10, FsyncPolicy.ALWAYS, true, 0)).isTrue();
   }
@@ -20,21 +20,21 @@ class FsyncSchedulerTest {
   @Test
   void everysecGathersAndSyncsBeforeASecondIsOver() {
     pacing.restart(0);
-    pacing.arrived(10, 0);
+    pacing.onAppended(10, 0);
     assertThat(next(FsyncPolicy.EVERYSEC, MS - 1)).isEqualTo(FsyncScheduler.Step.NOTHING);
     assertThat(pacing.nextTimeNs(FsyncPolicy.EVERYSEC, true)).isEqualTo(MS);
     assertThat(next(FsyncPolicy.EVERYSEC, MS)).isEqualTo(FsyncScheduler.Step.WRITE);
     assertThat(pacing.syncsWith(10, FsyncPolicy.EVERYSEC, true, MS)).isFalse();
-    pacing.taking(10, false, MS);
+    pacing.onWriteStarted(10, false, MS);
     pacing.written(10);
     assertThat(next(FsyncPolicy.EVERYSEC, 799 * MS)).isEqualTo(FsyncScheduler.Step.NOTHING);
     assertThat(pacing.nextTimeNs(FsyncPolicy.EVERYSEC, true)).isEqualTo(800 * MS);
     assertThat(next(FsyncPolicy.EVERYSEC, 800 * MS)).isEqualTo(FsyncScheduler.Step.SYNC);
-    pacing.syncBegins();
-    pacing.arrived(20, 900 * MS);
+    pacing.onSyncStarted();
+    pacing.onAppended(20, 900 * MS);
     pacing.synced(10);
     assertThat(pacing.nextTimeNs(FsyncPolicy.NO, true)).isEqualTo(901 * MS);
-    pacing.taking(20, false, 901 * MS);
+    pacing.onWriteStarted(20, false, 901 * MS);
     pacing.written(20);
     assertThat(pacing.nextTimeNs(FsyncPolicy.EVERYSEC, true))
         .as("the age of what came during the sync")
@@ -44,20 +44,20 @@ class FsyncSchedulerTest {
   @Test
   void muchIsWrittenWithoutWaitingForMore() {
     pacing.restart(0);
-    pacing.arrived(FsyncScheduler.COALESCE_BYTES - 1, 0);
+    pacing.onAppended(FsyncScheduler.COALESCE_BYTES - 1, 0);
     assertThat(next(FsyncPolicy.NO, 0)).isEqualTo(FsyncScheduler.Step.NOTHING);
-    pacing.arrived(FsyncScheduler.COALESCE_BYTES, 0);
+    pacing.onAppended(FsyncScheduler.COALESCE_BYTES, 0);
     assertThat(next(FsyncPolicy.NO, 0)).isEqualTo(FsyncScheduler.Step.WRITE);
   }
 
   @Test
   void whoWaitsIsServedAtOnceUnderEveryPolicy() {
     pacing.restart(0);
-    pacing.arrived(10, 0);
-    pacing.want(10);
+    pacing.onAppended(10, 0);
+    pacing.requestSync(10);
     assertThat(next(FsyncPolicy.NO, 0)).isEqualTo(FsyncScheduler.Step.WRITE);
     assertThat(pacing.syncsWith(10, FsyncPolicy.NO, false, 0)).isTrue();
-    pacing.taking(10, true, 0);
+    pacing.onWriteStarted(10, true, 0);
     pacing.written(10);
     pacing.synced(10);
     assertThat(next(FsyncPolicy.NO, 0)).isEqualTo(FsyncScheduler.Step.NOTHING);
@@ -66,11 +66,11 @@ class FsyncSchedulerTest {
   @Test
   void holdsWritersWhenTheDiskIsLateOrFarBehind() {
     pacing.restart(0);
-    pacing.arrived(10, 0);
+    pacing.onAppended(10, 0);
     assertThat(holds(FsyncPolicy.EVERYSEC, 2000 * MS)).isFalse();
     assertThat(holds(FsyncPolicy.EVERYSEC, 2000 * MS + 1)).isTrue();
     assertThat(holds(FsyncPolicy.NO, 2000 * MS + 1)).isFalse();
-    pacing.arrived(FsyncScheduler.MAX_UNWRITTEN_BYTES + 1, 0);
+    pacing.onAppended(FsyncScheduler.MAX_UNWRITTEN_BYTES + 1, 0);
     assertThat(holds(FsyncPolicy.NO, 0)).isTrue();
   }
 

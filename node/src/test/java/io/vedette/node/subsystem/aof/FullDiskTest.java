@@ -152,22 +152,22 @@ class FullDiskTest {
     }
 
     @Override
-    public void durable(long offset) {
+    public void onDurable(long offset) {
       assertThat(offset).isLessThanOrEqualTo(disk.safeOffset());
     }
 
     @Override
-    public void lost() {
+    public void onDurabilityLost() {
       losses++;
     }
 
     @Override
-    public void switchedOff() {
+    public void onDisabled() {
       throw new AssertionError("nobody did that");
     }
 
     @Override
-    public void note(String text) {
+    public void logInfo(String text) {
       assertThat(text).isNotEmpty();
     }
 
@@ -183,7 +183,7 @@ class FullDiskTest {
     }
 
     @Override
-    public void selectAgain() {
+    public void forceSelect() {
       // The stream here knows no databases.
     }
 

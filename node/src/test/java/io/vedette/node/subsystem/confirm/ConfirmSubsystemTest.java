@@ -77,7 +77,7 @@ class ConfirmSubsystemTest {
   void whatANewMasterHasIsShownWhenOthersHaveIt() throws Exception {
     client.send("SET k a");
     confirm("replica");
-    rig.confirm.appointed();
+    rig.confirm.onAppointed();
     assertThat(client.send("GET k")).isEmpty();
     first.has(rig.log.offset());
     assertThat(client.take()).isEqualTo("$1 a");
@@ -294,7 +294,7 @@ class ConfirmSubsystemTest {
 
   private boolean fallbackIsActive() {
     CopyStatsSnapshot stats = new CopyStatsSnapshot("");
-    rig.confirm.tell(InfoSection.CLIENTS, stats);
+    rig.confirm.reportStats(InfoSection.CLIENTS, stats);
     return stats.number("confirm_fallback_active") == 1;
   }
 

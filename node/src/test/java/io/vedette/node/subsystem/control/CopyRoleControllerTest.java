@@ -228,7 +228,7 @@ class CopyRoleControllerTest {
     }
 
     @Override
-    public void forget() {
+    public void discardData() {
       told.add("forget");
     }
 

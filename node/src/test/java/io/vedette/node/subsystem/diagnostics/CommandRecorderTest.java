@@ -78,15 +78,15 @@ class CommandRecorderTest {
   @Test
   void timesOnlyWhatMayBeSlowUnlessAskedForMore() {
     CommandTable table = CommandTable.standard();
-    assertThat(rig.observation.times(table.find("get"))).isFalse();
-    assertThat(rig.observation.times(table.find("set"))).isFalse();
-    assertThat(rig.observation.times(table.find("keys"))).isTrue();
+    assertThat(rig.observation.shouldTime(table.find("get"))).isFalse();
+    assertThat(rig.observation.shouldTime(table.find("set"))).isFalse();
+    assertThat(rig.observation.shouldTime(table.find("keys"))).isTrue();
     rig.observe.slowerThanMicros = 999;
-    assertThat(rig.observation.times(table.find("get"))).isTrue();
+    assertThat(rig.observation.shouldTime(table.find("get"))).isTrue();
     rig.observe.slowerThanMicros = -1;
-    assertThat(rig.observation.times(table.find("keys"))).isFalse();
+    assertThat(rig.observation.shouldTime(table.find("keys"))).isFalse();
     rig.observe.latencyThresholdMs = 1;
-    assertThat(rig.observation.times(table.find("get"))).isTrue();
+    assertThat(rig.observation.shouldTime(table.find("get"))).isTrue();
   }
 
   @Test

@@ -73,14 +73,14 @@ class LostWritesTest {
     write(3, "SET", "kept", "2");
     long shared = log.offset();
     write(3, "SET", "ünal", "a\r\nb");
-    log.appendAside(CommandText.of("PING"));
+    log.appendControl(CommandText.of("PING"));
     write(3, "PUBLISH", "channel", "message");
     tick(60);
     log.beginTransaction();
     write(0, "INCR", "n");
     write(0, "DEL", "m");
     log.endTransaction();
-    log.appendAside(CommandText.of("REPLCONF", "GETACK", "*"));
+    log.appendControl(CommandText.of("REPLCONF", "GETACK", "*"));
     assertThat(body(keep(shared, MUCH)))
         .isEqualTo(
             "#TS:50\r\n"
@@ -110,7 +110,7 @@ class LostWritesTest {
     write(0, "SET", "k", "v");
     tick(1);
     long shared = log.offset();
-    log.appendAside(CommandText.of("PING"));
+    log.appendControl(CommandText.of("PING"));
     assertThat(keep(shared, MUCH).file()).isEmpty();
     assertThat(directory).isEmptyDirectory();
   }

@@ -76,10 +76,10 @@ class AofLoaderTest {
     LoadObserver observer =
         new LoadObserver() {
           @Override
-          public void begins(long bytes) {}
+          public void onStart(long bytes) {}
 
           @Override
-          public void loaded(long bytes) {}
+          public void onProgress(long bytes) {}
 
           @Override
           public void writerMemory(long bytes) {}
@@ -131,18 +131,18 @@ class AofLoaderTest {
   private static byte[] rdb(String id, long offset, String... keys) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
-    out.header();
-    out.aux("repl-id", id);
-    out.aux("repl-offset", Long.toString(offset));
-    out.aux("repl-stream-db", "0");
-    out.aux("vedette-epoch", "3");
-    out.aux("aof-base", "1");
+    out.writeHeader();
+    out.writeAux("repl-id", id);
+    out.writeAux("repl-offset", Long.toString(offset));
+    out.writeAux("repl-stream-db", "0");
+    out.writeAux("vedette-epoch", "3");
+    out.writeAux("aof-base", "1");
     out.selectDatabase(0, keys.length, 0);
     for (String key : keys) {
       byte[] k = ascii(key);
       out.string(k, 0, k.length, k, 0, k.length, RdbFormat.NO_EXPIRY);
     }
-    out.end();
+    out.finish();
     return bytes.toByteArray();
   }
 

@@ -26,12 +26,12 @@ class CopyRecoveryTest {
   private static byte[] dumpWithAKeyThatRanOut() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
-    out.header();
-    out.aux("repl-id", "a".repeat(40));
-    out.aux("repl-offset", "100");
+    out.writeHeader();
+    out.writeAux("repl-id", "a".repeat(40));
+    out.writeAux("repl-offset", "100");
     out.selectDatabase(0, 1, 1);
     out.string("k".getBytes(US_ASCII), 0, 1, "1".getBytes(US_ASCII), 0, 1, 1_000);
-    out.end();
+    out.finish();
     return bytes.toByteArray();
   }
 

@@ -40,14 +40,14 @@ class LoadingStateTest implements LoadingState.Listener {
   @Test
   void tellsRedissFieldsWhileItLoads() {
     RecordedStats told = new RecordedStats();
-    loading.tell(told, 0);
+    loading.report(told, 0);
     assertThat(told.stats)
         .containsOnlyKeys("rdb_last_load_keys_expired", "rdb_last_load_keys_loaded");
     loading.begin(request, this, 5_000);
     assertThat(asked).containsExactly(request);
     loading.on(new LoadEvent.Begun(1_000));
     loading.on(new LoadEvent.Progress(250, 77));
-    loading.tell(told, 9_000);
+    loading.report(told, 9_000);
     assertThat(told.stats)
         .containsEntry("loading_start_time", 5L)
         .containsEntry("loading_total_bytes", 1000L)
@@ -61,15 +61,15 @@ class LoadingStateTest implements LoadingState.Listener {
   void endsWithTheDataOrTheReason() {
     loading.begin(request, this, 0);
     loading.on(new LoadEvent.Warned("cut"));
-    assertThat(loading.isUnderWay()).isTrue();
+    assertThat(loading.isInProgress()).isTrue();
     loading.on(
         new LoadEvent.Done(
             new RecoveredState(
                 keyspace, RecoveredState.History.NONE, 0, 0, "dump.rdb", Optional.empty())));
-    assertThat(loading.isUnderWay()).isFalse();
+    assertThat(loading.isInProgress()).isFalse();
     loading.begin(request, this, 0);
     loading.on(new LoadEvent.Failed("torn"));
-    assertThat(loading.isUnderWay()).isFalse();
+    assertThat(loading.isInProgress()).isFalse();
     assertThat(heard).containsExactly("warned cut", "loaded dump.rdb", "failed torn");
   }
 

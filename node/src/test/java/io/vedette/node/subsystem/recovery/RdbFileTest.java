@@ -41,12 +41,12 @@ class RdbFileTest {
   private static byte[] rdb() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
-    out.header();
-    out.aux("repl-stream-db", "3");
-    out.aux("repl-id", ID);
-    out.aux("repl-offset", "1234567");
-    out.aux("vedette-epoch", "9");
-    out.aux("used-mem", "1000");
+    out.writeHeader();
+    out.writeAux("repl-stream-db", "3");
+    out.writeAux("repl-id", ID);
+    out.writeAux("repl-offset", "1234567");
+    out.writeAux("vedette-epoch", "9");
+    out.writeAux("used-mem", "1000");
     out.selectDatabase(0, 100, 2);
     for (int i = 0; i < 100; i++) {
       put(out, "key" + i, "value " + i, RdbFormat.NO_EXPIRY);
@@ -55,7 +55,7 @@ class RdbFileTest {
     put(out, "soon", "x", NOW_MS + 1_000);
     out.selectDatabase(3, 1, 0);
     put(out, "in three", "x", RdbFormat.NO_EXPIRY);
-    out.end();
+    out.finish();
     return bytes.toByteArray();
   }
 
@@ -84,8 +84,8 @@ class RdbFileTest {
   void aDumpWithoutHistoryIsNobodys() throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, true);
-    out.header();
-    out.end();
+    out.writeHeader();
+    out.finish();
     RdbContents rdb = RdbFile.load(file(bytes.toByteArray()), keyspace(), LoadObserver.NOBODY);
     assertThat(rdb.hasHistory()).isFalse();
     assertThat(rdb.replicationId()).isEqualTo(ReplicationHistory.NO_ID);

@@ -70,52 +70,52 @@ class AckWaitersTest {
 
   @Test
   void asksOnceForAllThatCame() {
-    assertThat(eager.takeQuestion(1)).isFalse();
+    assertThat(eager.takeAckRequest(1)).isFalse();
     add(eager, "a", 1, 0, 1, 9);
     add(eager, "b", 1, 0, 1, 9);
-    assertThat(eager.takeQuestion(1)).isTrue();
-    assertThat(eager.takeQuestion(1)).isFalse();
+    assertThat(eager.takeAckRequest(1)).isTrue();
+    assertThat(eager.takeAckRequest(1)).isFalse();
     add(eager, "c", 2, 0, 1, 9);
-    assertThat(eager.takeQuestion(2)).as("does not wait for the answer").isTrue();
+    assertThat(eager.takeAckRequest(2)).as("does not wait for the answer").isTrue();
   }
 
   @Test
   void asksAgainOnlyWhenTheQuestionBeforeWasAnswered() {
-    assertThat(waiters.takeQuestion(10)).isFalse();
+    assertThat(waiters.takeAckRequest(10)).isFalse();
     add(waiters, "local", 5, 1, 0, 9);
-    assertThat(waiters.takeQuestion(10)).isFalse();
+    assertThat(waiters.takeAckRequest(10)).isFalse();
     add(waiters, "a", 5, 0, 1, 9);
-    assertThat(waiters.takeQuestion(10)).isTrue();
+    assertThat(waiters.takeAckRequest(10)).isTrue();
     add(waiters, "b", 12, 0, 1, 9);
-    assertThat(waiters.takeQuestion(20)).isFalse();
-    waiters.answered(9);
-    assertThat(waiters.takeQuestion(20)).isFalse();
-    waiters.answered(10);
-    assertThat(waiters.takeQuestion(20)).isTrue();
-    assertThat(waiters.takeQuestion(20)).isFalse();
+    assertThat(waiters.takeAckRequest(20)).isFalse();
+    waiters.onAck(9);
+    assertThat(waiters.takeAckRequest(20)).isFalse();
+    waiters.onAck(10);
+    assertThat(waiters.takeAckRequest(20)).isTrue();
+    assertThat(waiters.takeAckRequest(20)).isFalse();
   }
 
   @Test
   void doesNotCountOnAnAnswerButIsPatient() {
     add(waiters, "a", 5, 0, 1, 9);
-    assertThat(waiters.takeQuestion(10)).isTrue();
+    assertThat(waiters.takeAckRequest(10)).isTrue();
     waiters.tick(1_000);
     waiters.tick(1_000 + AckWaiters.ASK_AGAIN_MS - 1);
-    assertThat(waiters.takeQuestion(10)).isFalse();
+    assertThat(waiters.takeAckRequest(10)).isFalse();
     waiters.tick(1_000 + AckWaiters.ASK_AGAIN_MS);
-    assertThat(waiters.takeQuestion(10)).isTrue();
+    assertThat(waiters.takeAckRequest(10)).isTrue();
   }
 
   @Test
   void asksNobodyAgainOnceOnlyLocalWaitsAreLeft() {
     add(waiters, "a", 5, 0, 1, 1_000);
-    assertThat(waiters.takeQuestion(10)).isTrue();
+    assertThat(waiters.takeAckRequest(10)).isTrue();
     add(waiters, "local", 5, 1, 0, AckWaiters.FOREVER);
     waiters.tick(900);
     waiters.resolve(1_000);
     waiters.tick(1_100);
     assertThat(told).containsExactly("a=0,0");
-    assertThat(waiters.takeQuestion(10)).isFalse();
+    assertThat(waiters.takeAckRequest(10)).isFalse();
   }
 
   @Test

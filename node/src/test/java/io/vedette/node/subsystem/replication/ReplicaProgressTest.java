@@ -13,8 +13,8 @@ class ReplicaProgressTest {
   private final ReplicaProgress replica = new ReplicaProgress(1, "host", 0);
 
   private void receivesSnapshot() {
-    replica.waitsForSnapshot();
-    replica.snapshotBegins(log.read(0), 0);
+    replica.markWaitingForSnapshot();
+    replica.onSnapshotStarted(log.read(0), 0);
     replica.snapshotSent(0);
   }
 
@@ -29,9 +29,9 @@ class ReplicaProgressTest {
   @Test
   void isGivenUpWhenItAcknowledgesNoMore() {
     receivesSnapshot();
-    assertThat(replica.silent(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
+    assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
     replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
-    assertThat(replica.silent(TIMEOUT_MS, TIMEOUT_MS + 1)).isTrue();
+    assertThat(replica.isTimedOut(TIMEOUT_MS, TIMEOUT_MS + 1)).isTrue();
   }
 
   @Test
@@ -39,14 +39,14 @@ class ReplicaProgressTest {
     replica.withoutReplyLine();
     receivesSnapshot();
     replica.acknowledged(new Replconf.Acknowledge(0, -1), 0, 0);
-    assertThat(replica.silent(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
+    assertThat(replica.isTimedOut(TIMEOUT_MS, 2 * TIMEOUT_MS)).isFalse();
   }
 
   @Test
   void hearsNothingOfItsSnapshotBeforeTheLengthIsKnown() {
-    replica.waitsForSnapshot();
+    replica.markWaitingForSnapshot();
     assertThat(replica.awaitsPayload()).isTrue();
-    replica.snapshotBegins(log.read(0), 0);
+    replica.onSnapshotStarted(log.read(0), 0);
     assertThat(replica.awaitsPayload()).isTrue();
     replica.announced(new Replconf.Capability("eof"));
     assertThat(replica.awaitsPayload()).isFalse();

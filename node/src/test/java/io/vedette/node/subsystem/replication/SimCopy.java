@@ -268,7 +268,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommands {
   }
 
   @Override
-  public void note(String text) {
+  public void logInfo(String text) {
     notes.add(text);
   }
 
@@ -287,7 +287,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommands {
     }
 
     @Override
-    public void resyncBegins() {
+    public void onFullResync() {
       event(new LinkEvent.Changed(number, MasterView.Link.SYNC));
     }
 
@@ -302,7 +302,7 @@ final class SimCopy implements ReplicationPort, ReplicatedCommands {
     }
 
     @Override
-    public void continued(String replicationIdOrNull, LinkEvent.Origin origin) {
+    public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
       event(new LinkEvent.Continued(number, replicationIdOrNull, origin));
     }
 

@@ -66,7 +66,7 @@ class StreamApplierTest {
   private static String feed(StreamApplier applier, String text, int pieceLength)
       throws ProtocolException {
     RequestParser parser = new RequestParser();
-    CommandBatch receiving = new CommandBatch().sharesLongValues();
+    CommandBatch receiving = new CommandBatch().enableLargeValues();
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     String unsupported = null;
     for (int i = 0; i < bytes.length && unsupported == null; i += pieceLength) {

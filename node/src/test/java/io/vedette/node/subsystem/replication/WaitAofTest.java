@@ -27,7 +27,7 @@ class WaitAofTest {
 
   @BeforeEach
   void register() {
-    rig.replication.durableWaits().disk(disk);
+    rig.replication.waitAofTracker().disk(disk);
   }
 
   @Test
@@ -36,10 +36,10 @@ class WaitAofTest {
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     assertThat(disk.wanted).isEqualTo(rig.log.offset());
     disk.durable = rig.log.offset() - 1;
-    rig.replication.durableWaits().diskChanged(rig.nowMs);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
     assertThat(client.take()).isEmpty();
     disk.durable = rig.log.offset();
-    rig.replication.durableWaits().diskChanged(rig.nowMs);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
     assertThat(client.take()).isEqualTo("*2 :1 :0");
     assertThat(client.send("WAITAOF 1 0 0")).isEqualTo("*2 :1 :0");
   }
@@ -83,7 +83,7 @@ class WaitAofTest {
   @Test
   void aReplicaTellsOfEveryFsyncUntilAllThatWasAskedForIsDone() {
     rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
-    ReplicaRole following = rig.replication.following();
+    ReplicaRole following = rig.replication.replicaRole();
     following.onLink(
         new LinkEvent.Continued(1, null, new LinkEvent.Origin(MasterEpoch.NONE, List.of(), -1)),
         rig.nowMs);
@@ -92,10 +92,10 @@ class WaitAofTest {
     long asked = rig.log.offset();
     rig.asked.clear();
     disk.durable = asked / 2;
-    rig.replication.durableWaits().diskChanged(rig.nowMs);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
     disk.durable = asked;
-    rig.replication.durableWaits().diskChanged(rig.nowMs);
-    rig.replication.durableWaits().diskChanged(rig.nowMs);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
     assertThat(rig.asked)
         .containsExactly(
             "acknowledgeToMaster[" + asked + ", " + asked / 2 + "]",
@@ -119,7 +119,7 @@ class WaitAofTest {
   @Test
   void aReplicaMayTakeBackWhatItSaidOfItsDisk() {
     ReplicaProgress replica = new ReplicaProgress(1, "127.0.0.1", 0);
-    replica.continues(rig.log.read(0), 0);
+    replica.startPartialResync(rig.log.read(0), 0);
     replica.acknowledged(new Replconf.Acknowledge(90, 80), 100, 1);
     assertThat(replica.fsyncedOffset()).isEqualTo(80);
     replica.acknowledged(new Replconf.Acknowledge(95, 200), 100, 2);
@@ -142,7 +142,7 @@ class WaitAofTest {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();
     disk.enabled = false;
-    rig.replication.durableWaits().switchedOff();
+    rig.replication.waitAofTracker().switchedOff();
     assertThat(client.take()).isEqualTo(NO_FILE);
     assertThat(client.send("WAITAOF 1 0 0")).isEqualTo(NO_FILE);
     assertThat(client.send("WAITAOF 0 0 0")).isEqualTo("*2 :0 :0");

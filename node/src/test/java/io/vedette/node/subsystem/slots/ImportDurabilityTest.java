@@ -48,7 +48,7 @@ class ImportDurabilityTest {
                   case "requestSync" -> fsyncRequestedOffset = (long) arguments[0];
                   default -> method.invoke(Durability.NONE, arguments);
                 });
-    rig.shard.replication.durableWaits().disk((Durability) disk);
+    rig.shard.replication.waitAofTracker().disk((Durability) disk);
   }
 
   @Test

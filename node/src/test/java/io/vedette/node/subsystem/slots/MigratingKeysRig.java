@@ -30,7 +30,7 @@ final class MigratingKeysRig {
   final ShardRig shard = new ShardRig(DebugAccess.YES);
   final SlotMigrationState moving = new SlotMigrationState("shard-0");
   final SlotOwnership own =
-      new SlotOwnership(shard.copy, moving, shard.pubSub, shard.blocking::slotsLeft);
+      new SlotOwnership(shard.copy, moving, shard.pubSub, shard.blocking::onSlotsLeft);
   final HiddenKeys hidden =
       new HiddenKeys(shard.copy, moving, shard.replication, shard::isScriptPaused);
   private final CopyRoleController control =

@@ -52,10 +52,10 @@ class SlotImportTest {
         }
 
         @Override
-        public void sayAlive() {}
+        public void sendHeartbeat() {}
 
         @Override
-        public void sliceSoon() {
+        public void requestSlice() {
           if (!slicesWait) {
             copying.slice();
           }
@@ -72,7 +72,7 @@ class SlotImportTest {
         }
 
         @Override
-        public void note(String text) {}
+        public void logInfo(String text) {}
       };
 
   @BeforeEach
@@ -169,7 +169,7 @@ class SlotImportTest {
 
   @Test
   void keysComeNoFasterThanReplicasTakeThem() {
-    copying.flushed();
+    copying.onFlushed();
     areReplicasBehind = true;
     load();
     assertThat(rig.shard.keyspace.size()).isEqualTo(1);
@@ -183,7 +183,7 @@ class SlotImportTest {
   /** Else the other master would have to keep what it writes meanwhile. */
   @Test
   void theStreamGoesOnWhileKeysAreTaken() {
-    copying.flushed();
+    copying.onFlushed();
     slicesWait = true;
     load();
     String append = resp("APPEND", in(0), "+");
@@ -207,7 +207,7 @@ class SlotImportTest {
   void whatIsFlushedIsCopiedAgain() {
     client.send("FLUSHALL");
     asked.clear();
-    copying.flushed();
+    copying.onFlushed();
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.COPYING);
     load();
     assertThat(asked).containsExactly("disconnect", "connect -1");
@@ -216,9 +216,9 @@ class SlotImportTest {
 
   @Test
   void anEndedImportDeletesNoKeysAfterALaterPromotion() {
-    copying.flushed();
+    copying.onFlushed();
     rig.replaced();
-    copying.end();
+    copying.stop();
     rig.passMs(100);
     rig.arrived();
     rig.passMs(100);
@@ -229,7 +229,7 @@ class SlotImportTest {
   void nothingBeginsAnewWhileSlotsChangeHands() {
     assertThat(copying.promise(HISTORY, 101, 7)).isFalse();
     assertThat(copying.promise(HISTORY, 100, 7)).isTrue();
-    copying.flushed();
+    copying.onFlushed();
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.FOLLOWING);
     assertThat(copying.promise(HISTORY, 100, 7)).isFalse();
     copying.follow(new Endpoint("127.0.0.1", 7001), 6, rig.shard.nowMs);

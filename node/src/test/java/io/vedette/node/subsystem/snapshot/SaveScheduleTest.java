@@ -40,7 +40,7 @@ class SaveScheduleTest {
 
   @Test
   void secondsCountFromTheEndOfTheLastSaveAndChangesFromItsBeginning() {
-    saving.begins(true, 1000, START_MS + 61_000);
+    saving.onSaveStarted(true, 1000, START_MS + 61_000);
     assertThat(due(3000, 200)).as("while one is in progress").isFalse();
     saving.completed(77, START_MS + 70_000, WALL_MS + 70_000);
     assertThat(saving.unsaved(1500)).isEqualTo(500);
@@ -54,7 +54,7 @@ class SaveScheduleTest {
 
   @Test
   void restsAfterAFailure() {
-    saving.begins(true, 1000, START_MS + 61_000);
+    saving.onSaveStarted(true, 1000, START_MS + 61_000);
     saving.failed(START_MS + 62_000);
     assertThat(saving.lastWasOk()).isFalse();
     assertThat(saving.unsaved(1000)).isEqualTo(1000);
@@ -67,19 +67,19 @@ class SaveScheduleTest {
 
   @Test
   void aScheduledSaveWaitsForTheOneInProgressAndRunsOnce() {
-    saving.begins(true, 0, START_MS);
+    saving.onSaveStarted(true, 0, START_MS);
     saving.schedule();
     assertThat(saving.scheduledIsDue(START_MS + 1)).isFalse();
     saving.completed(0, START_MS + 2, WALL_MS);
     assertThat(saving.scheduledIsDue(START_MS + 3)).isTrue();
-    saving.begins(true, 0, START_MS + 3);
+    saving.onSaveStarted(true, 0, START_MS + 3);
     saving.completed(0, START_MS + 4, WALL_MS);
     assertThat(saving.scheduledIsDue(START_MS + 5)).isFalse();
   }
 
   @Test
   void anAbortIsNoFailure() {
-    saving.begins(true, 1000, START_MS + 61_000);
+    saving.onSaveStarted(true, 1000, START_MS + 61_000);
     saving.aborted();
     assertThat(saving.lastWasOk()).isTrue();
     assertThat(saving.unsaved(1000)).isEqualTo(1000);
@@ -88,28 +88,28 @@ class SaveScheduleTest {
 
   @Test
   void tellsForegroundFromBackground() {
-    saving.begins(false, 0, START_MS);
+    saving.onSaveStarted(false, 0, START_MS);
     assertThat(saving.isInProgress()).isTrue();
     assertThat(saving.isBackground()).isFalse();
     assertThat(saving.takesMs(START_MS + 10)).isEqualTo(-1);
     saving.completed(0, START_MS + 10, WALL_MS);
     assertThat(saving.lastTookMs()).as("of a background save").isEqualTo(-1);
-    saving.begins(true, 0, START_MS + 20);
+    saving.onSaveStarted(true, 0, START_MS + 20);
     assertThat(saving.takesMs(START_MS + 30)).isEqualTo(10);
     assertThat(saving.saves()).isEqualTo(2);
   }
 
   @Test
   void onlyAFailureInTheBackgroundIsOneThatNobodyHeardOf() {
-    saving.begins(false, 1000, START_MS);
+    saving.onSaveStarted(false, 1000, START_MS);
     saving.failed(START_MS);
     assertThat(saving.lastWasOk()).isTrue();
-    saving.begins(true, 1000, START_MS);
+    saving.onSaveStarted(true, 1000, START_MS);
     saving.failed(START_MS);
-    saving.begins(false, 1000, START_MS);
+    saving.onSaveStarted(false, 1000, START_MS);
     saving.failed(START_MS);
     assertThat(saving.lastWasOk()).isFalse();
-    saving.begins(false, 1000, START_MS);
+    saving.onSaveStarted(false, 1000, START_MS);
     saving.completed(0, START_MS, WALL_MS);
     assertThat(saving.lastWasOk()).isTrue();
   }

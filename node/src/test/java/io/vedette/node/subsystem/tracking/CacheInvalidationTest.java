@@ -111,7 +111,7 @@ class CacheInvalidationTest {
 
   private Object trackedKeys() {
     RecordedStats told = new RecordedStats();
-    rig.tracking.tell(told);
+    rig.tracking.report(told);
     return told.stats.get("tracking_total_keys");
   }
 }

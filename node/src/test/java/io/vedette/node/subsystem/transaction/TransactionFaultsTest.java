@@ -87,7 +87,7 @@ class TransactionFaultsTest {
     String script = "redis.call('incr','b') redis.call('get','a')";
     rig.ask(0, "SCRIPT", "LOAD", script);
     shardB.state.holdsReplies = true;
-    shardB.held.durable(shardB.log.offset());
+    shardB.held.onDurable(shardB.log.offset());
 
     assertThat(rig.ask(0, "EVAL", script, "1", "b")).contains("non local key");
   }
@@ -160,7 +160,7 @@ class TransactionFaultsTest {
   @Test
   void anExpiredKeyThatAScriptDiscoversStartsEmpty() {
     rig.call(client, "SET b 41 PX 50");
-    shardB.keyspace.expiresUnasked(false);
+    shardB.keyspace.activeExpiryEnabled(false);
     shardB.nowMs += 100;
 
     assertThat(

@@ -72,7 +72,7 @@ public final class Subscriptions {
   }
 
   /** The number that the confirmation of a subscription tells: channels and patterns together. */
-  public int told(ChannelKind kind) {
+  public int reportedCount(ChannelKind kind) {
     return kind == ChannelKind.SHARD_CHANNEL
         ? count(kind)
         : count(ChannelKind.CHANNEL) + count(ChannelKind.PATTERN);

@@ -37,7 +37,7 @@ public interface ClientSocket {
   boolean isWritable();
 
   /** Whether the client's next command may run: it takes its replies, or there is room for them. */
-  default boolean hasRoom() {
+  default boolean hasOutputCapacity() {
     return isWritable();
   }
 
@@ -60,7 +60,7 @@ public interface ClientSocket {
    * Has the socket carry connections to other copies from now on; for this one it ends with {@link
    * #close}. Returns what its peer is to be answered; empty if it stays what it is.
    */
-  default Optional<String> becomeMux() {
+  default Optional<String> upgradeToMux() {
     return Optional.empty();
   }
 

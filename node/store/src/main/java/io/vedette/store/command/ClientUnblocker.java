@@ -18,7 +18,7 @@ public interface ClientUnblocker {
   void fail(String error);
 
   /** Answers what CLIENT UNBLOCK promises. */
-  default void end(boolean byError) {
+  default void unblock(boolean byError) {
     if (byError) {
       fail(UNBLOCKED);
     } else {

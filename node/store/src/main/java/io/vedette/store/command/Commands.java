@@ -53,7 +53,7 @@ public final class Commands {
    * Has a command that is absent by the table do something all the same; with null it is absent
    * again.
    */
-  public Commands whileThere(String name, CommandHandler handler) {
+  public Commands overrideUnsupported(String name, CommandHandler handler) {
     CommandSpec spec = table.find(name);
     if (spec == null || !spec.has(CommandFlag.ABSENT)) {
       throw new IllegalArgumentException("command is not marked absent: " + name);
@@ -68,7 +68,7 @@ public final class Commands {
   }
 
   private static void refuseAbsent(Execution x) {
-    throw new CommandError(UnsupportedCommands.refusal(x.spec()));
+    throw new CommandError(UnsupportedCommands.errorMessage(x.spec()));
   }
 
   /**
@@ -96,7 +96,7 @@ public final class Commands {
    *
    * @param category that most of them have, and few others
    */
-  public Commands later(CommandCategory category, Consumer<Commands> registration) {
+  public Commands registerLazily(CommandCategory category, Consumer<Commands> registration) {
     groups.add(new Group(category, registration));
     return this;
   }

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * <p>Arguments are views into {@link #bytes()}: argument {@code i} starts at {@link #offset} and
  * has {@link #length} bytes. Argument 0 is the command's name.
  *
- * <p>A handler that modifies a key calls {@link #changed()}. The command is then written to the
+ * <p>A handler that modifies a key calls {@link #markChanged()}. The command is then written to the
  * replication log verbatim, unless the handler has written {@link #effects()} instead.
  */
 public final class Execution {
@@ -52,7 +52,7 @@ public final class Execution {
   private boolean scripted;
 
   private long frozenMicros;
-  private KeyspaceEvents events = KeyspaceEvents.untold();
+  private KeyspaceEvents events = KeyspaceEvents.disabled();
 
   public Execution(
       Keyspace keyspace, ServerContext server, ReplyBuffer reply, TransactionRunner transactions) {
@@ -179,11 +179,11 @@ public final class Execution {
   /** A script begins whose commands this will execute: for them time stands still. */
   public void beginScript() {
     scripted = true;
-    moveTime();
+    advanceTime();
   }
 
   /** TIME moves on once: a script has run for so long that others are refused for its sake. */
-  public void moveTime() {
+  public void advanceTime() {
     frozenMicros = 0;
   }
 
@@ -252,7 +252,7 @@ public final class Execution {
   /**
    * Keeps a value that {@link #findForWrite} or {@link #findOrCreate} gave, after a change; a value
    * that is {@linkplain Value#isVoid void} deletes its key. Whether that counts is for {@link
-   * #changed} to say.
+   * #markChanged} to say.
    */
   public void putBack(int argument, Value value) {
     if (value.isVoid()) {
@@ -279,10 +279,10 @@ public final class Execution {
   public void store(int argument, Value value, EventClass ofClass, String event) {
     if (value.elements() > 0) {
       db().putValue(bytes(), offset(argument), length(argument), value, Database.NO_EXPIRY);
-      changed();
+      markChanged();
       notify(ofClass, event, argument);
     } else if (db().delete(bytes(), offset(argument), length(argument))) {
-      changed();
+      markChanged();
       notify(EventClass.GENERIC, "del", argument);
     }
   }
@@ -334,7 +334,7 @@ public final class Execution {
   /** Says whether the commands that follow may make their client wait. */
   public void mayBlock(boolean may) {
     mayBlock = may;
-    moveTime();
+    advanceTime();
   }
 
   /**
@@ -356,12 +356,12 @@ public final class Execution {
   // ---- what changed
 
   /** One key was written or deleted. */
-  public void changed() {
+  public void markChanged() {
     changes++;
   }
 
   /** So many keys were written or deleted. */
-  public void changed(long keys) {
+  public void markChanged(long keys) {
     changes += keys;
   }
 
@@ -392,7 +392,7 @@ public final class Execution {
   public void notify(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
     if (!keyspace.hides(bytes, offset, length)) {
-      events.tell(ofClass, event, database, bytes, offset, length);
+      events.emit(ofClass, event, database, bytes, offset, length);
     }
   }
 

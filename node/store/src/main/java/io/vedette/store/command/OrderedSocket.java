@@ -78,7 +78,7 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   /** The same with nothing instead of what was held. */
-  public void leaveOut(Part reply) {
+  public void discard(Part reply) {
     replace(reply, NOTHING);
   }
 
@@ -141,8 +141,8 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
-  public boolean hasRoom() {
-    return waitingBytes < MAX_HELD_BYTES && connection.hasRoom();
+  public boolean hasOutputCapacity() {
+    return waitingBytes < MAX_HELD_BYTES && connection.hasOutputCapacity();
   }
 
   @Override
@@ -161,8 +161,8 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
-  public Optional<String> becomeMux() {
-    return connection.becomeMux();
+  public Optional<String> upgradeToMux() {
+    return connection.upgradeToMux();
   }
 
   @Override

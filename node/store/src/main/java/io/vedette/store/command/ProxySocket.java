@@ -49,7 +49,7 @@ public final class ProxySocket {
     hearsOfPolicies = true;
   }
 
-  public boolean isToldOfPolicies() {
+  public boolean wantsPolicyUpdates() {
     return hearsOfPolicies;
   }
 
@@ -63,7 +63,7 @@ public final class ProxySocket {
   }
 
   /** A command of this connection was refused with this error, code word first. */
-  public void refused(String error) {
+  public void onRefused(String error) {
     broken |=
         error.startsWith("READONLY")
             || error.startsWith("LOADING")
@@ -73,12 +73,12 @@ public final class ProxySocket {
   }
 
   /** The master was appointed anew: it may have other slots, so the proxy must greet it first. */
-  public void reappointed() {
+  public void onReappointed() {
     broken = true;
   }
 
   /** The copy is no master any more: whatever comes on this connection is refused. */
-  public void demoted() {
+  public void onDemoted() {
     broken = true;
     former = true;
   }

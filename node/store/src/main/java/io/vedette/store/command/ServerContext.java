@@ -44,5 +44,5 @@ public interface ServerContext {
   void push(Session session, byte[] bytes, int offset, int length);
 
   /** A browser may have been made to talk to this port; its connection is being closed. */
-  default void suspected(Session session) {}
+  default void onCrossProtocolAttack(Session session) {}
 }

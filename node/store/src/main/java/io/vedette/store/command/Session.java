@@ -43,7 +43,7 @@ public final class Session extends ClientState {
   private boolean readsReplicas;
   private boolean blocked;
   private boolean postponed;
-  private ClientUnblocker interruption;
+  private ClientUnblocker unblocker;
   private long inputBytes;
 
   /** Creates the state of a new connection. */
@@ -65,7 +65,7 @@ public final class Session extends ClientState {
   }
 
   /** The command of {@link #actFor} has ended. */
-  public void actForOneself() {
+  public void clearActingUser() {
     if (oneself != null) {
       account(oneself);
       oneself = null;
@@ -152,9 +152,9 @@ public final class Session extends ClientState {
   }
 
   /** A command of this client begins. */
-  public void began(CommandSpec command, long atMs) {
+  public void onCommandStart(CommandSpec command, long atMs) {
     lastCommand = command;
-    active(atMs);
+    markActive(atMs);
   }
 
   /** The transaction that MULTI began, or null. */
@@ -191,7 +191,7 @@ public final class Session extends ClientState {
     return monitor;
   }
 
-  public void monitors(boolean now) {
+  public void setMonitor(boolean now) {
     monitor = now;
   }
 
@@ -230,7 +230,7 @@ public final class Session extends ClientState {
   public void blocked(boolean now) {
     blocked = now;
     if (!now) {
-      interruption = null;
+      unblocker = null;
     }
   }
 
@@ -244,13 +244,13 @@ public final class Session extends ClientState {
   }
 
   /** What ends its waiting before the time; null if nothing may, or it does not wait. */
-  public ClientUnblocker interruption() {
-    return interruption;
+  public ClientUnblocker unblocker() {
+    return unblocker;
   }
 
   /** Says what ends its waiting; forgotten when it ends. */
-  public void interruption(ClientUnblocker means) {
-    interruption = means;
+  public void unblocker(ClientUnblocker means) {
+    unblocker = means;
   }
 
   /** Bytes received and not executed yet. */
@@ -284,7 +284,7 @@ public final class Session extends ClientState {
   }
 
   @Override
-  protected boolean overhears(User user) {
+  protected boolean hasForbiddenSubscription(User user) {
     return subscriptions.overhears(user);
   }
 

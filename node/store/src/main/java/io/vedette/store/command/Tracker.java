@@ -45,7 +45,7 @@ public final class Tracker extends TrackingMode {
   }
 
   /** A command of the client was executed, perhaps by its script; arguments are still there. */
-  public void executed(Execution x) {
+  public void onExecuted(Execution x) {
     reads.accept(this, x);
   }
 }

@@ -79,11 +79,11 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
 
   /** Whether somebody wants to hear of new or of missed keys. */
   public boolean watchesKeys() {
-    return (told() & (EventClass.NEW.bit() | EventClass.KEY_MISS.bit())) != 0;
+    return (enabledClasses() & (EventClass.NEW.bit() | EventClass.KEY_MISS.bit())) != 0;
   }
 
   /** The classes of which anything is told at all. */
-  int told() {
+  int enabledClasses() {
     return keyspace || keyevent ? classes : 0;
   }
 }

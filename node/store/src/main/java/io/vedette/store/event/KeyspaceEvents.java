@@ -33,7 +33,7 @@ public final class KeyspaceEvents implements KeyListener {
 
   private Publisher publisher;
   private EventSelection selection = EventSelection.NOTHING;
-  private int told;
+  private int enabledClasses;
 
   /** Tells the publisher's subscribers what {@link #select} chooses; nothing at first. */
   public KeyspaceEvents(Publisher publisher) {
@@ -41,7 +41,7 @@ public final class KeyspaceEvents implements KeyListener {
   }
 
   /** Events that are never told: where there are no subscribers. */
-  public static KeyspaceEvents untold() {
+  public static KeyspaceEvents disabled() {
     return new KeyspaceEvents(NOBODY);
   }
 
@@ -53,23 +53,23 @@ public final class KeyspaceEvents implements KeyListener {
   /** Chooses what is told from now on. */
   public void select(EventSelection now) {
     selection = now;
-    told = now.told();
+    enabledClasses = now.enabledClasses();
   }
 
   /** Whether events of the class are told. */
   public boolean wants(EventClass ofClass) {
-    return (told & ofClass.bit()) != 0;
+    return (enabledClasses & ofClass.bit()) != 0;
   }
 
   /** Tells an event, if it is wanted. */
-  public void tell(
+  public void emit(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
     if (wants(ofClass) && publisher.hasListeners()) {
-      tell(event, database, Arrays.copyOfRange(bytes, offset, offset + length));
+      emit(event, database, Arrays.copyOfRange(bytes, offset, offset + length));
     }
   }
 
-  private void tell(String event, int database, byte[] key) {
+  private void emit(String event, int database, byte[] key) {
     byte[] name = event.getBytes(StandardCharsets.US_ASCII);
     if (selection.keyspace()) {
       publisher.publish(channel("__keyspace@", database, key), name);
@@ -88,11 +88,11 @@ public final class KeyspaceEvents implements KeyListener {
 
   @Override
   public void onNew(int database, byte[] bytes, int offset, int length) {
-    tell(EventClass.NEW, "new", database, bytes, offset, length);
+    emit(EventClass.NEW, "new", database, bytes, offset, length);
   }
 
   @Override
   public void onMiss(int database, byte[] bytes, int offset, int length) {
-    tell(EventClass.KEY_MISS, "keymiss", database, bytes, offset, length);
+    emit(EventClass.KEY_MISS, "keymiss", database, bytes, offset, length);
   }
 }

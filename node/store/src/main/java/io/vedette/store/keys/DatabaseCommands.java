@@ -44,20 +44,20 @@ final class DatabaseCommands {
     int first = index(x, 1, "ERR invalid first DB index");
     int second = index(x, 2, "ERR invalid second DB index");
     x.keyspace().swap(checked(x, first), checked(x, second));
-    x.changed();
+    x.markChanged();
     x.reply().ok();
   }
 
   static void flushDb(Execution x) {
     checkMode(x);
-    x.changed(Math.max(1, x.db().size()));
+    x.markChanged(Math.max(1, x.db().size()));
     x.db().clear();
     x.reply().ok();
   }
 
   static void flushAll(Execution x) {
     checkMode(x);
-    x.changed(Math.max(1, x.keyspace().size()));
+    x.markChanged(Math.max(1, x.keyspace().size()));
     x.keyspace().clear();
     x.reply().ok();
   }

@@ -50,7 +50,7 @@ final class ExpireCommands {
           .arg(x.bytes(), x.offset(KEY), x.length(KEY))
           .arg(atMs);
     }
-    x.changed();
+    x.markChanged();
     x.reply().integer(1);
   }
 

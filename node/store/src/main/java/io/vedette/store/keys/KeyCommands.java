@@ -73,7 +73,7 @@ public final class KeyCommands {
         x.notify(EventClass.GENERIC, "del", i);
       }
     }
-    x.changed(deleted);
+    x.markChanged(deleted);
     x.reply().integer(deleted);
   }
 

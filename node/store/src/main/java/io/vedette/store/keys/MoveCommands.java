@@ -40,7 +40,7 @@ final class MoveCommands {
     }
     target.putCopyOf(
         source, x.bytes(), x.offset(TARGET), x.length(TARGET), Entry.expiresAtMs(source));
-    x.changed();
+    x.markChanged();
     notify(x, "copy_to", database, TARGET);
     x.reply().integer(1);
   }
@@ -58,7 +58,7 @@ final class MoveCommands {
     Object removed = x.db().remove(x.bytes(), x.offset(SOURCE), x.length(SOURCE));
     target.putMoved(
         removed, x.bytes(), x.offset(SOURCE), x.length(SOURCE), Entry.expiresAtMs(removed));
-    x.changed();
+    x.markChanged();
     notify(x, "move_from", x.session().db(), SOURCE);
     notify(x, "move_to", database, SOURCE);
     x.reply().integer(1);
@@ -92,7 +92,7 @@ final class MoveCommands {
     Object removed = db.remove(x.bytes(), x.offset(SOURCE), x.length(SOURCE));
     db.delete(x.bytes(), x.offset(TARGET), x.length(TARGET));
     db.putMoved(removed, x.bytes(), x.offset(TARGET), x.length(TARGET), Entry.expiresAtMs(removed));
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.GENERIC, "rename_from", SOURCE);
     x.notify(EventClass.GENERIC, "rename_to", TARGET);
   }

@@ -66,6 +66,6 @@ final class ObjectCommands {
   }
 
   private static Object look(Execution x) {
-    return x.db().findUntold(x.bytes(), x.offset(KEY), x.length(KEY));
+    return x.db().findWithoutMissEvent(x.bytes(), x.offset(KEY), x.length(KEY));
   }
 }

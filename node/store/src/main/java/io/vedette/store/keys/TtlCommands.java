@@ -35,7 +35,7 @@ final class TtlCommands {
       return;
     }
     x.db().setExpiry(x.bytes(), x.offset(KEY), x.length(KEY), Database.NO_EXPIRY);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.GENERIC, "persist", 1);
     x.reply().integer(1);
   }

@@ -37,7 +37,7 @@ public final class ActiveExpiry {
    * @return number of keys deleted
    */
   public long run(LongSupplier nanoTime, long budgetNs) {
-    if (keyspace.expiryPolicy() != ExpiryPolicy.DELETE || !keyspace.expiresUnasked()) {
+    if (keyspace.expiryPolicy() != ExpiryPolicy.DELETE || !keyspace.activeExpiryEnabled()) {
       return 0;
     }
     long before = keyspace.stats().expiredKeys();
@@ -54,7 +54,7 @@ public final class ActiveExpiry {
       database = (database + 1) % keyspace.databases();
     }
     long expired = keyspace.stats().expiredKeys() - before;
-    keyspace.stats().expiryRound(looked, expired, timedOut);
+    keyspace.stats().recordExpiryCycle(looked, expired, timedOut);
     return expired;
   }
 
@@ -136,7 +136,7 @@ public final class ActiveExpiry {
     Segment home = current.table().segmentOf(hash);
     FieldExpiryPolicy.remove(keyspace, current, home, home.indexOf(hash, entry), PARTS_PER_CHECK);
     long nextMs = FieldExpiryPolicy.of(entry).earliestExpiryMs();
-    current.table().segmentOf(hash).due(nextMs);
+    current.table().segmentOf(hash).noteExpiry(nextMs);
     return nextMs <= keyspace.nowMs();
   }
 }

@@ -49,7 +49,7 @@ public final class Database {
   }
 
   /** Makes room for so many keys, if there are none yet: saves moving them as the table grows. */
-  public void expect(long keys) {
+  public void presize(long keys) {
     if (table.size() == 0) {
       table = keyspace.newTable(keys);
     }
@@ -80,13 +80,13 @@ public final class Database {
    * overlap, and the commands that then use the keys find them in the processor's cache. What it
    * returns is of no use, but keeps the reads from being optimized away.
    */
-  public int touchPlace(long hash) {
-    return table.touchPlace(hash);
+  public int prefetchSlot(long hash) {
+    return table.prefetchSlot(hash);
   }
 
   /** The same with what lies there, once the places of all have been touched. */
   public int touchEntry(long hash) {
-    return table.touchEntry(hash);
+    return table.prefetchEntry(hash);
   }
 
   /** The entry of a living key for a read command (counted, access noted), or null. */
@@ -102,7 +102,7 @@ public final class Database {
   public Object findUntouched(byte[] key, int offset, int length) {
     Object entry = peek(key, offset, length);
     if (entry == null) {
-      keyspace.missed(index, key, offset, length);
+      keyspace.onKeyMissed(index, key, offset, length);
     } else {
       keyspace.stats().hits++;
     }
@@ -110,7 +110,7 @@ public final class Database {
   }
 
   /** As {@link #findUntouched}, but nobody is told that there is no such key. */
-  public Object findUntold(byte[] key, int offset, int length) {
+  public Object findWithoutMissEvent(byte[] key, int offset, int length) {
     Object entry = peek(key, offset, length);
     if (entry == null) {
       keyspace.stats().misses++;
@@ -185,8 +185,8 @@ public final class Database {
   /** Removes an entry whose time has come and reports it. */
   void expire(Segment segment, int slot) {
     byte[] key = Entry.copyKey(segment.slots[slot]);
-    keyspace.arrays().giveBack(drop(segment, slot));
-    keyspace.expired(index, key);
+    keyspace.arrays().recycle(drop(segment, slot));
+    keyspace.onKeyExpired(index, key);
   }
 
   /** Removes an entry that no command asked to delete, and returns it. */
@@ -234,7 +234,7 @@ public final class Database {
         byte[] entry =
             PackedEntry.ofBytes(keyspace.arrays(), key, offset, length, value, at, bytes, expiry);
         put(hash, segment, slot, entry);
-        keyspace.arrays().giveBack(old);
+        keyspace.arrays().recycle(old);
       }
     }
     touch(key, offset, length, false);
@@ -344,7 +344,7 @@ public final class Database {
     if (slot < 0) {
       Entry.setAccessClock(entry, clock.fresh());
       table.add(hash, entry);
-      keyspace.created(index, entry);
+      keyspace.onKeyCreated(index, entry);
     } else {
       Entry.setAccessClock(entry, clock.used(Entry.accessClock(segment.slots[slot])));
       table.replace(segment, slot, entry);
@@ -354,7 +354,7 @@ public final class Database {
   private void overwritten(Segment segment, byte[] entry, long oldExpiry, long newExpiry) {
     int before = PackedEntry.accessClock(entry);
     PackedEntry.setAccessClock(entry, keyspace.accessClock().used(before));
-    table.expiryChanges(segment, oldExpiry, newExpiry);
+    table.onExpiryChange(segment, oldExpiry, newExpiry);
   }
 
   private long absolute(long expiresAtMs, Object old) {
@@ -367,7 +367,7 @@ public final class Database {
   /** Removes a living key; says whether there was one. */
   public boolean delete(byte[] key, int offset, int length) {
     Object entry = remove(key, offset, length);
-    keyspace.arrays().giveBack(entry);
+    keyspace.arrays().recycle(entry);
     return Entry.end(entry);
   }
 
@@ -396,7 +396,7 @@ public final class Database {
     Segment segment = table.segmentOf(hash);
     long oldExpiry = Entry.expiresAtMs(entry);
     if (Entry.overwriteExpiry(entry, expiresAtMs)) {
-      table.expiryChanges(segment, oldExpiry, expiresAtMs);
+      table.onExpiryChange(segment, oldExpiry, expiresAtMs);
     } else {
       byte[] moved = PackedEntry.withExpiry((byte[]) entry, expiresAtMs);
       put(hash, segment, segment.indexOf(hash, entry), moved);
@@ -439,13 +439,13 @@ public final class Database {
   public void clear() {
     keyspace.beforeReplacingDatabase();
     empty();
-    keyspace.exchanged();
+    keyspace.onDatabasesReplaced();
   }
 
   /** The same, but who hears of all changes is still to be told. */
   void empty() {
     watched.touchAll(table, null);
-    table.end();
+    table.release();
     table = keyspace.newTable();
   }
 

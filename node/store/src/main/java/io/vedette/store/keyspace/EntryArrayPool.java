@@ -16,7 +16,7 @@ final class EntryArrayPool {
   private final byte[] counts = new byte[MAX_BYTES + 1];
 
   /** Takes what nobody refers to any more. */
-  void giveBack(Object entry) {
+  void recycle(Object entry) {
     if (entry instanceof byte[] array && array.length <= MAX_BYTES && counts[array.length] < KEPT) {
       arrays[array.length * KEPT + counts[array.length]++] = array;
     }

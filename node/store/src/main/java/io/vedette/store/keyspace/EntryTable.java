@@ -73,7 +73,7 @@ final class EntryTable {
   }
 
   /** An empty table that so many entries fill without a split, or with few. */
-  static EntryTable withRoomFor(long entries, long seed) {
+  static EntryTable withCapacity(long entries, long seed) {
     int depth = 0;
     while (depth < MAX_INITIAL_DEPTH && (USUAL_ENTRIES << depth) < entries) {
       depth++;
@@ -85,15 +85,15 @@ final class EntryTable {
     return KeyHash.hash(seed, key, offset, length);
   }
 
-  /** See {@link Database#touchPlace}. */
-  int touchPlace(long hash) {
+  /** See {@link Database#prefetchSlot}. */
+  int prefetchSlot(long hash) {
     Segment segment = segmentOf(hash);
     int home = (int) hash & Segment.MASK;
     return segment.tags[home] + (segment.slots[home] == null ? 0 : 1);
   }
 
   /** See {@link Database#touchEntry}. */
-  int touchEntry(long hash) {
+  int prefetchEntry(long hash) {
     Segment segment = segmentOf(hash);
     int slot = segment.alike(hash, -1);
     return slot >= 0 ? Entry.touch(segment.slots[slot]) : 0;
@@ -167,7 +167,7 @@ final class EntryTable {
 
   private void preserve(Segment segment, int slot) {
     if (snapshot == null) {
-      segment.allTaken(snapshotNumber);
+      segment.markAllTaken(snapshotNumber);
     } else if (!segment.isTaken(slot, snapshotNumber)) {
       snapshot.take(snapshotDatabase, segment.slots[slot]);
       segment.taken(slot, snapshotNumber);
@@ -184,7 +184,7 @@ final class EntryTable {
       if (snapshot != null && !snapshot.take(snapshotDatabase, segment, snapshotNumber)) {
         return false;
       }
-      segment.allTaken(snapshotNumber);
+      segment.markAllTaken(snapshotNumber);
     }
     return true;
   }
@@ -213,7 +213,7 @@ final class EntryTable {
   void replace(Segment segment, int slot, Object entry) {
     beforeChange(segment, slot);
     Object old = segment.slots[slot];
-    expiryChanges(segment, Entry.expiresAtMs(old), Entry.expiresAtMs(entry));
+    onExpiryChange(segment, Entry.expiresAtMs(old), Entry.expiresAtMs(entry));
     partsChange(segment, old, entry);
     discount(old);
     account(entry);
@@ -224,7 +224,7 @@ final class EntryTable {
   }
 
   /** Says that an entry of the segment gets another expiry. */
-  void expiryChanges(Segment segment, long fromMs, long toMs) {
+  void onExpiryChange(Segment segment, long fromMs, long toMs) {
     if (fromMs == toMs) {
       return;
     }
@@ -248,7 +248,7 @@ final class EntryTable {
     if (value != null) {
       segment.partlyExpiring++;
       partlyExpiring++;
-      segment.due(value.earliestExpiryMs());
+      segment.noteExpiry(value.earliestExpiryMs());
     }
   }
 
@@ -256,7 +256,7 @@ final class EntryTable {
   Object remove(Segment segment, int slot) {
     beforeChange(segment, slot);
     Object entry = segment.slots[slot];
-    expiryChanges(segment, Entry.expiresAtMs(entry), Database.NO_EXPIRY);
+    onExpiryChange(segment, Entry.expiresAtMs(entry), Database.NO_EXPIRY);
     partsChange(segment, entry, null);
     discount(entry);
     segment.removeAt(slot);
@@ -291,7 +291,7 @@ final class EntryTable {
     discount(entry);
     account(entry);
     if (partlyExpiring > 0 && entry.value() instanceof PartlyExpiring value) {
-      segmentOf(Entry.hash(seed, entry)).due(value.earliestExpiryMs());
+      segmentOf(Entry.hash(seed, entry)).noteExpiry(value.earliestExpiryMs());
     }
   }
 
@@ -382,9 +382,9 @@ final class EntryTable {
   }
 
   /** Nobody uses the table any more but a snapshot, if one is open. */
-  void end() {
+  void release() {
     if (hadPages && snapshot == null) {
-      PageMemory.later(() -> forEach(Entry::end));
+      PageMemory.releaseLater(() -> forEach(Entry::end));
     }
   }
 

@@ -205,7 +205,7 @@ public final class Eviction {
         keyspace.stats().evictedKeys++;
         int offset = Entry.keyOffset(entry);
         listener.onEvicted(index, Entry.keyBytes(entry), offset, Entry.keyLength(entry));
-        keyspace.arrays().giveBack(entry);
+        keyspace.arrays().recycle(entry);
         return true;
       }
     }

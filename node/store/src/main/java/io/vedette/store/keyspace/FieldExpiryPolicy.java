@@ -90,7 +90,7 @@ final class FieldExpiryPolicy {
     } else {
       database.putBack(key, 0, key.length, value);
     }
-    keyspace.partsExpired(database.index(), key, parts, all);
+    keyspace.onFieldsExpired(database.index(), key, parts, all);
     return true;
   }
 }

@@ -9,7 +9,7 @@ import io.vedette.protocol.rdb.RdbWriter;
 public record FrozenBytes(int rdbType, byte[] bytes, int from) implements FrozenValue {
   @Override
   public boolean writeSome(RdbWriter out, int budgetBytes) {
-    out.stringValue(bytes, from, bytes.length - from);
+    out.writeString(bytes, from, bytes.length - from);
     return false;
   }
 }

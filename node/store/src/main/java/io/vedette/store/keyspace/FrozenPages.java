@@ -27,7 +27,7 @@ final class FrozenPages implements FrozenValue {
   public boolean writeSome(RdbWriter out, int budgetBytes) {
     if (RdbWriter.mayCompress(pages.length())) {
       byte[] content = pages.toByteArray();
-      out.stringValue(content, 0, content.length);
+      out.writeString(content, 0, content.length);
       written = content.length;
     } else {
       writePart(out, budgetBytes);
@@ -48,7 +48,7 @@ final class FrozenPages implements FrozenValue {
     while (written < end) {
       int part = Math.min(some.length, end - written);
       pages.copyTo(written, some, 0, part);
-      out.raw(some, 0, part);
+      out.writeRaw(some, 0, part);
       written += part;
     }
   }

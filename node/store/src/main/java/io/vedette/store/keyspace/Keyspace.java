@@ -52,7 +52,7 @@ public final class Keyspace {
 
   private long exchanges;
   private boolean notesAccess = true;
-  private boolean expiresUnasked = true;
+  private boolean activeExpiryEnabled = true;
   private BooleanSupplier hidesExpired = () -> false;
   private SnapshotCursor snapshot;
   private long lastSnapshotNumber;
@@ -111,7 +111,7 @@ public final class Keyspace {
   }
 
   EntryTable newTable(long expectedEntries) {
-    return counting(EntryTable.withRoomFor(expectedEntries, hashSeed));
+    return counting(EntryTable.withCapacity(expectedEntries, hashSeed));
   }
 
   // ---- keys that move between shards
@@ -242,12 +242,12 @@ public final class Keyspace {
   }
 
   /** Whether keys whose time has come are deleted though nobody asks for them. */
-  boolean expiresUnasked() {
-    return expiresUnasked;
+  boolean activeExpiryEnabled() {
+    return activeExpiryEnabled;
   }
 
-  public void expiresUnasked(boolean now) {
-    expiresUnasked = now;
+  public void activeExpiryEnabled(boolean now) {
+    activeExpiryEnabled = now;
   }
 
   void noteAccess(Object entry) {
@@ -343,7 +343,7 @@ public final class Keyspace {
   }
 
   /** Before this Unix time a master takes no key or field for expired. */
-  public void sparesUntil(long unixMs) {
+  public void suspendExpiryUntil(long unixMs) {
     sparesUntilMs = unixMs;
   }
 
@@ -376,16 +376,16 @@ public final class Keyspace {
   /** Has one more listener hear of every change; without any, changes cost nothing more. */
   public void addChangeListener(ChangeListener listener) {
     changeListeners.add(listener);
-    tellChanges();
+    installChangeListeners();
   }
 
   /** It hears of no change any more. */
   public void removeChangeListener(ChangeListener listener) {
     changeListeners.remove(listener);
-    tellChanges();
+    installChangeListeners();
   }
 
-  private void tellChanges() {
+  private void installChangeListeners() {
     changeListener = ChangeListeners.of(changeListeners);
     for (Database database : databases) {
       if (database != null) {
@@ -395,33 +395,33 @@ public final class Keyspace {
   }
 
   /** Whole databases have another content now. */
-  void exchanged() {
+  void onDatabasesReplaced() {
     exchanges++;
     if (changeListener != null) {
       changeListener.onExchange();
     }
   }
 
-  void created(int database, Object entry) {
+  void onKeyCreated(int database, Object entry) {
     if (keyListener != null && !hides(entry)) {
       byte[] bytes = Entry.keyBytes(entry);
       keyListener.onNew(database, bytes, Entry.keyOffset(entry), Entry.keyLength(entry));
     }
   }
 
-  void missed(int database, byte[] key, int offset, int length) {
+  void onKeyMissed(int database, byte[] key, int offset, int length) {
     stats.misses++;
     if (keyListener != null) {
       keyListener.onMiss(database, key, offset, length);
     }
   }
 
-  void expired(int database, byte[] key) {
+  void onKeyExpired(int database, byte[] key) {
     stats.expiredKeys++;
     expiryListener.onExpired(database, key);
   }
 
-  void partsExpired(int database, byte[] key, List<byte[]> parts, boolean all) {
+  void onFieldsExpired(int database, byte[] key, List<byte[]> parts, boolean all) {
     expiryListener.onPartsExpired(database, key, parts, all);
   }
 
@@ -464,7 +464,7 @@ public final class Keyspace {
     if (first != second) {
       beforeReplacingDatabase();
       database(first).swapWith(database(second));
-      exchanged();
+      onDatabasesReplaced();
     }
   }
 
@@ -476,7 +476,7 @@ public final class Keyspace {
         database.empty();
       }
     }
-    exchanged();
+    onDatabasesReplaced();
   }
 
   /**
@@ -492,7 +492,7 @@ public final class Keyspace {
       Database theirs = i < other.databases.length ? other.databases[i] : null;
       if (theirs != null && theirs.size() > 0) {
         database(i).swapWith(theirs);
-        theirs.table().end();
+        theirs.table().release();
       } else if (databases[i] != null && databases[i].size() > 0) {
         databases[i].empty();
       }
@@ -500,7 +500,7 @@ public final class Keyspace {
     if (moving != null) {
       recount();
     }
-    exchanged();
+    onDatabasesReplaced();
   }
 
   /** Removes all keys, functions and scripts. */
@@ -526,7 +526,7 @@ public final class Keyspace {
     return snapshot != null;
   }
 
-  void snapshotClosed(SnapshotCursor closed) {
+  void onSnapshotClosed(SnapshotCursor closed) {
     if (snapshot == closed) {
       snapshot = null;
     }

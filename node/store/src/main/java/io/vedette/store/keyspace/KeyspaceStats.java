@@ -36,7 +36,7 @@ public final class KeyspaceStats {
    * @param expired those of them whose time had come
    * @param timedOut whether time was up before all were met
    */
-  void expiryRound(long looked, long expired, boolean timedOut) {
+  void recordExpiryCycle(long looked, long expired, boolean timedOut) {
     double share = looked == 0 ? 0 : (double) expired / looked;
     staleShare += NEWEST_WEIGHT * (share - staleShare);
     expiryTimeouts += timedOut ? 1 : 0;

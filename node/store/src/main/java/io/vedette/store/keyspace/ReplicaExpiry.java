@@ -30,7 +30,7 @@ public final class ReplicaExpiry {
   }
 
   /** A client of a replica wrote to a key, which may have an expiry now, or none any more. */
-  public void written(int database, byte[] key, int offset, int length) {
+  public void onKeyWritten(int database, byte[] key, int offset, int length) {
     Object entry = keyspace.database(database).peek(key, offset, length);
     long expiresAtMs = entry == null ? Database.NO_EXPIRY : Entry.expiresAtMs(entry);
     Place place = new Place(database, new HashedBytes(key, offset, length));
@@ -61,7 +61,7 @@ public final class ReplicaExpiry {
 
   /** Deletes what is due, until the time is used up. */
   public void run(LongSupplier nanoTime, long budgetNs) {
-    if (inOrder.isEmpty() || !keyspace.expiresUnasked()) {
+    if (inOrder.isEmpty() || !keyspace.activeExpiryEnabled()) {
       return;
     }
     long deadline = nanoTime.getAsLong() + budgetNs;

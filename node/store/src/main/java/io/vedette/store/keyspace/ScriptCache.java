@@ -106,11 +106,11 @@ public final class ScriptCache {
     sourceBytes += script.source().length;
     if (!script.isKept()) {
       evaluated.put(script.sha(), script);
-      leaveRoom();
+      evictIfFull();
     }
   }
 
-  private void leaveRoom() {
+  private void evictIfFull() {
     if (evaluated.size() > MAX_EVALUATED) {
       Iterator<CachedScript> oldest = evaluated.values().iterator();
       CachedScript leaving = oldest.next();

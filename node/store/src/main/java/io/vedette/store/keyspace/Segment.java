@@ -135,7 +135,7 @@ final class Segment {
   }
 
   /** Says that of every entry before a slot. */
-  void takenBefore(int end, long snapshot) {
+  void markTakenBefore(int end, long snapshot) {
     for (int slot = 0; slot < end; slot++) {
       if (slots[slot] != null) {
         taken(slot, snapshot);
@@ -144,7 +144,7 @@ final class Segment {
   }
 
   /** A snapshot is done here. */
-  void allTaken(long snapshot) {
+  void markAllTaken(long snapshot) {
     snapshotSeen = snapshot;
     taken = null;
   }
@@ -170,19 +170,19 @@ final class Segment {
     PartlyExpiring value = FieldExpiryPolicy.of(entry);
     if (value != null) {
       partlyExpiring++;
-      due(value.earliestExpiryMs());
+      noteExpiry(value.earliestExpiryMs());
     }
     return slot;
   }
 
   /** Something expires here at this time. */
-  void due(long atMs) {
+  void noteExpiry(long atMs) {
     earliestExpiryMs = Math.min(earliestExpiryMs, atMs);
   }
 
   void expiryAdded(long expiresAtMs) {
     expiring++;
-    due(expiresAtMs);
+    noteExpiry(expiresAtMs);
   }
 
   /** Empties a slot and closes the gap in its cluster; later slots change their entries. */

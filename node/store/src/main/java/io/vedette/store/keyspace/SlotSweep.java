@@ -117,7 +117,7 @@ public final class SlotSweep {
       EntryTable table = current.table();
       long hash = Entry.hash(table.seed, entry);
       Segment home = table.segmentOf(hash);
-      keyspace.arrays().giveBack(current.drop(home, home.indexOf(hash, entry)));
+      keyspace.arrays().recycle(current.drop(home, home.indexOf(hash, entry)));
     }
     deleted += keys.size();
     listener.deleted(current.index(), keys);

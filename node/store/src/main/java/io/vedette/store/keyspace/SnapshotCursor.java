@@ -95,7 +95,7 @@ public final class SnapshotCursor {
         source.table().thaw();
       }
       sources.clear();
-      keyspace.snapshotClosed(this);
+      keyspace.onSnapshotClosed(this);
     }
   }
 
@@ -120,7 +120,7 @@ public final class SnapshotCursor {
       Object entry = segment.slots[slot];
       if (entry != null && !segment.isTaken(slot, number)) {
         if (bytesLeft <= 0) {
-          segment.takenBefore(slot, number);
+          segment.markTakenBefore(slot, number);
           return false;
         }
         bytesLeft -= EntryTable.accountedBytes(entry);

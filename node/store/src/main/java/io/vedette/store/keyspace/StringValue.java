@@ -154,7 +154,7 @@ public final class StringValue implements Value {
 
       @Override
       public boolean writeSome(RdbWriter out, int budgetBytes) {
-        out.stringValue(bytes, 0, length);
+        out.writeString(bytes, 0, length);
         return false;
       }
     };

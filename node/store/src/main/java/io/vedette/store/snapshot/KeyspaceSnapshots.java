@@ -52,26 +52,26 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   public byte[] withoutKeys(SnapshotIdentity identity, boolean functions) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(bytes::write, compress.getAsBoolean());
-    out.header();
-    out.aux("redis-ver", REDIS_VERSION);
-    out.aux("redis-bits", "64");
+    out.writeHeader();
+    out.writeAux("redis-ver", REDIS_VERSION);
+    out.writeAux("redis-bits", "64");
     writeOrigin(out, identity);
     if (functions) {
       writeLibraries(out);
     }
-    out.end();
+    out.finish();
     return bytes.toByteArray();
   }
 
   private static void writeOrigin(RdbWriter out, SnapshotIdentity identity) {
-    out.aux("repl-stream-db", Integer.toString(identity.database()));
-    out.aux("repl-id", identity.replicationId());
-    out.aux("repl-offset", Long.toString(identity.offsetBytes()));
+    out.writeAux("repl-stream-db", Integer.toString(identity.database()));
+    out.writeAux("repl-id", identity.replicationId());
+    out.writeAux("repl-offset", Long.toString(identity.offsetBytes()));
   }
 
   private void writeLibraries(RdbWriter out) {
     for (String name : keyspace.libraries().names()) {
-      out.function(keyspace.libraries().source(name));
+      out.writeFunction(keyspace.libraries().source(name));
     }
   }
 
@@ -181,23 +181,23 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       cursor = of;
       // Older servers refuse the newer version, and should read all that they can.
       if (keyspace.isPartlyExpiring()) {
-        out.headerWithFieldExpiry(dialect);
+        out.writeHeaderWithFieldExpiry(dialect);
       } else {
-        out.header();
+        out.writeHeader();
       }
-      out.aux("redis-ver", REDIS_VERSION);
-      out.aux("redis-bits", "64");
-      out.aux("ctime", Long.toString(wallMs.getAsLong() / 1000));
-      out.aux("used-mem", Long.toString(keyspace.memoryBytes()));
+      out.writeAux("redis-ver", REDIS_VERSION);
+      out.writeAux("redis-bits", "64");
+      out.writeAux("ctime", Long.toString(wallMs.getAsLong() / 1000));
+      out.writeAux("used-mem", Long.toString(keyspace.memoryBytes()));
       writeOrigin(out, identity);
-      out.aux("aof-base", use == Use.AOF_BASE ? "1" : "0");
+      out.writeAux("aof-base", use == Use.AOF_BASE ? "1" : "0");
       if (use != Use.RESYNC) {
-        out.aux("vedette-epoch", Long.toString(identity.epoch()));
+        out.writeAux("vedette-epoch", Long.toString(identity.epoch()));
       }
-      keyspace.scripts().all().forEach(script -> out.script(script.source()));
+      keyspace.scripts().all().forEach(script -> out.writeScript(script.source()));
       if (slots.isEmpty()) {
         TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
-            .forEach(record -> out.aux(TransactionRecords.FIELD, record));
+            .forEach(record -> out.writeAux(TransactionRecords.FIELD, record));
       }
       writeLibraries(out);
     }
@@ -228,7 +228,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       requireWhole();
       boolean more = !cursor.isClosed() || entries.hasWaiting();
       if (!more) {
-        out.end();
+        out.finish();
       } else if (use == Use.RESYNC) {
         out.flush();
       }

@@ -43,7 +43,7 @@ public final class SnapshotLoader implements RdbVisitor {
    * Says how long the RDB is. Its announced sizes are then believed as far as they can be true, and
    * room is made at once, which spares moving entries as the tables grow.
    */
-  public void plausibleBytes(long rdbBytes) {
+  public void setRdbSize(long rdbBytes) {
     plausibleEntries = rdbBytes / SHORTEST_USUAL_ENTRY_BYTES;
   }
 
@@ -89,7 +89,7 @@ public final class SnapshotLoader implements RdbVisitor {
 
   @Override
   public void sizes(long entries, long expiringEntries) {
-    database.expect(Math.min(entries, plausibleEntries));
+    database.presize(Math.min(entries, plausibleEntries));
   }
 
   @Override

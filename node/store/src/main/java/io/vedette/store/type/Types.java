@@ -37,17 +37,17 @@ public final class Types {
   /** Adds the commands of every type. */
   public static void register(Commands commands) {
     commands
-        .later(CommandCategory.STRING, StringCommands::register)
-        .later(CommandCategory.HASH, HashCommands::register)
-        .later(CommandCategory.SET, SetCommands::register)
-        .later(CommandCategory.LIST, ListCommands::register)
-        .later(CommandCategory.SORTEDSET, ZSetCommands::register)
-        .later(CommandCategory.STREAM, StreamCommands::register)
-        .later(CommandCategory.BITMAP, BitmapCommands::register)
-        .later(CommandCategory.HYPERLOGLOG, HyperLogLogCommands::register)
-        .later(CommandCategory.GEO, GeoCommands::register)
-        .later(CommandCategory.LIST, SortCommands::register)
-        .later(
+        .registerLazily(CommandCategory.STRING, StringCommands::register)
+        .registerLazily(CommandCategory.HASH, HashCommands::register)
+        .registerLazily(CommandCategory.SET, SetCommands::register)
+        .registerLazily(CommandCategory.LIST, ListCommands::register)
+        .registerLazily(CommandCategory.SORTEDSET, ZSetCommands::register)
+        .registerLazily(CommandCategory.STREAM, StreamCommands::register)
+        .registerLazily(CommandCategory.BITMAP, BitmapCommands::register)
+        .registerLazily(CommandCategory.HYPERLOGLOG, HyperLogLogCommands::register)
+        .registerLazily(CommandCategory.GEO, GeoCommands::register)
+        .registerLazily(CommandCategory.LIST, SortCommands::register)
+        .registerLazily(
             CommandCategory.KEYSPACE,
             all -> DumpCommands.register(all, Types::value, Types::decoder));
   }

@@ -23,7 +23,7 @@ class ProxySocketTest {
   @Test
   void aMasterThatIsAppointedAnewIsGreetedFirst() {
     assertThat(proxy.mustShakeHands(spec("get"))).isFalse();
-    proxy.reappointed();
+    proxy.onReappointed();
     assertThat(proxy.mustShakeHands(spec("get"))).isTrue();
     assertThat(proxy.mustShakeHands(handshake())).isFalse();
     assertThat(proxy.isFormer()).isFalse();
@@ -31,7 +31,7 @@ class ProxySocketTest {
 
   @Test
   void aMasterThatWasDemotedHasForgottenTheConnection() {
-    proxy.demoted();
+    proxy.onDemoted();
     assertThat(proxy.mustShakeHands(spec("get"))).isTrue();
     assertThat(proxy.isFormer()).isTrue();
   }

@@ -22,7 +22,7 @@ class BulkLoadTest {
     Random random = new Random(42);
     Keyspace one = keyspace();
     Keyspace other = keyspace();
-    one.database(2).expect(3_000);
+    one.database(2).presize(3_000);
     BulkLoad bulk = new BulkLoad(one, 2);
     for (int i = 0; i < 10_000; i++) {
       byte[] key = ("key:" + random.nextInt(6_000)).getBytes(StandardCharsets.US_ASCII);
@@ -49,7 +49,7 @@ class BulkLoadTest {
   void aWrongExpectationChangesNothing() {
     for (long expected : new long[] {0, 1, 10, 5_000, 1_000_000}) {
       Keyspace keyspace = keyspace();
-      keyspace.database(0).expect(expected);
+      keyspace.database(0).presize(expected);
       BulkLoad bulk = new BulkLoad(keyspace, 0);
       for (int i = 0; i < 5_000; i++) {
         byte[] key = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);

@@ -20,7 +20,7 @@ class ReplicaExpiryTest {
   private void write(String key, long expiresAtMs) {
     set(keyspace.database(0), key, "v", expiresAtMs);
     byte[] bytes = key.getBytes(StandardCharsets.US_ASCII);
-    expiry.written(0, bytes, 0, bytes.length);
+    expiry.onKeyWritten(0, bytes, 0, bytes.length);
   }
 
   private long sizeAfter(long ms) {

@@ -24,16 +24,16 @@ public final class OneValueRdb {
   public static byte[] of(int type, Consumer<RdbWriter> value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter((b, offset, length) -> bytes.write(b, offset, length), true);
-    out.header();
+    out.writeHeader();
     out.beginEntry(type, KEY, 0, 1, RdbFormat.NO_EXPIRY);
     value.accept(out);
-    out.end();
+    out.finish();
     return bytes.toByteArray();
   }
 
   /** Writes a string; one byte for each character. */
   public static void string(RdbWriter out, String text) {
-    out.stringValue(text.getBytes(ISO_8859_1), 0, text.length());
+    out.writeString(text.getBytes(ISO_8859_1), 0, text.length());
   }
 
   /** Reads an RDB in pieces of so many bytes; the value, or null where it was skipped as empty. */

@@ -17,7 +17,7 @@ public final class Account {
     return user;
   }
 
-  void become(User changed) {
+  void update(User changed) {
     user = changed;
   }
 

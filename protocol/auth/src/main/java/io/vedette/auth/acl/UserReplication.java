@@ -36,7 +36,7 @@ public final class UserReplication {
   }
 
   /** Users were changed here. */
-  public void changed() {
+  public void publishChanges() {
     Map<String, String> now = present();
     TreeSet<String> names = new TreeSet<>(known.keySet());
     names.addAll(now.keySet());
@@ -54,7 +54,7 @@ public final class UserReplication {
    * @param rules of each user that ever was, or {@link #DELETED}
    * @return whether anything is different now
    */
-  public boolean heard(Map<String, String> rules) {
+  public boolean applyRemoteChanges(Map<String, String> rules) {
     boolean isDifferent = false;
     for (Map.Entry<String, String> user : rules.entrySet()) {
       String before = known.getOrDefault(user.getKey(), DELETED);

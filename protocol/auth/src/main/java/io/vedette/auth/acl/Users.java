@@ -72,7 +72,7 @@ public final class Users {
       account = new Account(after);
       byName.put(name, account);
     } else {
-      account.become(after);
+      account.update(after);
     }
     return account;
   }
@@ -150,7 +150,7 @@ public final class Users {
           if (account == null) {
             byName.put(name, new Account(user));
           } else {
-            account.become(user);
+            account.update(user);
           }
         });
   }

@@ -44,26 +44,26 @@ public final class AccessGuard {
   }
 
   /** The same, and keeps it. */
-  public Denial refused(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+  public Denial checkAndLog(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
     Denial denial = denial(client, spec, batch, command);
     if (denial != null) {
-      keep(client, denial, client.context());
+      logDenial(client, denial, client.context());
     }
     return denial;
   }
 
   /** Keeps why a client's user may not do something. */
-  public void keep(ClientState client, Denial denial, DenialLog.Context context) {
+  public void logDenial(ClientState client, Denial denial, DenialLog.Context context) {
     String user = client.account().user().name();
-    keep(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
+    logDenial(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
   }
 
   /** Somebody tried to log in as a user with a wrong password. */
-  void wrongPassword(ClientState client, String command, String user) {
-    keep(client, new DenialLog.Event("auth", client.context(), command, user));
+  void logAuthFailure(ClientState client, String command, String user) {
+    logDenial(client, new DenialLog.Event("auth", client.context(), command, user));
   }
 
-  private void keep(ClientState client, DenialLog.Event event) {
+  private void logDenial(ClientState client, DenialLog.Event event) {
     log.add(event, ClientLine.of(client, clientsMs.getAsLong()).strip(), wallMs.getAsLong());
   }
 }

@@ -30,7 +30,7 @@ public final class AuthRateLimiter {
   }
 
   /** A guess was wrong. */
-  synchronized void failed(String address, long nowMs) {
+  synchronized void recordFailure(String address, long nowMs) {
     Left left = byAddress.remove(address);
     double guesses = left == null ? PER_SECOND : refilled(left, nowMs);
     if (byAddress.size() >= MAX_ADDRESSES) {

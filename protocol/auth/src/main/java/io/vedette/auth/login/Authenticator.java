@@ -14,17 +14,17 @@ import java.util.function.Predicate;
  */
 public final class Authenticator {
   private final Users users;
-  private final AuthRateLimiter guesses;
+  private final AuthRateLimiter rateLimiter;
   private Predicate<byte[]> members = password -> false;
 
   /** Knows these users, who may change at any time. */
-  public Authenticator(Users users, AuthRateLimiter guesses) {
+  public Authenticator(Users users, AuthRateLimiter rateLimiter) {
     this.users = users;
-    this.guesses = guesses;
+    this.rateLimiter = rateLimiter;
   }
 
   /** Lets other processes of the cluster in, whatever the users are, by passwords of their own. */
-  public void admit(Predicate<byte[]> passwords) {
+  public void admitMembers(Predicate<byte[]> passwords) {
     members = passwords;
   }
 
@@ -65,13 +65,13 @@ public final class Authenticator {
   }
 
   /** A new connection is the user {@code default}'s, at once if no password is needed. */
-  public void opened(ClientState client) {
+  public void onConnected(ClientState client) {
     client.account(users.defaultUser());
     client.authenticated(!isRequired());
   }
 
   /** The user of this name if that is its password; null if not. */
-  Account accepted(String name, byte[] given) {
+  Account verify(String name, byte[] given) {
     Account account = users.find(name);
     PasswordHash password = PasswordHash.of(given, 0, given.length);
     if (name.equals(User.DEFAULT) && members.test(given)) {
@@ -81,12 +81,12 @@ public final class Authenticator {
   }
 
   /** Whether a client from this address may try a password now. */
-  boolean mayGuess(String address, long nowMs) {
-    return guesses.allows(address, nowMs);
+  boolean mayAttempt(String address, long nowMs) {
+    return rateLimiter.allows(address, nowMs);
   }
 
   /** A client from this address tried a wrong one. */
-  void guessedWrong(String address, long nowMs) {
-    guesses.failed(address, nowMs);
+  void recordFailure(String address, long nowMs) {
+    rateLimiter.recordFailure(address, nowMs);
   }
 }

@@ -159,7 +159,7 @@ public final class ClientReplies {
     if (x.argumentCount() > 3 && !hasType) {
       throw Request.SYNTAX;
     }
-    me.hearsOfMaintenance(isOn(x));
+    me.wantsMaintenanceNotices(isOn(x));
     x.reply().ok();
   }
 

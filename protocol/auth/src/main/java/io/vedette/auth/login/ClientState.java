@@ -31,7 +31,7 @@ public abstract class ClientState {
   private String libraryVersion = "";
   private boolean evictable = true;
   private ConfirmPolicy confirmedBy;
-  private boolean hearsOfMaintenance;
+  private boolean wantsMaintenanceNotices;
 
   /**
    * A new connection.
@@ -60,7 +60,7 @@ public abstract class ClientState {
   protected abstract boolean isInTransaction();
 
   /** Whether it is subscribed to something that the user may not hear. */
-  protected abstract boolean overhears(User user);
+  protected abstract boolean hasForbiddenSubscription(User user);
 
   public final long id() {
     return id;
@@ -86,7 +86,7 @@ public abstract class ClientState {
   }
 
   /** The client is not idle, though no command may be complete. */
-  public final void active(long atMs) {
+  public final void markActive(long atMs) {
     lastActiveMs = atMs;
   }
 
@@ -178,12 +178,12 @@ public abstract class ClientState {
   }
 
   /** Whether it asked for {@link MaintenanceNotices}. */
-  public final boolean hearsOfMaintenance() {
-    return hearsOfMaintenance;
+  public final boolean wantsMaintenanceNotices() {
+    return wantsMaintenanceNotices;
   }
 
-  public final void hearsOfMaintenance(boolean now) {
-    hearsOfMaintenance = now;
+  public final void wantsMaintenanceNotices(boolean now) {
+    wantsMaintenanceNotices = now;
   }
 
   final DenialLog.Context context() {
@@ -196,6 +196,6 @@ public abstract class ClientState {
    */
   public final boolean isForbidden() {
     Account now = account;
-    return now != null && (now.isDeleted() || !now.user().isUnlimited() && overhears(now.user()));
+    return now != null && (now.isDeleted() || !now.user().isUnlimited() && hasForbiddenSubscription(now.user()));
   }
 }

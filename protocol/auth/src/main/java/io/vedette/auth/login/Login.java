@@ -69,13 +69,13 @@ public final class Login {
 
   private void login(Request x, ClientState client, String user, int password, long nowMs) {
     String source = ClientAddress.host(client.remoteAddress());
-    if (!authenticator.mayGuess(source, nowMs)) {
+    if (!authenticator.mayAttempt(source, nowMs)) {
       throw TOO_MANY_GUESSES;
     }
-    Account account = authenticator.accepted(user, x.copy(password));
+    Account account = authenticator.verify(user, x.copy(password));
     if (account == null) {
-      authenticator.guessedWrong(source, nowMs);
-      access.wrongPassword(client, x.latin1(0), user);
+      authenticator.recordFailure(source, nowMs);
+      access.logAuthFailure(client, x.latin1(0), user);
       throw WRONG_PASSWORD;
     }
     client.account(account);

@@ -64,7 +64,7 @@ public final class MaintenanceNotices<C extends ClientState> {
   }
 
   private final Port<C> port;
-  private final Set<C> told = new HashSet<>();
+  private final Set<C> notified = new HashSet<>();
 
   /** Null while nothing is under way. */
   private Cause cause;
@@ -81,7 +81,7 @@ public final class MaintenanceNotices<C extends ClientState> {
   }
 
   /** Commands wait at a shard; to be said before each tick as long as it is so. */
-  public void waiting(Cause why, String shardName, long nowMs) {
+  public void reportWaiting(Cause why, String shardName, long nowMs) {
     lastWaitMs = nowMs;
     if (cause == null && !closed) {
       cause = why;
@@ -99,44 +99,44 @@ public final class MaintenanceNotices<C extends ClientState> {
     }
     long leftMs = sinceMs + LONGEST_MS - nowMs;
     if (nowMs - lastWaitMs >= LINGER_MS) {
-      tellEnd();
+      notifyEnd();
       cause = null;
     } else if (leftMs <= 0) {
-      tellEnd();
+      notifyEnd();
     } else if (nowMs >= nextLookMs) {
       nextLookMs = nowMs + TICK_MS;
       byte[] frame = frame(cause.name(), sequence, Math.ceilDiv(leftMs, 1000));
-      port.forEachClient(client -> tellBegin(client, frame));
+      port.forEachClient(client -> notifyStart(client, frame));
     }
     return cause != null;
   }
 
   /** The clients go to another process, which would not know whom it owes an end. */
   public void close() {
-    tellEnd();
+    notifyEnd();
     cause = null;
     closed = true;
   }
 
-  private void tellBegin(C client, byte[] frame) {
+  private void notifyStart(C client, byte[] frame) {
     if (listens(client)
         && port.idleMs(client) < IDLE_MS
         && client.type().equals(ClientState.NORMAL)
-        && told.add(client)) {
+        && notified.add(client)) {
       port.push(client, frame);
     }
   }
 
-  private void tellEnd() {
-    if (!told.isEmpty()) {
+  private void notifyEnd() {
+    if (!notified.isEmpty()) {
       byte[] frame = frame(cause.end, ++sequence);
-      told.stream().filter(MaintenanceNotices::listens).forEach(client -> port.push(client, frame));
-      told.clear();
+      notified.stream().filter(MaintenanceNotices::listens).forEach(client -> port.push(client, frame));
+      notified.clear();
     }
   }
 
   private static boolean listens(ClientState client) {
-    return client.hearsOfMaintenance() && client.protocol() == 3;
+    return client.wantsMaintenanceNotices() && client.protocol() == 3;
   }
 
   private byte[] frame(String name, long... numbers) {

@@ -33,7 +33,7 @@ class AuthRateLimiterTest {
   void remembersOnlySoManyAddresses() {
     guesses("first", 500, 0);
     for (int i = 0; i < AuthRateLimiter.MAX_ADDRESSES; i++) {
-      limit.failed("other-" + i, 0);
+      limit.recordFailure("other-" + i, 0);
     }
     assertThat(limit.allows("first", 0)).isTrue();
   }
@@ -42,7 +42,7 @@ class AuthRateLimiterTest {
     int made = 0;
     for (int i = 0; i < tries; i++) {
       if (limit.allows(address, nowMs)) {
-        limit.failed(address, nowMs);
+        limit.recordFailure(address, nowMs);
         made++;
       }
     }

@@ -21,7 +21,7 @@ import io.vedette.protocol.topology.TopologyVersion;
  * @param movesSlots whether it supports slot migration; earlier releases do not
  * @param dropsCopies whether the node removes a copy that the topology no longer lists; earlier
  *     releases keep running it
- * @param roomBytes the total capacity for the node's copies, limited by its heap and its machine; 0
+ * @param capacityBytes the total capacity for the node's copies, limited by its heap and its machine; 0
  *     if not reported
  */
 public record Announce(
@@ -38,7 +38,7 @@ public record Announce(
     String trouble,
     boolean movesSlots,
     boolean dropsCopies,
-    long roomBytes)
+    long capacityBytes)
     implements ToSentinel {
 
   /** Of a process that stays. */
@@ -70,24 +70,24 @@ public record Announce(
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, movesSlots, dropsCopies, roomBytes);
+    return with(now, trouble, movesSlots, dropsCopies, capacityBytes);
   }
 
   public Announce withTrouble(String told) {
-    return with(leaving, told, movesSlots, dropsCopies, roomBytes);
+    return with(leaving, told, movesSlots, dropsCopies, capacityBytes);
   }
 
   /** Of a release that knows how slots move from shard to shard. */
   public Announce withMovesSlots() {
-    return with(leaving, trouble, true, dropsCopies, roomBytes);
+    return with(leaving, trouble, true, dropsCopies, capacityBytes);
   }
 
   /** Of a release whose nodes are rid of copies that the topology does not name any more. */
   public Announce withDropsCopies() {
-    return with(leaving, trouble, movesSlots, true, roomBytes);
+    return with(leaving, trouble, movesSlots, true, capacityBytes);
   }
 
-  public Announce withRoom(long bytes) {
+  public Announce withCapacity(long bytes) {
     return with(leaving, trouble, movesSlots, dropsCopies, bytes);
   }
 

@@ -44,7 +44,7 @@ public final class MessageCodec {
       case HealthReport m -> MemberMessages.write(start(out, HEALTH_REPORT, m), m);
       case Fence m -> MemberMessages.write(start(out, SEAL, m), m);
       case FenceAck m -> MemberMessages.write(start(out, SEALED, m), m);
-      case DownVotes m -> writeOpinions(start(out, OPINIONS, m), m);
+      case DownVotes m -> writeDownVotes(start(out, OPINIONS, m), m);
       case RequestVote m -> {
         start(out, REQUEST_VOTE, m).writeLong(m.epoch());
         TopologyCodec.write(out, m.accepted());
@@ -83,7 +83,7 @@ public final class MessageCodec {
         out.writeString(announce.trouble());
         out.writeBoolean(announce.movesSlots());
         out.writeBoolean(announce.dropsCopies());
-        out.writeLong(announce.roomBytes());
+        out.writeLong(announce.capacityBytes());
       }
       case DownVotes opinions -> out.writeBoolean(opinions.movesSlots());
       case HealthCheck check -> writeDown(out, check.down());
@@ -103,7 +103,7 @@ public final class MessageCodec {
         Announce troubled = in.hasMore() ? leaving.withTrouble(in.readString()) : leaving;
         Announce moving = in.hasMore() && in.readBoolean() ? troubled.withMovesSlots() : troubled;
         Announce dropping = in.hasMore() && in.readBoolean() ? moving.withDropsCopies() : moving;
-        yield in.hasMore() ? dropping.withRoom(in.readLong()) : dropping;
+        yield in.hasMore() ? dropping.withCapacity(in.readLong()) : dropping;
       }
       case DownVotes opinions -> opinions.withMovesSlots(in.readBoolean());
       case HealthCheck check -> check.with(readDown(in));
@@ -147,7 +147,7 @@ public final class MessageCodec {
       case HEALTH_REPORT -> MemberMessages.readHealthReport(from, in);
       case SEAL -> MemberMessages.readFence(from, in);
       case SEALED -> MemberMessages.readFenceAck(from, in);
-      case OPINIONS -> readOpinions(from, in);
+      case OPINIONS -> readDownVotes(from, in);
       case REQUEST_VOTE ->
           new RequestVote(
               from,
@@ -167,7 +167,7 @@ public final class MessageCodec {
     };
   }
 
-  private static void writeOpinions(WireWriter out, DownVotes m) {
+  private static void writeDownVotes(WireWriter out, DownVotes m) {
     out.writeString(m.database());
     out.writeString(m.name());
     out.writeString(m.id());
@@ -197,7 +197,7 @@ public final class MessageCodec {
         i -> new DownVote(i.readString(), i.readString(), i.readLong(), i.readBoolean()));
   }
 
-  private static DownVotes readOpinions(Endpoint from, WireReader in) {
+  private static DownVotes readDownVotes(Endpoint from, WireReader in) {
     String database = in.readString();
     String name = in.readString();
     String id = in.readString();

@@ -39,15 +39,15 @@ final class ControlPort {
      * A peer says what it knows of users or settings, or asks or answers something, as the kind of
      * its frame tells.
      */
-    void onWords(int kind, Endpoint peer, WireReader in);
+    void onPeerFrame(int kind, Endpoint peer, WireReader in);
 
     /**
      * Somebody who is about to be a member asks something.
      *
-     * @param isSealed whether he has proven the secret, and nobody else can read the answer
+     * @param isEncrypted whether he has proven the secret, and nobody else can read the answer
      * @param reply to be called on the event loop
      */
-    void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply);
+    void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> reply);
 
     /**
      * A new process of this machine, configured like this one, wants to take its place.
@@ -60,9 +60,9 @@ final class ControlPort {
   private final Transport transport;
   private final EventLoop loop;
   private final ProcessIdentity identity;
-  private final PeerAuthentication admission;
+  private final PeerAuthentication peerAuth;
   private final Listener listener;
-  private final UnauthenticatedConnections strangers = new UnauthenticatedConnections();
+  private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections();
 
   /** The newest connection of each peer. Belongs to the event loop. */
   private final Map<Endpoint, Channel> callers = new HashMap<>();
@@ -74,12 +74,12 @@ final class ControlPort {
       Transport transport,
       EventLoop loop,
       ProcessIdentity identity,
-      PeerAuthentication admission,
+      PeerAuthentication peerAuth,
       Listener listener) {
     this.transport = transport;
     this.loop = loop;
     this.identity = identity;
-    this.admission = admission;
+    this.peerAuth = peerAuth;
     this.listener = listener;
   }
 
@@ -126,7 +126,7 @@ final class ControlPort {
 
   /** Somebody has connected. */
   void accept(Channel caller) {
-    strangers.add(caller);
+    unauthenticated.add(caller);
     caller.pipeline().addLast(new Preface());
   }
 
@@ -153,9 +153,9 @@ final class ControlPort {
       in.getBytes(in.readerIndex(), preface);
       if (Arrays.equals(preface, ControlFrames.PREFACE)) {
         in.skipBytes(preface.length);
-        new Caller().joinTo(context.pipeline());
+        new Caller().addTo(context.pipeline());
         context.pipeline().remove(this);
-      } else if (admission.tls().isEmpty()
+      } else if (peerAuth.tls().isEmpty()
           ? Arrays.equals(preface, ControlFrames.REMOTING_PREFACE)
           : MemberTls.isRecord(preface)) {
         onRemoting(context, in);
@@ -166,11 +166,11 @@ final class ControlPort {
 
     private void refuse(ChannelHandlerContext context, ByteBuf in) {
       in.skipBytes(in.readableBytes());
-      strangers.refuse(context.channel(), "the peer does not use the control protocol");
+      unauthenticated.refuse(context.channel(), "the peer does not use the control protocol");
     }
 
     private void onRemoting(ChannelHandlerContext context, ByteBuf in) {
-      if (admission.tls().isPresent() && !isRelayed) {
+      if (peerAuth.tls().isPresent() && !isRelayed) {
         if (in.readableBytes() < MemberTls.RECORD_HEADER_BYTES) {
           return;
         }
@@ -181,7 +181,7 @@ final class ControlPort {
         }
         byte[] record = new byte[Math.min(length, MemberTls.MAX_RECORD_BYTES)];
         in.getBytes(in.readerIndex(), record, 0, Math.min(record.length, in.readableBytes()));
-        if (!admission.tls().get().isMembers(record)) {
+        if (!peerAuth.tls().get().isMembers(record)) {
           refuse(context, in);
           return;
         }
@@ -207,7 +207,7 @@ final class ControlPort {
       }
       isRelayed = true;
       Channel caller = context.channel();
-      strangers.welcome(caller);
+      unauthenticated.markAuthenticated(caller);
       caller.config().setAutoRead(false);
       transport
           .connector(loop)
@@ -231,7 +231,7 @@ final class ControlPort {
   private final class Caller extends FrameHandler {
     private ControlFrames.Greeting peer;
     private boolean isMember;
-    private boolean isSealed;
+    private boolean isEncrypted;
 
     @Override
     void onFrame(Channel channel, byte[] frame) {
@@ -256,9 +256,9 @@ final class ControlPort {
             ControlFrames.SETTINGS,
             ControlFrames.QUESTION,
             ControlFrames.REPLY ->
-            listener.onWords(kind, peer.control(), in);
+            listener.onPeerFrame(kind, peer.control(), in);
         case ControlFrames.INQUIRY ->
-            listener.onInquiry(in.readString(), isSealed, reply -> write(channel, reply));
+            listener.onInquiry(in.readString(), isEncrypted, reply -> write(channel, reply));
         case ControlFrames.ASK -> write(channel, ControlFrames.answer());
         case ControlFrames.SUCCEED -> {
           if (peer.control().equals(identity.control()) && isOfThisMachine(channel)) {
@@ -279,14 +279,14 @@ final class ControlPort {
     private void greet(Channel channel, byte[] frame) {
       Optional<PeerAuthentication.Answer> answer;
       try {
-        answer = admission.answer(frame, identity);
+        answer = peerAuth.answer(frame, identity);
       } catch (MalformedMessageException e) {
-        strangers.refuse(channel, "malformed handshake: " + e.getMessage());
+        unauthenticated.refuse(channel, "malformed handshake: " + e.getMessage());
         return;
       }
       if (answer.isEmpty()) {
-        admission.refusal(frame).ifPresent(reason -> write(channel, ControlFrames.refused(reason)));
-        strangers.refuse(
+        peerAuth.refusal(frame).ifPresent(reason -> write(channel, ControlFrames.refused(reason)));
+        unauthenticated.refuse(
             channel, "the peer does not have this database's secret (check control-secret-file)");
         return;
       }
@@ -295,16 +295,16 @@ final class ControlPort {
       if (answer.get().session() == null) {
         join(channel);
       } else {
-        isSealed = true;
-        begin(channel, answer.get().session());
+        isEncrypted = true;
+        startEncryption(channel, answer.get().session());
         write(channel, ControlFrames.proof());
       }
     }
 
     private void join(Channel channel) {
       isMember = true;
-      known(channel);
-      strangers.welcome(channel);
+      markAuthenticated(channel);
+      unauthenticated.markAuthenticated(channel);
       replaceFormer(peer.control(), channel);
       listener.onGreeting(peer.control(), peer.incarnation());
     }

@@ -36,67 +36,67 @@ public final class ControlTransport implements AutoCloseable {
   private static final int CLOSE_MS = 500;
 
   private final ProcessIdentity self;
-  private final PeerAuthentication admission;
+  private final PeerAuthentication peerAuth;
   private final Transport transport = Transport.NIO;
   private final EventLoopGroup loops = transport.newEventLoops(1, "control");
   private final EventLoop loop = loops.next().next();
   private final ControlPort port;
   private final Map<Role, Consumer<ControlMessage>> receivers = new ConcurrentHashMap<>();
 
-  private final SettingsReplication users = exchange(ControlFrames.USERS);
-  private final SettingsReplication settings = exchange(ControlFrames.SETTINGS);
-  private final PeerQueries questions = new PeerQueries(loop, (to, frame) -> peer(to).send(frame));
+  private final SettingsReplication users = newReplication(ControlFrames.USERS);
+  private final SettingsReplication settings = newReplication(ControlFrames.SETTINGS);
+  private final PeerQueries queries = new PeerQueries(loop, (to, frame) -> peer(to).send(frame));
 
   /** Belongs to the loop. */
   private final Map<Endpoint, PeerConnection> peers = new HashMap<>();
 
-  private final TakeoverServer succession;
+  private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
   private long comparedMs;
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
   private volatile Remoting remoting = (to, peer, message) -> {};
 
-  private ControlTransport(ProcessIdentity self, PeerAuthentication admission) {
+  private ControlTransport(ProcessIdentity self, PeerAuthentication peerAuth) {
     this.self = self;
-    this.admission = admission;
+    this.peerAuth = peerAuth;
     this.port =
         new ControlPort(
             transport,
             loop,
             self,
-            admission,
+            peerAuth,
             new ControlPort.Listener() {
               @Override
               public void onGreeting(Endpoint peer, long heardIncarnation) {
-                peer(peer).onHeard(heardIncarnation);
+                peer(peer).onPeerGreeting(heardIncarnation);
               }
 
               @Override
-              public void onWords(int kind, Endpoint peer, WireReader in) {
+              public void onPeerFrame(int kind, Endpoint peer, WireReader in) {
                 switch (kind) {
                   case ControlFrames.USERS -> users.onFrame(peer, in);
                   case ControlFrames.SETTINGS -> settings.onFrame(peer, in);
-                  default -> questions.onFrame(kind, peer, in);
+                  default -> queries.onFrame(kind, peer, in);
                 }
               }
 
               @Override
-              public void onInquiry(String subject, boolean isSealed, Consumer<byte[]> reply) {
-                questions.onInquiry(subject, isSealed, reply);
+              public void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> reply) {
+                queries.onInquiry(subject, isEncrypted, reply);
               }
 
               @Override
               public void onMessage(Role to, ControlMessage message) {
-                hear(to, message);
+                deliver(to, message);
               }
 
               @Override
               public void onSuccessor(Channel successor, long pid, String door) {
-                succession.onSuccessor(successor, pid, door);
+                takeover.onSuccessor(successor, pid, door);
               }
             });
-    this.succession = new TakeoverServer(loop, port, this::hangUp);
+    this.takeover = new TakeoverServer(loop, port, this::hangUp);
   }
 
   /**
@@ -105,21 +105,21 @@ public final class ControlTransport implements AutoCloseable {
    * @param control under which the others reach this process
    * @param bind local addresses, of which it listens on the first
    * @param incarnation random, of this process
-   * @param admission who else may take part
+   * @param peerAuth who else may take part
    * @throws IOException if the port cannot be had; the message is for the operator
    */
   public static ControlTransport open(
-      Endpoint control, List<String> bind, long incarnation, PeerAuthentication admission)
+      Endpoint control, List<String> bind, long incarnation, PeerAuthentication peerAuth)
       throws IOException {
-    ControlTransport wire = create(control, incarnation, admission);
+    ControlTransport wire = create(control, incarnation, peerAuth);
     wire.listen(bind);
     return wire;
   }
 
   /** The same, but it neither hears nor says anything until it {@linkplain #listen listens}. */
   public static ControlTransport create(
-      Endpoint control, long incarnation, PeerAuthentication admission) {
-    return new ControlTransport(new ProcessIdentity(control, incarnation), admission);
+      Endpoint control, long incarnation, PeerAuthentication peerAuth) {
+    return new ControlTransport(new ProcessIdentity(control, incarnation), peerAuth);
   }
 
   /**
@@ -130,7 +130,7 @@ public final class ControlTransport implements AutoCloseable {
    */
   public void listen(List<String> bind) throws IOException {
     try {
-      succession.open(BindAddress.parse(bind.getFirst()).host(), self.control().port());
+      takeover.open(BindAddress.parse(bind.getFirst()).host(), self.control().port());
     } catch (IOException e) {
       loops.shutdownGracefully(QUIET_MS, CLOSE_MS, TimeUnit.MILLISECONDS);
       throw new IOException(
@@ -166,11 +166,11 @@ public final class ControlTransport implements AutoCloseable {
 
   /** How remoting has to speak to other processes; empty: plainly. */
   public Optional<MemberTls> tls() {
-    return admission.tls();
+    return peerAuth.tls();
   }
 
   /** A message for this process that came another way. */
-  public void hear(Role role, ControlMessage message) {
+  public void deliver(Role role, ControlMessage message) {
     Consumer<ControlMessage> receiver = receivers.get(role);
     if (receiver != null) {
       receiver.accept(message);
@@ -183,9 +183,9 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /** What is said here while a successor is about to take over, it passes on to all. */
-  private SettingsReplication exchange(int kind) {
+  private SettingsReplication newReplication(int kind) {
     return new SettingsReplication(
-        kind, loop, (to, frame) -> peer(succession.hasYielded() ? self.control() : to).send(frame));
+        kind, loop, (to, frame) -> peer(takeover.hasYielded() ? self.control() : to).send(frame));
   }
 
   /**
@@ -195,13 +195,13 @@ public final class ControlTransport implements AutoCloseable {
    * @param sharePorts lets that process listen where this one does, given the {@linkplain
    *     io.vedette.transport.SocketHandoffChannel.Door door} where it takes connections, or nothing
    */
-  public void yieldAfter(Consumer<String> sharePorts) {
-    succession.yieldAfter(sharePorts);
+  public void allowTakeover(Consumer<String> sharePorts) {
+    takeover.allowTakeover(sharePorts);
   }
 
   /** Whether a successor has asked for this process's place; from any thread. */
   public boolean hasYielded() {
-    return succession.hasYielded();
+    return takeover.hasYielded();
   }
 
   private void hangUp() {
@@ -214,8 +214,8 @@ public final class ControlTransport implements AutoCloseable {
    *
    * @param configured for where members prove nothing
    */
-  public String login(String configured) {
-    return admission.login(configured);
+  public String loginPassword(String configured) {
+    return peerAuth.loginPassword(configured);
   }
 
   /** The users that all processes of the database share. */
@@ -229,13 +229,13 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /** What processes ask each other on behalf of people who look at them. */
-  public PeerQueries questions() {
-    return questions;
+  public PeerQueries queries() {
+    return queries;
   }
 
   /** Whether a password is that of another process of the cluster. */
   public boolean isMember(byte[] password) {
-    return admission.isMember(password);
+    return peerAuth.isMember(password);
   }
 
   /** Who takes what is addressed to this role here; called on the wire's own thread. */
@@ -247,7 +247,7 @@ public final class ControlTransport implements AutoCloseable {
   public void send(Role to, Endpoint peer, ControlMessage message) {
     loop.execute(
         () -> {
-          if (succession.isInPlace()) {
+          if (takeover.isInPlace()) {
             peer(peer).send(to, message);
           }
         });
@@ -270,7 +270,7 @@ public final class ControlTransport implements AutoCloseable {
             new PeerConnection(
                 to,
                 self,
-                admission,
+                peerAuth,
                 loop,
                 transport,
                 (role, address, message) -> remoting.send(role, address, message)));
@@ -285,9 +285,9 @@ public final class ControlTransport implements AutoCloseable {
     // Somebody may be waiting for this process to know whom to let in.
     if (!users.hasCompared() || isDue) {
       comparedMs = nowMs;
-      if (succession.hasYielded()) {
-        users.repeat();
-        settings.repeat();
+      if (takeover.hasYielded()) {
+        users.rebroadcast();
+        settings.rebroadcast();
       } else {
         users.compare();
         settings.compare();

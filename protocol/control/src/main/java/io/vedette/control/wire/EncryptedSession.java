@@ -26,8 +26,8 @@ final class EncryptedSession {
   /** Finding a cipher among the providers takes longer than sealing a frame with it. */
   private final Cipher encryptor = cipher();
 
-  private final Cipher opener = cipher();
-  private long sealed;
+  private final Cipher decryptor = cipher();
+  private long encryptedFrames;
   private long opened;
 
   private EncryptedSession(byte[] outward, byte[] inward) {
@@ -57,9 +57,9 @@ final class EncryptedSession {
     return MemberSecrets.mac(secret.key(), MemberSecrets.utf8(writer), length, greeting, answer);
   }
 
-  byte[] seal(byte[] frame) {
+  byte[] encrypt(byte[] frame) {
     try {
-      begin(encryptor, Cipher.ENCRYPT_MODE, outward, sealed++);
+      begin(encryptor, Cipher.ENCRYPT_MODE, outward, encryptedFrames++);
       return encryptor.doFinal(frame);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt a frame", e);
@@ -71,9 +71,9 @@ final class EncryptedSession {
    *
    * @throws GeneralSecurityException if it is not the next one of that end
    */
-  byte[] open(byte[] frame) throws GeneralSecurityException {
-    begin(opener, Cipher.DECRYPT_MODE, inward, opened++);
-    return opener.doFinal(frame);
+  byte[] decrypt(byte[] frame) throws GeneralSecurityException {
+    begin(decryptor, Cipher.DECRYPT_MODE, inward, opened++);
+    return decryptor.doFinal(frame);
   }
 
   private static Cipher cipher() {

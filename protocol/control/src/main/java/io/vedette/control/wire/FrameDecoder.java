@@ -17,7 +17,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   }
 
   /** Whoever writes here may take part. */
-  void known() {
+  void markAuthenticated() {
     isKnown = true;
   }
 

@@ -26,8 +26,8 @@ final class FrameEncryptionHandler extends ChannelDuplexHandler {
   public void write(ChannelHandlerContext context, Object message, ChannelPromise written) {
     ByteBuf frame = (ByteBuf) message;
     frame.skipBytes(ControlFrames.LENGTH_BYTES);
-    byte[] sealed = session.seal(bytes(frame));
-    context.write(FrameHandler.withLength(context.channel(), sealed), written);
+    byte[] encrypted = session.encrypt(bytes(frame));
+    context.write(FrameHandler.withLength(context.channel(), encrypted), written);
   }
 
   @Override
@@ -37,7 +37,7 @@ final class FrameEncryptionHandler extends ChannelDuplexHandler {
       return;
     }
     try {
-      context.fireChannelRead(Unpooled.wrappedBuffer(session.open(bytes((ByteBuf) message))));
+      context.fireChannelRead(Unpooled.wrappedBuffer(session.decrypt(bytes((ByteBuf) message))));
     } catch (GeneralSecurityException e) {
       LOG.warn(
           "Closed the control connection with {}: a frame failed authentication"

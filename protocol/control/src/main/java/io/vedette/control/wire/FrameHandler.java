@@ -23,7 +23,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   abstract void onFrame(Channel channel, byte[] frame);
 
   /** Adds this handler behind one that cuts the stream into frames. */
-  final void joinTo(ChannelPipeline pipeline) {
+  final void addTo(ChannelPipeline pipeline) {
     // Checks of several copies leave at one moment: one system call sends them, and wakes the peer
     // once.
     pipeline.addLast(new FlushConsolidationHandler(MAX_FLUSHES, true));
@@ -32,13 +32,13 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /** Has all further frames of the connection sealed, both ways. */
-  final void begin(Channel channel, EncryptedSession session) {
+  final void startEncryption(Channel channel, EncryptedSession session) {
     channel.pipeline().addAfter(decoder(channel).name(), null, new FrameEncryptionHandler(session));
   }
 
   /** The other end may take part. */
-  static void known(Channel channel) {
-    ((FrameDecoder) decoder(channel).handler()).known();
+  static void markAuthenticated(Channel channel) {
+    ((FrameDecoder) decoder(channel).handler()).markAuthenticated();
   }
 
   private static ChannelHandlerContext decoder(Channel channel) {

@@ -26,14 +26,14 @@ public final class JoinQuery {
   private static final int TIMEOUT_MS = 3_000;
 
   private final Endpoint self;
-  private final PeerAuthentication admission;
+  private final PeerAuthentication peerAuth;
 
   /**
    * @param self the control address that this process has, or will have
    */
-  public JoinQuery(Endpoint self, PeerAuthentication admission) {
+  public JoinQuery(Endpoint self, PeerAuthentication peerAuth) {
     this.self = self;
-    this.admission = admission;
+    this.peerAuth = peerAuth;
   }
 
   /**
@@ -48,8 +48,8 @@ public final class JoinQuery {
     if (address.isUnresolved()) {
       throw new UnknownHostException(member + ": unknown host");
     }
-    try (MemberCall call = MemberCall.open(address, self, admission, TIMEOUT_MS)) {
-      if (isSecret && !call.isSealed()) {
+    try (MemberCall call = MemberCall.open(address, self, peerAuth, TIMEOUT_MS)) {
+      if (isSecret && !call.isEncrypted()) {
         throw new IOException(
             member
                 + ": cannot request confidential data over an unencrypted connection (set"

@@ -37,7 +37,7 @@ public final class LwwMap {
    * @param text in one line
    * @return whether that is news
    */
-  public boolean say(String name, String text) {
+  public boolean update(String name, String text) {
     Word before = words.get(name);
     if (before != null && before.text.equals(text)) {
       return false;
@@ -52,7 +52,7 @@ public final class LwwMap {
    * @param lines as {@link #lines} gives them; others are passed over
    * @return whether any of it is news
    */
-  public boolean hear(List<String> lines) {
+  public boolean mergeLines(List<String> lines) {
     boolean isNews = false;
     for (String line : lines) {
       String[] fields = line.split(" ", FIELDS);

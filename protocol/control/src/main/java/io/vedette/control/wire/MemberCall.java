@@ -41,14 +41,14 @@ final class MemberCall implements AutoCloseable {
    * @throws RefusedException if the other process is none of the same database
    */
   static MemberCall open(
-      InetSocketAddress to, Endpoint self, PeerAuthentication admission, int timeoutMs)
+      InetSocketAddress to, Endpoint self, PeerAuthentication peerAuth, int timeoutMs)
       throws IOException, GeneralSecurityException {
     Socket socket = new Socket();
     try {
       socket.connect(to, timeoutMs);
       socket.setSoTimeout(timeoutMs);
       MemberCall call = new MemberCall(socket);
-      call.greet(admission.visit(new ProcessIdentity(self, 0)), admission);
+      call.greet(peerAuth.visit(new ProcessIdentity(self, 0)), peerAuth);
       return call;
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       socket.close();
@@ -56,7 +56,7 @@ final class MemberCall implements AutoCloseable {
     }
   }
 
-  private void greet(PeerAuthentication.Offer offer, PeerAuthentication admission)
+  private void greet(PeerAuthentication.Offer offer, PeerAuthentication peerAuth)
       throws IOException, GeneralSecurityException {
     out.write(ControlFrames.PREFACE);
     write(offer.greeting());
@@ -72,7 +72,7 @@ final class MemberCall implements AutoCloseable {
       throw new RefusedException(told.readString());
     }
     Optional<EncryptedSession> proven = PeerAuthentication.session(offer, answer);
-    if (proven.isEmpty() && !admission.isEnough(ControlFrames.Greeting.of(answer))) {
+    if (proven.isEmpty() && !peerAuth.isEnough(ControlFrames.Greeting.of(answer))) {
       throw new RefusedException(
           "the peer did not prove that it has this process's secret (check control-secret-file)");
     }
@@ -84,25 +84,25 @@ final class MemberCall implements AutoCloseable {
   }
 
   /** Whether nobody else can read what is said. */
-  boolean isSealed() {
+  boolean isEncrypted() {
     return session.isPresent();
   }
 
   void write(byte[] frame) throws IOException {
-    byte[] sealed = session.isPresent() ? session.get().seal(frame) : frame;
-    out.writeInt(sealed.length);
-    out.write(sealed);
+    byte[] encrypted = session.isPresent() ? session.get().encrypt(frame) : frame;
+    out.writeInt(encrypted.length);
+    out.write(encrypted);
     out.flush();
   }
 
   byte[] read() throws IOException, GeneralSecurityException {
     byte[] frame = new byte[Math.min(in.readInt(), ControlFrames.MAX_BYTES)];
     in.readFully(frame);
-    return session.isPresent() ? session.get().open(frame) : frame;
+    return session.isPresent() ? session.get().decrypt(frame) : frame;
   }
 
   /** Returns when the other end has closed the connection. */
-  void awaitHangUp() throws IOException {
+  void awaitClose() throws IOException {
     socket.getInputStream().readAllBytes();
   }
 

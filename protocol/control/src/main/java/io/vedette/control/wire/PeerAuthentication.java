@@ -106,7 +106,7 @@ public final class PeerAuthentication {
    *
    * @param configured the one to use before that
    */
-  public String login(String configured) {
+  public String loginPassword(String configured) {
     return isOpen || file.isEmpty() ? configured : file.get().secrets().first().password();
   }
 

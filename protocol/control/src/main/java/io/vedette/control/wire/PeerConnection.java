@@ -42,7 +42,7 @@ final class PeerConnection {
 
   private final Endpoint peer;
   private final ProcessIdentity self;
-  private final PeerAuthentication admission;
+  private final PeerAuthentication peerAuth;
   private final EventLoop loop;
   private final Transport transport;
   private final Remoting remoting;
@@ -52,20 +52,20 @@ final class PeerConnection {
   private long incarnation;
   private long gatheredMs;
   private boolean isFlushDue;
-  private boolean isToldSilent;
-  private boolean isToldStrange;
+  private boolean isSilenceLogged;
+  private boolean isHandshakeFailureLogged;
 
   PeerConnection(
       Endpoint peer,
       ProcessIdentity self,
-      PeerAuthentication admission,
+      PeerAuthentication peerAuth,
       EventLoop loop,
       Transport transport,
       Remoting remoting) {
     this.peer = peer;
     this.self = self;
-    this.admission = admission;
-    this.state = new PeerState(admission.isOpen(), nowMs());
+    this.peerAuth = peerAuth;
+    this.state = new PeerState(peerAuth.isOpen(), nowMs());
     this.loop = loop;
     this.transport = transport;
     this.remoting = remoting;
@@ -159,15 +159,15 @@ final class PeerConnection {
       case ASK -> FrameHandler.write(channel, ControlFrames.ask());
       case GIVE_UP -> giveUp();
     }
-    tellSilence(state.silentMs(nowMs));
+    logSilence(state.silentMs(nowMs));
   }
 
-  private void tellSilence(long silentMs) {
-    if (!isToldSilent && silentMs >= PeerState.SILENT_MS) {
-      isToldSilent = true;
+  private void logSilence(long silentMs) {
+    if (!isSilenceLogged && silentMs >= PeerState.SILENT_MS) {
+      isSilenceLogged = true;
       LOG.warn("{} has not responded for {} ms; reconnecting until it does", peer, silentMs);
-    } else if (isToldSilent && silentMs == 0) {
-      isToldSilent = false;
+    } else if (isSilenceLogged && silentMs == 0) {
+      isSilenceLogged = false;
       LOG.info("{} is responding again, or is no longer being contacted", peer);
     }
   }
@@ -181,7 +181,7 @@ final class PeerConnection {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel opened) {
-                    new Answers(admission.offer(self)).joinTo(opened.pipeline());
+                    new Answers(peerAuth.offer(self)).addTo(opened.pipeline());
                   }
                 })
             .connect(peer.host(), peer.port());
@@ -199,15 +199,15 @@ final class PeerConnection {
       state.onConnected(nowMs());
       connected.closeFuture().addListener(closed -> lost(connected));
       connected.write(Unpooled.wrappedBuffer(ControlFrames.PREFACE));
-      connected.pipeline().get(Answers.class).greet(connected);
+      connected.pipeline().get(Answers.class).sendGreeting(connected);
     }
   }
 
   /** The peer closed the connection, or refused it. */
   private void lost(Channel gone) {
     if (gone == channel) {
-      if (state.step() == PeerState.Step.GREETING && !admission.isOpen()) {
-        tellStrange("the peer closed the connection");
+      if (state.step() == PeerState.Step.GREETING && !peerAuth.isOpen()) {
+        logHandshakeFailure("the peer closed the connection");
       }
       channel = null;
       state.onLost(true, nowMs());
@@ -218,9 +218,9 @@ final class PeerConnection {
   }
 
   /** Once, until it is known again. */
-  private void tellStrange(String why) {
-    if (!isToldStrange) {
-      isToldStrange = true;
+  private void logHandshakeFailure(String why) {
+    if (!isHandshakeFailureLogged) {
+      isHandshakeFailureLogged = true;
       LOG.warn(
           "Control handshake with {} failed: {}. All processes must have the same"
               + " control-secret-file and database",
@@ -246,12 +246,12 @@ final class PeerConnection {
   }
 
   /** A process has greeted from the peer's address: it is there, and can be reached. */
-  void onHeard(long heardIncarnation) {
+  void onPeerGreeting(long heardIncarnation) {
     if (state.step() == PeerState.Step.OPEN && heardIncarnation != incarnation) {
       // The host came back before the kernel noticed that it had gone.
       giveUp();
     }
-    state.onHeard(nowMs());
+    state.onPeerGreeting(nowMs());
   }
 
   /** For how long it has not answered; 0 if it does. */
@@ -282,13 +282,13 @@ final class PeerConnection {
     private final PeerAuthentication.Offer offer;
 
     /** What arrives from now on was sealed by somebody who knows the secret. */
-    private boolean isSealed;
+    private boolean isEncrypted;
 
     Answers(PeerAuthentication.Offer offer) {
       this.offer = offer;
     }
 
-    void greet(Channel to) {
+    void sendGreeting(Channel to) {
       write(to, offer.greeting());
     }
 
@@ -300,7 +300,7 @@ final class PeerConnection {
       switch (new WireReader(frame).readByte()) {
         case ControlFrames.GREETING -> onGreeting(from, frame);
         case ControlFrames.PROOF -> {
-          if (isSealed) {
+          if (isEncrypted) {
             greeted(from);
           }
         }
@@ -314,13 +314,13 @@ final class PeerConnection {
       incarnation = answer.incarnation();
       Optional<EncryptedSession> session = PeerAuthentication.session(offer, frame);
       if (session.isPresent() && answer.control().equals(peer)) {
-        isSealed = true;
-        begin(from, session.get());
+        isEncrypted = true;
+        startEncryption(from, session.get());
         write(from, ControlFrames.proof());
-      } else if (admission.isEnough(answer)) {
+      } else if (peerAuth.isEnough(answer)) {
         greeted(from);
       } else {
-        tellStrange(
+        logHandshakeFailure(
             "the peer identifies itself as "
                 + answer.control()
                 + (session.isEmpty() ? " and is not authenticated" : ""));
@@ -329,8 +329,8 @@ final class PeerConnection {
     }
 
     private void greeted(Channel from) {
-      known(from);
-      isToldStrange = false;
+      markAuthenticated(from);
+      isHandshakeFailureLogged = false;
       state.onGreeted(nowMs());
       flush(PeerConnection.this::write);
     }

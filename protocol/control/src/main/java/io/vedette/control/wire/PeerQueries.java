@@ -63,16 +63,16 @@ public final class PeerQueries {
    *
    * @param answer called on the wire's thread; what it fails with is told
    */
-  public void answerGuests(String subject, Supplier<CompletionStage<String>> answer) {
+  public void registerGuestHandler(String subject, Supplier<CompletionStage<String>> answer) {
     confidential.put(subject, answer);
   }
 
   /** An inquiry, on the wire's thread. */
-  void onInquiry(String subject, boolean isSealed, Consumer<byte[]> guest) {
+  void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> guest) {
     Supplier<CompletionStage<String>> answer = confidential.get(subject);
     if (answer == null) {
       reply(0, subject, "", guest);
-    } else if (isSealed) {
+    } else if (isEncrypted) {
       reply(0, answer.get(), guest);
     } else {
       guest.accept(

@@ -203,7 +203,7 @@ final class PeerState {
   }
 
   /** The peer has greeted on a connection that it made: it can be reached, and this way. */
-  void onHeard(long nowMs) {
+  void onPeerGreeting(long nowMs) {
     if (step == Step.APART) {
       dialAtMs = nowMs;
       remotingUntilMs = Long.MIN_VALUE;

@@ -10,12 +10,12 @@ import java.util.function.Function;
  * Thread-safe.
  */
 public final class SentinelClient {
-  private final PeerQueries questions;
+  private final PeerQueries queries;
   private final List<Endpoint> sentinels;
   private volatile int preferred;
 
-  public SentinelClient(PeerQueries questions, List<Endpoint> sentinels) {
-    this.questions = questions;
+  public SentinelClient(PeerQueries queries, List<Endpoint> sentinels) {
+    this.queries = queries;
     this.sentinels = List.copyOf(sentinels);
   }
 
@@ -25,7 +25,7 @@ public final class SentinelClient {
     Function<Integer, CompletableFuture<String>> asking =
         i -> {
           int which = (first + i) % sentinels.size();
-          return questions
+          return queries
               .ask(sentinels.get(which), subject, text)
               .whenComplete(
                   (_, failure) -> {

@@ -27,12 +27,12 @@ public final class SettingsReplication {
   /** Whoever has not compared for so long is not told any more. */
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
 
-  private final LwwMap words = new LwwMap();
+  private final LwwMap entries = new LwwMap();
   private final int kind;
   private final Executor thread;
   private final BiConsumer<Endpoint, byte[]> sender;
   private final List<Consumer<Map<String, String>>> followers = new ArrayList<>();
-  private final Map<Endpoint, Long> heardNs = new HashMap<>();
+  private final Map<Endpoint, Long> lastSeenNs = new HashMap<>();
   private List<Endpoint> sentinels = List.of();
   private LwwStore store = LwwStore.NONE;
 
@@ -68,23 +68,23 @@ public final class SettingsReplication {
         () -> {
           sentinels = List.copyOf(others);
           store = kept;
-          if (words.hear(lines)) {
-            tellFollowers();
+          if (entries.mergeLines(lines)) {
+            notifyListeners();
           }
         });
   }
 
   /** Something was changed in this process; from any thread. */
-  public void say(String name, String text) {
+  public void publish(String name, String text) {
     saying.incrementAndGet();
     thread.execute(
         () -> {
           said++;
-          if (words.say(name, text)) {
+          if (entries.update(name, text)) {
             onNews(null);
           } else {
             // Followers may have left out texts for want of this.
-            tellFollowers();
+            notifyListeners();
           }
         });
   }
@@ -93,7 +93,7 @@ public final class SettingsReplication {
    * Hands over the {@linkplain LwwMap#texts texts} on all that was ever changed, now and after each
    * change; from any thread, and called on the wire's.
    */
-  public void follow(Consumer<Map<String, String>> follower) {
+  public void subscribe(Consumer<Map<String, String>> follower) {
     thread.execute(
         () -> {
           followers.add(follower);
@@ -105,8 +105,8 @@ public final class SettingsReplication {
    * The same on a thread of the follower's own. Texts that lack what was said in this process
    * meanwhile are left out, since they would undo it for a moment; newer ones follow them.
    */
-  public void follow(Executor own, Consumer<Map<String, String>> follower) {
-    follow(
+  public void subscribe(Executor own, Consumer<Map<String, String>> follower) {
+    subscribe(
         known -> {
           long contained = said;
           own.execute(
@@ -128,32 +128,32 @@ public final class SettingsReplication {
     return hasCompared;
   }
 
-  private void tellFollowers() {
-    texts = Map.copyOf(words.texts());
+  private void notifyListeners() {
+    texts = Map.copyOf(entries.texts());
     followers.forEach(follower -> follower.accept(texts));
   }
 
   /** To be called every {@link #COMPARE_MS}. */
   void compare() {
-    byte[] question = ControlFrames.words(kind, true, words.digest(), List.of());
+    byte[] question = ControlFrames.words(kind, true, entries.digest(), List.of());
     sentinels.forEach(sentinel -> sender.accept(sentinel, question));
   }
 
   /** Tells all that is known, whoever has heard it before. */
-  void repeat() {
+  void rebroadcast() {
     byte[] all = everything();
     sentinels.forEach(sentinel -> sender.accept(sentinel, all));
   }
 
   /** Another process has compared, or told what it knows. */
   void onFrame(Endpoint from, WireReader in) {
-    heardNs.put(from, System.nanoTime());
+    lastSeenNs.put(from, System.nanoTime());
     boolean isQuestion = in.readBoolean();
     long theirs = in.readFixedLong();
-    if (words.hear(in.readList(WireReader::readString))) {
+    if (entries.mergeLines(in.readList(WireReader::readString))) {
       onNews(from);
     }
-    if (words.digest() != theirs) {
+    if (entries.digest() != theirs) {
       sender.accept(from, everything());
     } else if (isQuestion) {
       sender.accept(from, ControlFrames.words(kind, false, theirs, List.of()));
@@ -162,11 +162,11 @@ public final class SettingsReplication {
   }
 
   private void onNews(Endpoint source) {
-    store.save(words.lines());
-    tellFollowers();
+    store.save(entries.lines());
+    notifyListeners();
     long nowNs = System.nanoTime();
-    heardNs.values().removeIf(atNs -> nowNs - atNs > GONE_NS);
-    Set<Endpoint> listeners = new HashSet<>(heardNs.keySet());
+    lastSeenNs.values().removeIf(atNs -> nowNs - atNs > GONE_NS);
+    Set<Endpoint> listeners = new HashSet<>(lastSeenNs.keySet());
     listeners.addAll(sentinels);
     listeners.remove(source);
     byte[] all = everything();
@@ -174,6 +174,6 @@ public final class SettingsReplication {
   }
 
   private byte[] everything() {
-    return ControlFrames.words(kind, false, words.digest(), words.lines());
+    return ControlFrames.words(kind, false, entries.digest(), entries.lines());
   }
 }

@@ -30,21 +30,21 @@ public final class TakeoverClient {
    * @throws IOException if it does not agree; the message is for the operator
    */
   public static Optional<ProcessHandle> replace(
-      Endpoint control, List<String> bind, PeerAuthentication admission, String acceptor)
+      Endpoint control, List<String> bind, PeerAuthentication peerAuth, String acceptor)
       throws IOException {
-    return replace(control, bind, admission, acceptor, ProcessHandle.current().pid());
+    return replace(control, bind, peerAuth, acceptor, ProcessHandle.current().pid());
   }
 
   static Optional<ProcessHandle> replace(
       Endpoint control,
       List<String> bind,
-      PeerAuthentication admission,
+      PeerAuthentication peerAuth,
       String acceptor,
       long successor)
       throws IOException {
     InetSocketAddress address =
         new InetSocketAddress(BindAddress.parse(bind.getFirst()).host(), control.port());
-    try (MemberCall call = MemberCall.open(address, control, admission, TIMEOUT_MS)) {
+    try (MemberCall call = MemberCall.open(address, control, peerAuth, TIMEOUT_MS)) {
       call.write(ControlFrames.succeed(successor, acceptor));
       WireReader agreed = new WireReader(call.read());
       if (agreed.readByte() != ControlFrames.YIELD) {
@@ -52,7 +52,7 @@ public final class TakeoverClient {
       }
       long pid = agreed.readFixedLong();
       // Its port is closed when it hangs up.
-      call.awaitHangUp();
+      call.awaitClose();
       return ProcessHandle.of(pid);
     } catch (ConnectException _) {
       return Optional.empty();

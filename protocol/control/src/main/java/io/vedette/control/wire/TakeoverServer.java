@@ -52,7 +52,7 @@ final class TakeoverServer {
     return isOpen && !hasYielded;
   }
 
-  void yieldAfter(Consumer<String> sharing) {
+  void allowTakeover(Consumer<String> sharing) {
     sharePorts = sharing;
   }
 

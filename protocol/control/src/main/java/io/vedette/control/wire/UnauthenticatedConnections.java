@@ -24,7 +24,7 @@ final class UnauthenticatedConnections {
   private static final int MAX_TOLD = 64;
 
   private final Set<Channel> waiting = new LinkedHashSet<>();
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> logged = new HashSet<>();
 
   /** One has connected. */
   void add(Channel stranger) {
@@ -49,7 +49,7 @@ final class UnauthenticatedConnections {
   }
 
   /** It has said who it is, and may stay. */
-  void welcome(Channel channel) {
+  void markAuthenticated(Channel channel) {
     waiting.remove(channel);
   }
 
@@ -59,7 +59,7 @@ final class UnauthenticatedConnections {
         stranger.remoteAddress() instanceof InetSocketAddress from
             ? from.getAddress().getHostAddress()
             : String.valueOf(stranger.remoteAddress());
-    if (told.size() < MAX_TOLD && told.add(host)) {
+    if (logged.size() < MAX_TOLD && logged.add(host)) {
       LOG.warn("Rejected a control connection from {}: {}", host, reason);
     }
     stranger.close();

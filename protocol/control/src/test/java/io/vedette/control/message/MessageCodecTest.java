@@ -100,7 +100,7 @@ class MessageCodecTest {
   void releasesThatKnowNoWeightsAreUnderstoodAndUnderstand() {
     Samples samples = new Samples(2);
     Announce announce = (Announce) samples.all().getFirst();
-    byte[] told = MessageCodec.encodeExtended(announce.withMovesSlots().withRoom(0));
+    byte[] told = MessageCodec.encodeExtended(announce.withMovesSlots().withCapacity(0));
     assertThat(MessageCodec.decode(Arrays.copyOf(told, told.length - 1)))
         .isEqualTo(announce.withMovesSlots());
   }

@@ -52,7 +52,7 @@ class ControlPortTest {
         }
 
         @Override
-        public void onWords(int kind, Endpoint peer, WireReader in) {
+        public void onPeerFrame(int kind, Endpoint peer, WireReader in) {
           heard.add(peer + " users");
         }
 
@@ -138,7 +138,7 @@ class ControlPortTest {
             .ifPresent(
                 begun -> {
                   session = begun;
-                  frame(session.seal(ControlFrames.proof()));
+                  frame(session.encrypt(ControlFrames.proof()));
                 });
       }
       return this;
@@ -152,18 +152,18 @@ class ControlPortTest {
   @Test
   void aMemberIsHeardAndBothProveThemselves() throws Exception {
     Line line = new Line(members).greet(members);
-    assertThat(line.session.open(line.answer())).isEqualTo(ControlFrames.proof());
-    line.frame(line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE)));
-    line.frame(line.session.seal(ControlFrames.ask()));
+    assertThat(line.session.decrypt(line.answer())).isEqualTo(ControlFrames.proof());
+    line.frame(line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE)));
+    line.frame(line.session.encrypt(ControlFrames.ask()));
     assertThat(heard).containsExactly("10.0.0.2:7000 2", "SENTINEL TopologyUpdate");
-    assertThat(line.session.open(line.answer())).isEqualTo(ControlFrames.answer());
+    assertThat(line.session.decrypt(line.answer())).isEqualTo(ControlFrames.answer());
   }
 
   /** Only a process that is configured like this one, and on this machine, can. */
   @Test
   void nobodyElseTakesTheProcessesPlace() throws Exception {
     Line line = new Line(members).greet(members);
-    line.frame(line.session.seal(ControlFrames.succeed(1, "")));
+    line.frame(line.session.encrypt(ControlFrames.succeed(1, "")));
     assertThat(heard).containsExactly("10.0.0.2:7000 2");
   }
 
@@ -210,7 +210,7 @@ class ControlPortTest {
     for (int how = 0; how < 3; how++) {
       Line line = new Line(members).greet(members);
       heard.clear();
-      byte[] frame = line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE));
+      byte[] frame = line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE));
       switch (how) {
         case 0 -> {
           line.frame(frame);
@@ -221,7 +221,7 @@ class ControlPortTest {
           frame[3] ^= 1;
           line.frame(frame);
         }
-        default -> line.frame(line.session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE)));
+        default -> line.frame(line.session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE)));
       }
       assertThat(line.isOpen()).isFalse();
       assertThat(heard).isEmpty();
@@ -234,8 +234,8 @@ class ControlPortTest {
     Line first = new Line(members);
     first.frame(offer.greeting());
     EncryptedSession session = PeerAuthentication.session(offer, first.answer()).orElseThrow();
-    byte[] proof = session.seal(ControlFrames.proof());
-    byte[] message = session.seal(ControlFrames.message(Role.SENTINEL, MESSAGE));
+    byte[] proof = session.encrypt(ControlFrames.proof());
+    byte[] message = session.encrypt(ControlFrames.message(Role.SENTINEL, MESSAGE));
     first.frame(proof);
     first.frame(message);
     assertThat(heard).hasSize(2);

@@ -106,7 +106,7 @@ class PeerStateTest {
     state.onDialling(nowMs);
     state.onConnected(nowMs);
     state.onLost(true, nowMs);
-    state.onHeard(nowMs);
+    state.onPeerGreeting(nowMs);
     assertThat(state.onMessage(nowMs)).isEqualTo(Way.SOON);
     assertThat(within(100)).isEqualTo(Action.DIAL);
   }

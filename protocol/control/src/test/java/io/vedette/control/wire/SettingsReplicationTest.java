@@ -38,7 +38,7 @@ class SettingsReplicationTest {
       exchange.join(
           SENTINELS.stream().filter(other -> !other.equals(endpoint(self))).toList(),
           LwwStore.NONE);
-      exchange.follow(rules -> known.set(self, rules));
+      exchange.subscribe(rules -> known.set(self, rules));
       processes.add(exchange);
     }
   }
@@ -48,10 +48,10 @@ class SettingsReplicationTest {
   void whatIsOutdatedIsNotHandedOver() {
     Deque<Runnable> later = new ArrayDeque<>();
     List<Map<String, String>> heard = new ArrayList<>();
-    processes.getFirst().follow(later::add, heard::add);
-    processes.getFirst().say("ann", "on +get");
-    processes.getFirst().say("ann", "on");
-    processes.getFirst().say("ann", "on");
+    processes.getFirst().subscribe(later::add, heard::add);
+    processes.getFirst().publish("ann", "on +get");
+    processes.getFirst().publish("ann", "on");
+    processes.getFirst().publish("ann", "on");
     later.forEach(Runnable::run);
     assertThat(heard).containsExactly(Map.of("ann", "on"));
   }
@@ -80,10 +80,10 @@ class SettingsReplicationTest {
   @Test
   void aChangeReachesEverybodyAtOnce() {
     compare();
-    processes.get(3).say("anna", "on nopass ~* &* +@all");
+    processes.get(3).publish("anna", "on nopass ~* &* +@all");
     settle();
     assertThat(known).containsOnly(Map.of("anna", "on nopass ~* &* +@all"));
-    processes.get(4).say("anna", "deleted");
+    processes.get(4).publish("anna", "deleted");
     settle();
     assertThat(known).containsOnly(Map.of("anna", "deleted"));
   }
@@ -93,8 +93,8 @@ class SettingsReplicationTest {
     compare();
     cut.add(0);
     cut.add(3);
-    processes.get(2).say("anna", "on");
-    processes.get(3).say("bert", "off");
+    processes.get(2).publish("anna", "on");
+    processes.get(3).publish("bert", "off");
     settle();
     assertThat(known.get(4)).containsOnlyKeys("anna");
     cut.clear();
@@ -108,7 +108,7 @@ class SettingsReplicationTest {
     Random random = new Random(7);
     for (int round = 0; round < 50; round++) {
       for (int i = 0; i < 4; i++) {
-        processes.get(random.nextInt(PROCESSES)).say("u" + random.nextInt(3), "on >" + round + i);
+        processes.get(random.nextInt(PROCESSES)).publish("u" + random.nextInt(3), "on >" + round + i);
       }
       if (random.nextBoolean()) {
         network.clear();

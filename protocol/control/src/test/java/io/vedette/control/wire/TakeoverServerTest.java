@@ -55,7 +55,7 @@ class TakeoverServerTest {
   void theNewProcessGetsThePortAndTheOldOneHasItBackIfThatEnds(boolean hasSecret) throws Exception {
     PeerAuthentication admission = admission(hasSecret);
     try (ControlTransport old = ControlTransport.open(control, BIND, 1, admission)) {
-      old.yieldAfter(muxPorts::add);
+      old.allowTakeover(muxPorts::add);
       assertThat(TakeoverClient.replace(control, BIND, admission, "door", successor.pid()))
           .contains(ProcessHandle.current());
       assertThat(muxPorts).containsExactly("door");

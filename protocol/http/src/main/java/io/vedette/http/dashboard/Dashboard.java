@@ -41,7 +41,7 @@ public final class Dashboard {
    *
    * @param at name of this process
    */
-  public static void join(WebRoutes routes, String at, DashboardSource source) {
+  public static void register(WebRoutes routes, String at, DashboardSource source) {
     add(routes, "/", "index.html", "text/html; charset=utf-8");
     for (String script : new String[] {"page.js", "draw.js"}) {
       add(routes, "/" + script, script, "text/javascript; charset=utf-8");

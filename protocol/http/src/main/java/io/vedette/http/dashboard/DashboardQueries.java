@@ -20,7 +20,7 @@ public final class DashboardQueries implements DashboardSource {
   /** What was slow there. */
   public static final String NODE_SLOW_COMMANDS = "node.slow";
 
-  private static final String FIGURES = "page";
+  private static final String STATS = "page";
   private static final String SLOW_COMMANDS = "page.slow";
   private static final String HANDOVER = "page.handover";
 
@@ -31,15 +31,15 @@ public final class DashboardQueries implements DashboardSource {
   }
 
   /** The page of a process that is no sentinel. */
-  public static DashboardSource to(List<Endpoint> sentinels, PeerQueries questions) {
-    return new DashboardQueries(new SentinelClient(questions, sentinels));
+  public static DashboardSource to(List<Endpoint> sentinels, PeerQueries queries) {
+    return new DashboardQueries(new SentinelClient(queries, sentinels));
   }
 
   /** Answers the others, at a sentinel. Members are trusted to have judged who asks them. */
-  public static void answer(PeerQueries questions, DashboardSource source) {
-    questions.answer(FIGURES, viewer -> source.stats(DashboardViewer.of(viewer)));
-    questions.answer(SLOW_COMMANDS, _ -> source.slowCommands());
-    questions.answer(
+  public static void answer(PeerQueries queries, DashboardSource source) {
+    queries.answer(STATS, viewer -> source.stats(DashboardViewer.of(viewer)));
+    queries.answer(SLOW_COMMANDS, _ -> source.slowCommands());
+    queries.answer(
         HANDOVER,
         shard ->
             source
@@ -51,7 +51,7 @@ public final class DashboardQueries implements DashboardSource {
 
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
-    return sentinel.ask(FIGURES, viewer.text());
+    return sentinel.ask(STATS, viewer.text());
   }
 
   @Override

@@ -15,7 +15,7 @@ public final class JvmMetrics {
   private JvmMetrics() {}
 
   /** Adds them, and returns what they were added to. Any thread. */
-  public static MetricSet tell(MetricSet out) {
+  public static MetricSet collect(MetricSet out) {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       // ZGC tells its pauses, in which nothing runs, apart from its cycles, beside which all does.
       out.summary(

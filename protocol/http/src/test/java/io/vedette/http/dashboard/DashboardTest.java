@@ -24,7 +24,7 @@ class DashboardTest {
   private final WebRoutes routes = new WebRoutes();
 
   DashboardTest() {
-    Dashboard.join(
+    Dashboard.register(
         routes,
         "proxy-1",
         new DashboardSource() {

@@ -125,8 +125,8 @@ public final class ConfigSet {
   public Map<String, List<String>> idle() {
     Map<String, List<String>> idle = new LinkedHashMap<>();
     for (Directive<?> directive : directives.all()) {
-      if (directive.idleReason() != null && isGiven(directive)) {
-        idle.computeIfAbsent(directive.idleReason(), reason -> new ArrayList<>())
+      if (directive.noOpReason() != null && isGiven(directive)) {
+        idle.computeIfAbsent(directive.noOpReason(), reason -> new ArrayList<>())
             .add(directive.name());
       }
     }
@@ -262,7 +262,7 @@ public final class ConfigSet {
     Map<Directive<?>, Object> before = values;
     values = Map.copyOf(next);
     for (Listener<?> listener : listeners) {
-      listener.tell(this, before);
+      listener.notifyIfChanged(this, before);
     }
   }
 
@@ -286,7 +286,7 @@ public final class ConfigSet {
   }
 
   private record Listener<T>(Directive<T> directive, Consumer<T> consumer) {
-    void tell(ConfigSet set, Map<Directive<?>, Object> before) {
+    void notifyIfChanged(ConfigSet set, Map<Directive<?>, Object> before) {
       Object old = before.getOrDefault(directive, directive.defaultValue());
       T now = set.get(directive);
       if (!now.equals(old)) {

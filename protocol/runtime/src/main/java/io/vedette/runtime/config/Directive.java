@@ -30,7 +30,7 @@ public final class Directive<T> {
   private final DirectiveType<T> type;
   private final T defaultValue;
   private final Set<Trait> traits;
-  private final String idleReason;
+  private final String noOpReason;
   private final Function<T, String> objection;
 
   private Directive(
@@ -39,14 +39,14 @@ public final class Directive<T> {
       DirectiveType<T> type,
       T defaultValue,
       Set<Trait> traits,
-      String idleReason,
+      String noOpReason,
       Function<T, String> objection) {
     this.name = name;
     this.aliases = aliases;
     this.type = type;
     this.defaultValue = defaultValue;
     this.traits = traits;
-    this.idleReason = idleReason;
+    this.noOpReason = noOpReason;
     this.objection = objection;
   }
 
@@ -139,18 +139,18 @@ public final class Directive<T> {
   private Directive<T> with(Trait trait) {
     Set<Trait> more = EnumSet.of(trait);
     more.addAll(traits);
-    return new Directive<>(name, aliases, type, defaultValue, more, idleReason, objection);
+    return new Directive<>(name, aliases, type, defaultValue, more, noOpReason, objection);
   }
 
   /** The same under further names, which CONFIG GET shows as well. */
   public Directive<T> alias(String... names) {
     return new Directive<>(
-        name, Arrays.asList(names), type, defaultValue, traits, idleReason, objection);
+        name, Arrays.asList(names), type, defaultValue, traits, noOpReason, objection);
   }
 
   /** The same with a condition: the function answers why a value is refused, null if it is not. */
   public Directive<T> unless(Function<T, String> reason) {
-    return new Directive<>(name, aliases, type, defaultValue, traits, idleReason, reason);
+    return new Directive<>(name, aliases, type, defaultValue, traits, noOpReason, reason);
   }
 
   /**
@@ -158,7 +158,7 @@ public final class Directive<T> {
    *
    * @param reason why; the start tells it of those that a configuration sets
    */
-  public Directive<T> idle(String reason) {
+  public Directive<T> noOp(String reason) {
     return new Directive<>(name, aliases, type, defaultValue, traits, reason, objection);
   }
 
@@ -197,8 +197,8 @@ public final class Directive<T> {
   }
 
   /** Why it needs no effect; null if it has one. */
-  public String idleReason() {
-    return idleReason;
+  public String noOpReason() {
+    return noOpReason;
   }
 
   boolean takesSeveral() {

@@ -16,7 +16,7 @@ public enum LogLevel {
     this.minimum = minimum;
   }
 
-  boolean tells(Level level) {
+  boolean isEnabled(Level level) {
     return minimum != null && level.toInt() >= minimum.toInt();
   }
 }

@@ -61,12 +61,12 @@ public final class ServerLog implements SLF4JServiceProvider {
   }
 
   /** Says whether the server follows a master. */
-  public static void isReplica(boolean now) {
+  public static void setReplica(boolean now) {
     role = now ? 'S' : 'M';
   }
 
   /** Says that the process is a sentinel. */
-  public static void isSentinel() {
+  public static void markSentinel() {
     role = 'X';
   }
 
@@ -150,8 +150,8 @@ public final class ServerLog implements SLF4JServiceProvider {
       this.library = name.startsWith("akka.") || name.startsWith("io.netty.");
     }
 
-    private boolean tells(Level at) {
-      return level.tells(at)
+    private boolean isEnabled(Level at) {
+      return level.isEnabled(at)
           && (!library || at.toInt() >= Level.WARN.toInt() || level == LogLevel.DEBUG);
     }
 
@@ -169,7 +169,7 @@ public final class ServerLog implements SLF4JServiceProvider {
       System.out.println(line(PID, now, at, told));
       SystemLog copy = system;
       if (copy != null) {
-        copy.tell(now, sign(at), told);
+        copy.log(now, sign(at), told);
       }
     }
 
@@ -180,22 +180,22 @@ public final class ServerLog implements SLF4JServiceProvider {
 
     @Override
     public boolean isDebugEnabled() {
-      return tells(Level.DEBUG);
+      return isEnabled(Level.DEBUG);
     }
 
     @Override
     public boolean isInfoEnabled() {
-      return tells(Level.INFO);
+      return isEnabled(Level.INFO);
     }
 
     @Override
     public boolean isWarnEnabled() {
-      return tells(Level.WARN);
+      return isEnabled(Level.WARN);
     }
 
     @Override
     public boolean isErrorEnabled() {
-      return tells(Level.ERROR);
+      return isEnabled(Level.ERROR);
     }
   }
 }

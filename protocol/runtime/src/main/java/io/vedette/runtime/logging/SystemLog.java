@@ -45,7 +45,7 @@ public record SystemLog(String socket, String ident, Facility facility, long pid
   }
 
   /** Tells the log; false if there is none, or if it is too busy. */
-  public boolean tell(LocalDateTime at, char sign, String text) {
+  public boolean log(LocalDateTime at, char sign, String text) {
     return UnixDatagrams.send(socket, line(at, sign, text));
   }
 

@@ -16,7 +16,7 @@ public final class NegativeDnsCache {
   private NegativeDnsCache() {}
 
   /** Lets the command line win; to be called before the first name is looked up. */
-  public static void heedCommandLine() {
+  public static void applyCommandLine() {
     String seconds = System.getProperty(WANTED);
     if (seconds != null) {
       Security.setProperty(IN_FORCE, seconds);

@@ -17,8 +17,8 @@ public final class PeriodicTask implements Runnable {
 
   private final String name;
   private final Runnable work;
-  private boolean isTold;
-  private long toldNs;
+  private boolean isLogged;
+  private long loggedNs;
 
   /**
    * @param name of the work, for the log
@@ -34,15 +34,15 @@ public final class PeriodicTask implements Runnable {
     try {
       work.run();
     } catch (RuntimeException | Error e) {
-      tell(e);
+      logFailure(e);
     }
   }
 
-  private void tell(Throwable failure) {
+  private void logFailure(Throwable failure) {
     long nowNs = System.nanoTime();
-    if (!isTold || nowNs - toldNs >= AGAIN_NS) {
-      isTold = true;
-      toldNs = nowNs;
+    if (!isLogged || nowNs - loggedNs >= AGAIN_NS) {
+      isLogged = true;
+      loggedNs = nowNs;
       try {
         LOG.error("Background task '{}' failed; later runs are not affected", name, failure);
       } catch (RuntimeException | Error _) {

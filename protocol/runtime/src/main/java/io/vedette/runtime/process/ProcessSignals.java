@@ -42,7 +42,7 @@ public final class ProcessSignals {
    * would take for its own, and SIGINT ends it, which a shell lets none of a script's background
    * processes hear. To be called first of all by a process that is nothing but a server.
    */
-  public static void beServer() {
+  public static void installServerHandlers() {
     try {
       Object ignore = constant(IGNORE);
       handle(HANG_UP, ignore);

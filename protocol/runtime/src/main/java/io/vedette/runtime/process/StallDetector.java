@@ -42,7 +42,7 @@ final class StallDetector {
    * @param isActive whether it has computed since the last look, or rests until a time of its own
    *     choice
    */
-  State look(long nowMs, boolean hasTurned, boolean isActive) {
+  State check(long nowMs, boolean hasTurned, boolean isActive) {
     long passedMs = Math.min(nowMs - lookedMs, 2L * LOOK_MS);
     lookedMs = nowMs;
     lateMs = hasTurned ? 0 : lateMs + passedMs;

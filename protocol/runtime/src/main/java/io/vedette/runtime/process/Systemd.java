@@ -26,7 +26,7 @@ public final class Systemd {
    * @param threads that serve clients: as long as all of them get on, or are at long work, a
    *     watchdog hears so
    */
-  public static void serves(Map<String, String> environment, List<? extends Executor> threads) {
+  public static void notifyReady(Map<String, String> environment, List<? extends Executor> threads) {
     String socket = environment.get(SOCKET);
     if (socket == null) {
       return;
@@ -43,7 +43,7 @@ public final class Systemd {
    * Says that this process is the service from now on, in the place of the one that systemd
    * started. To be called before that one ends.
    */
-  public static void takesOver(Map<String, String> environment) {
+  public static void notifyMainPid(Map<String, String> environment) {
     String socket = environment.get(SOCKET);
     if (socket != null) {
       UnixDatagrams.send(socket, "MAINPID=" + ProcessHandle.current().pid() + "\n");

@@ -102,15 +102,15 @@ public final class Watchdog {
   }
 
   private void lookForEver(List<Watched> threads, boolean ends) {
-    PeriodicTask look = new PeriodicTask("watchdog check", () -> look(threads, ends));
+    PeriodicTask check = new PeriodicTask("watchdog check", () -> check(threads, ends));
     while (true) {
       LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(StallDetector.LOOK_MS));
-      look.run();
+      check.run();
     }
   }
 
-  private void look(List<Watched> threads, boolean ends) {
-    threads.forEach(Watched::look);
+  private void check(List<Watched> threads, boolean ends) {
+    threads.forEach(Watched::check);
     isStill = threads.stream().anyMatch(thread -> thread.state == State.STILL);
     trouble =
         threads.stream()
@@ -164,10 +164,10 @@ public final class Watchdog {
       askAgain();
     }
 
-    void look() {
+    void check() {
       boolean turned = hasTurned;
       State before = state;
-      state = watch.look(nowMs(), turned, turned || isActive());
+      state = watch.check(nowMs(), turned, turned || isActive());
       if (turned) {
         askAgain();
       }

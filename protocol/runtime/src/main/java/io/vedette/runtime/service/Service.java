@@ -43,7 +43,7 @@ public final class Service {
    *
    * @param input what was read from standard input
    */
-  public void leaveToDaemon(byte[] input) throws IOException {
+  public void daemonizeIfRequested(byte[] input) throws IOException {
     if (daemon && !Daemon.isThis()) {
       System.exit(Daemon.start(input));
     }
@@ -74,7 +74,7 @@ public final class Service {
   }
 
   /** The process's ports are open. */
-  public void began() throws IOException {
+  public void onStarted() throws IOException {
     String name = config.get(ServiceDirectives.PIDFILE);
     if (daemon || !name.isEmpty()) {
       writePid(directory.resolve(name.isEmpty() ? PID_FILE : name));
@@ -89,12 +89,12 @@ public final class Service {
    *
    * @param threads that serve clients
    */
-  public void serves(List<Executor> threads) {
+  public void onReady(List<Executor> threads) {
     supervision.ready(System.getenv(), threads);
   }
 
   /** The last that is done. */
-  public void ends() {
+  public void onExit() {
     try {
       if (pidFile != null) {
         Files.deleteIfExists(pidFile);

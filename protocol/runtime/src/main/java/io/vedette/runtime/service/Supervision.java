@@ -37,7 +37,7 @@ public enum Supervision {
    */
   public void ready(Map<String, String> environment, List<? extends Executor> threads) {
     switch (this) {
-      case SYSTEMD -> Systemd.serves(environment, threads);
+      case SYSTEMD -> Systemd.notifyReady(environment, threads);
       // It waits for the process to stop, and has it go on.
       case UPSTART -> ProcessSignals.raise("STOP");
       case NO, AUTO -> {}

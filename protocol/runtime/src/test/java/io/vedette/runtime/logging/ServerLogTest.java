@@ -18,9 +18,9 @@ class ServerLogTest {
 
   @Test
   void tellsWhatTheLevelAllows() {
-    assertThat(LogLevel.NOTICE.tells(Level.INFO)).isTrue();
-    assertThat(LogLevel.WARNING.tells(Level.INFO)).isFalse();
-    assertThat(LogLevel.NOTICE.tells(Level.DEBUG)).isFalse();
-    assertThat(LogLevel.DEBUG.tells(Level.DEBUG)).isTrue();
+    assertThat(LogLevel.NOTICE.isEnabled(Level.INFO)).isTrue();
+    assertThat(LogLevel.WARNING.isEnabled(Level.INFO)).isFalse();
+    assertThat(LogLevel.NOTICE.isEnabled(Level.DEBUG)).isFalse();
+    assertThat(LogLevel.DEBUG.isEnabled(Level.DEBUG)).isTrue();
   }
 }

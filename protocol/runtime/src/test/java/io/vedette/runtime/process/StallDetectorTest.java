@@ -18,7 +18,7 @@ class StallDetectorTest {
     State state = WELL;
     for (int i = 0; i < seconds; i++) {
       nowMs += 1_000;
-      state = watch.look(nowMs, hasTurned, isActive);
+      state = watch.check(nowMs, hasTurned, isActive);
     }
     return state;
   }
@@ -56,7 +56,7 @@ class StallDetectorTest {
     for (int day = 0; day < 1_000; day++) {
       // Suspended over night, or stopped; on going on, either thread may come first.
       nowMs += random.nextLong(1L << 32);
-      assertThat(watch.look(nowMs, random.nextBoolean(), false)).isEqualTo(WELL);
+      assertThat(watch.check(nowMs, random.nextBoolean(), false)).isEqualTo(WELL);
       assertThat(watch.isHopeless()).isFalse();
       look(1, true, random.nextBoolean());
     }

@@ -24,20 +24,20 @@ final class PackedBytes {
   }
 
   /** Refuses unless {@code width} bytes at {@code at} are there. */
-  void need(int at, long width) throws RdbException {
+  void requireBytes(int at, long width) throws RdbException {
     if (at < 0 || at + width > end - start) {
       throw broken("an entry extends past the end of the payload");
     }
   }
 
   int byte1(int at) throws RdbException {
-    need(at, 1);
+    requireBytes(at, 1);
     return bytes[start + at] & 0xFF;
   }
 
   /** {@code width} bytes, lowest first, zero-extended. */
   long littleEndian(int at, int width) throws RdbException {
-    need(at, width);
+    requireBytes(at, width);
     long value = 0;
     for (int i = 0; i < width; i++) {
       value |= (bytes[start + at + i] & 0xFFL) << 8 * i;
@@ -53,7 +53,7 @@ final class PackedBytes {
 
   /** {@code width} bytes, highest first, zero-extended. */
   long bigEndian(int at, int width) throws RdbException {
-    need(at, width);
+    requireBytes(at, width);
     long value = 0;
     for (int i = 0; i < width; i++) {
       value = value << 8 | bytes[start + at + i] & 0xFF;
@@ -67,7 +67,7 @@ final class PackedBytes {
    * @return the size of the entry
    */
   int visitString(int at, int header, long length, PackedVisitor visitor) throws RdbException {
-    need(at, header + length);
+    requireBytes(at, header + length);
     visitor.string(bytes, start + at + header, (int) length);
     return header + (int) length;
   }

@@ -28,7 +28,7 @@ class EveryTypeTest {
       "1c0000000a00" + "0101 0001 0101 816602 0001" + "0201 0001 0001 0501 0401" + "ff";
 
   private static void entry(RdbWriter out, int type, Consumer<RdbWriter> value) {
-    out.byte1(type);
+    out.writeByte(type);
     string(out, HexFormat.of().formatHex(("key" + type).getBytes()));
     value.accept(out);
   }
@@ -36,12 +36,12 @@ class EveryTypeTest {
   private static void string(RdbWriter out, String hex) {
     byte[] bytes = bytes(hex);
     out.length(bytes.length);
-    out.raw(bytes, 0, bytes.length);
+    out.writeRaw(bytes, 0, bytes.length);
   }
 
   private static void raw(RdbWriter out, String hex) {
     byte[] bytes = bytes(hex);
-    out.raw(bytes, 0, bytes.length);
+    out.writeRaw(bytes, 0, bytes.length);
   }
 
   private static byte[] bytes(String hex) {
@@ -51,9 +51,9 @@ class EveryTypeTest {
   private static byte[] rdb(Consumer<RdbWriter> entries) {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     RdbWriter out = new RdbWriter(file::write, false);
-    out.header();
+    out.writeHeader();
     entries.accept(out);
-    out.end();
+    out.finish();
     return file.toByteArray();
   }
 
@@ -207,13 +207,13 @@ class EveryTypeTest {
     byte[] rdb =
         rdb(
             out -> {
-              out.byte1(0xF5);
+              out.writeByte(0xF5);
               string(out, HexFormat.of().formatHex("#!lua name=l\n".getBytes()));
-              out.byte1(0xF7);
+              out.writeByte(0xF7);
               raw(out, "81 0123456789abcdef 02 01 05 0161 00");
             });
     assertThat(check(rdb, 1).functions()).isEqualTo(1);
-    byte[] early = rdb(out -> out.byte1(0xF6));
+    byte[] early = rdb(out -> out.writeByte(0xF6));
     assertThatThrownBy(() -> check(early, 100)).hasMessageContaining("Pre-release");
   }
 }

@@ -81,7 +81,7 @@ public final class Dialer {
       connecting.addListener(
           done -> {
             if (done.isSuccess()) {
-              transport.guard(connecting.channel());
+              transport.detectDeadPeer(connecting.channel());
             } else {
               loop.execute(() -> fail(String.valueOf(done.cause().getMessage())));
             }
@@ -132,7 +132,7 @@ public final class Dialer {
     private void fail(String reason) {
       if (!hasFailed) {
         hasFailed = true;
-        caller.failed(reason);
+        caller.onConnectFailed(reason);
       }
     }
 

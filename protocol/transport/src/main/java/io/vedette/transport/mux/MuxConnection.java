@@ -158,13 +158,13 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
 
   final void send(MuxFrame kind, int id, int number) {
     if (socket.isActive()) {
-      kind.write(room(), id, number);
+      kind.write(writeBuffer(), id, number);
     }
   }
 
   /** Takes a copy of the first bytes, at most so many; answers how many. */
   final int sendData(int id, ByteBuf bytes, int maxBytes) {
-    ByteBuf to = room();
+    ByteBuf to = writeBuffer();
     int n = Math.min(maxBytes, to.writableBytes() - MuxFrame.HEAD_BYTES);
     MuxFrame.DATA.write(to, id, n);
     to.writeBytes(bytes, bytes.readerIndex(), n);
@@ -179,7 +179,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
 
   // ---- output
 
-  private ByteBuf room() {
+  private ByteBuf writeBuffer() {
     if (out != null && out.writableBytes() < MIN_ROOM_BYTES) {
       writeOut();
     }
@@ -210,7 +210,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     while (socket.isWritable() && !waiting.isEmpty()) {
-      waiting.poll().goOn();
+      waiting.poll().resumeWrites();
     }
   }
 

@@ -21,15 +21,15 @@ public final class MuxPorts {
   private long loop;
 
   private final Map<Integer, Consumer<Channel>> open = new HashMap<>();
-  private volatile boolean takesMuxes;
+  private volatile boolean acceptsMuxes;
 
   /** Says whether trunks are wanted from now on. From any thread. */
-  public void takeMuxes(boolean wanted) {
-    takesMuxes = wanted;
+  public void setAcceptsMuxes(boolean wanted) {
+    acceptsMuxes = wanted;
   }
 
-  public boolean takesMuxes() {
-    return takesMuxes;
+  public boolean acceptsMuxes() {
+    return acceptsMuxes;
   }
 
   /**
@@ -52,8 +52,8 @@ public final class MuxPorts {
    * @param former its handler so far, which may still send the answer
    * @return the answer; empty if it stays what it is
    */
-  public Optional<String> makeMux(Channel socket, ChannelHandler former) {
-    if (!takesMuxes
+  public Optional<String> upgradeToMux(Channel socket, ChannelHandler former) {
+    if (!acceptsMuxes
         || socket instanceof MuxStream
         || !socket.isActive()
         || !(socket.localAddress() instanceof InetSocketAddress here)

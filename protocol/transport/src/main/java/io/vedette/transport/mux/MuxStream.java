@@ -117,7 +117,7 @@ final class MuxStream extends AbstractChannel {
   /** The peer has closed, or the trunk is lost. */
   void onEnd() {
     isEnded = true;
-    goOn();
+    resumeWrites();
     closeIfOver();
   }
 
@@ -134,12 +134,12 @@ final class MuxStream extends AbstractChannel {
       throw new ProtocolException("the peer acknowledged more bytes than were sent");
     }
     maySendBytes += bytes;
-    goOn();
+    resumeWrites();
   }
 
   /** Sends what was flushed and had to wait. */
-  void goOn() {
-    ((StreamUnsafe) unsafe()).goOn();
+  void resumeWrites() {
+    ((StreamUnsafe) unsafe()).resumeWrites();
   }
 
   @Override
@@ -225,7 +225,7 @@ final class MuxStream extends AbstractChannel {
               "a multiplexed stream is already connected when it is created"));
     }
 
-    void goOn() {
+    void resumeWrites() {
       flush0();
     }
   }

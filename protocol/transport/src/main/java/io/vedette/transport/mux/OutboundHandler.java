@@ -9,7 +9,7 @@ import io.vedette.offheap.PagedBytes;
  */
 public interface OutboundHandler extends ChannelHandler {
   /** There will be none. Told once, and never before {@link Dialer#dial} has returned. */
-  void failed(String reason);
+  void onConnectFailed(String reason);
 
   /** The long value of which more bytes are to come, or null. */
   default PagedBytes incomplete() {

@@ -66,7 +66,7 @@ public final class Tls {
    *     certificate
    * @throws ConfigException if they ask for TLS and it cannot be; the message is for the operator
    */
-  public void follow(ConfigSet directives, Supplier<Entry> others) throws ConfigException {
+  public void configure(ConfigSet directives, Supplier<Entry> others) throws ConfigException {
     config = directives;
     otherPorts = others;
     try {

@@ -39,7 +39,7 @@ public final class TlsDirectives {
   static final Directive<String> DH_PARAMETERS =
       Directive.text("tls-dh-params-file", "")
           .reread()
-          .idle("key exchange uses standard named groups");
+          .noOp("key exchange uses standard named groups");
   static final Directive<Boolean> PREFER_SERVER =
       Directive.yesNo("tls-prefer-server-ciphers", false);
   static final Directive<Boolean> CACHING = Directive.yesNo("tls-session-caching", true);
@@ -84,7 +84,7 @@ public final class TlsDirectives {
             Stream.<Directive<?>>of(
                 PORT,
                 Directive.yesNo("tls-cluster", false)
-                    .idle(
+                    .noOp(
                         "control traffic between cluster processes is encrypted with"
                             + " control-secret-file")))
         .toList();

@@ -18,7 +18,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
 
-  private final AtomicLong toldNs = new AtomicLong(System.nanoTime() - QUIET_NS);
+  private final AtomicLong loggedNs = new AtomicLong(System.nanoTime() - QUIET_NS);
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
@@ -28,8 +28,8 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
       return;
     }
     long nowNs = System.nanoTime();
-    long beforeNs = toldNs.get();
-    if (nowNs - beforeNs >= QUIET_NS && toldNs.compareAndSet(beforeNs, nowNs)) {
+    long beforeNs = loggedNs.get();
+    if (nowNs - beforeNs >= QUIET_NS && loggedNs.compareAndSet(beforeNs, nowNs)) {
       // The bytes that were no TLS may be a password.
       String text = String.valueOf(reason.getMessage()).replaceFirst("(?<=record): .*", "");
       LOG.warn("TLS connection with {} failed: {}", context.channel().remoteAddress(), text);

@@ -61,7 +61,7 @@ class MuxConnectionTest {
     here = loops.next();
     there = loops.next();
     dialer = new Dialer(transport, here);
-    muxPorts.takeMuxes(true);
+    muxPorts.setAcceptsMuxes(true);
   }
 
   @AfterEach
@@ -309,7 +309,7 @@ class MuxConnectionTest {
       Channel socket = context.channel();
       Consumer<String> say = text -> socket.writeAndFlush(Unpooled.copiedBuffer(text, US_ASCII));
       if (forcedAnswer == null) {
-        say.accept("+" + muxPorts.makeMux(socket, this).orElseThrow() + "\r\n");
+        say.accept("+" + muxPorts.upgradeToMux(socket, this).orElseThrow() + "\r\n");
       } else if (forcedAnswer.isEmpty()) {
         socket.close();
       } else {
@@ -382,7 +382,7 @@ class MuxConnectionTest {
     }
 
     @Override
-    public void failed(String reason) {
+    public void onConnectFailed(String reason) {
       failure.complete(reason);
     }
   }

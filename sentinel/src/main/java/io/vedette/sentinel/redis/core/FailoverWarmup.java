@@ -26,7 +26,7 @@ public final class FailoverWarmup {
   private static final int ROUNDS = 12;
   private static final long ROUND_MS = 40;
 
-  private final RedisSentinelCore watch;
+  private final RedisSentinelCore sentinelCore;
   private final Map<Long, Integer> ports = new HashMap<>();
 
   /** Whom each replica follows, by their ports. */
@@ -36,18 +36,18 @@ public final class FailoverWarmup {
   private long nowMs = ROUND_MS;
 
   public FailoverWarmup(RandomGenerator random) {
-    watch =
+    sentinelCore =
         new RedisSentinelCore(
             new LocalSentinel(ID, 5, "", LogLevel.NOTHING, _ -> false), random, nowMs);
   }
 
   /** Plays the leader and then a voter; says whether the master was replaced. */
-  public boolean play() {
+  public boolean simulate() {
     ask("monitor", NAME, HOST, "1", "2");
     hear(FORMER, 0);
     goOn();
-    watch.closed(masterLink, nowMs);
-    watch.refused(masterLink, nowMs);
+    sentinelCore.closed(masterLink, nowMs);
+    sentinelCore.refused(masterLink, nowMs);
     ask("is-master-down-by-addr", HOST, "1", "0", "*");
     goOn();
     boolean isReplaced = leaders.equals(Map.of(3, "2"));
@@ -58,27 +58,27 @@ public final class FailoverWarmup {
   }
 
   private void ask(String... words) {
-    watch.answer(
+    sentinelCore.answer(
         Stream.concat(Stream.of("sentinel"), Stream.of(words)).toList(), nowMs, new ReplyBuffer());
   }
 
   private void hear(int master, long epoch) {
     Hello hello =
         new Hello(new Endpoint(HOST, 4), PEER_ID, epoch, NAME, new Endpoint(HOST, master), epoch);
-    watch.heard(hello.toString(), nowMs);
+    sentinelCore.onHello(hello.toString(), nowMs);
   }
 
   private void goOn() {
     for (int round = 0; round < ROUNDS; round++) {
       nowMs += ROUND_MS;
-      watch.tick(nowMs);
-      for (RedisSentinelEffect order : watch.takeOrders()) {
+      sentinelCore.tick(nowMs);
+      for (RedisSentinelEffect order : sentinelCore.drainEffects()) {
         if (order instanceof RedisSentinelEffect.Connect connect) {
           ports.put(connect.link(), connect.endpoint().port());
           masterLink = connect.endpoint().port() == FORMER ? connect.link() : masterLink;
-          watch.opened(connect.link(), HOST, nowMs);
+          sentinelCore.onConnected(connect.link(), HOST, nowMs);
         } else if (order instanceof RedisSentinelEffect.Send send) {
-          watch.replied(send.link(), reply(ports.get(send.link()), send.words()), nowMs);
+          sentinelCore.onReply(send.link(), reply(ports.get(send.link()), send.words()), nowMs);
         }
       }
     }

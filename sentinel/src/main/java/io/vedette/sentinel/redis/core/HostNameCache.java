@@ -78,7 +78,7 @@ final class HostNameCache {
   /**
    * @param address null if none was found; the last one then holds, since name servers fail too
    */
-  void found(String host, String address) {
+  void onResolved(String host, String address) {
     Name name = use(host);
     if (name != null) {
       name.isAsked = false;

@@ -23,11 +23,11 @@ abstract class Instance {
     return downSinceMs;
   }
 
-  void down(long nowMs) {
+  void markDown(long nowMs) {
     downSinceMs = nowMs;
   }
 
-  void up() {
+  void markUp() {
     downSinceMs = -1;
   }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class InstanceCommands {
   /** Hears what a server tells of itself. */
   interface Listener {
-    void told(RedisInstance server, String info, long askedMs);
+    void onInfo(RedisInstance server, String info, long askedMs);
   }
 
   private final SentinelContext context;
@@ -23,14 +23,14 @@ final class InstanceCommands {
     this.listener = listener;
   }
 
-  void askInfo(RedisInstance server) {
+  void requestInfo(RedisInstance server) {
     long askedMs = context.nowMs;
     server.infoAskedMs = askedMs;
     context.send(
         server.link,
         reply -> {
           if (!reply.isError() && reply.text() != null) {
-            listener.told(server, reply.text(), askedMs);
+            listener.onInfo(server, reply.text(), askedMs);
           }
         },
         name("INFO"));
@@ -42,7 +42,7 @@ final class InstanceCommands {
    * @param leader null if it shall be a master itself
    * @param done gets the reply to the transaction
    */
-  void follow(RedisInstance server, Endpoint leader, Consumer<RedisReply> done) {
+  void sendReplicaOf(RedisInstance server, Endpoint leader, Consumer<RedisReply> done) {
     send(server, "MULTI");
     if (leader == null) {
       send(server, "SLAVEOF", "NO", "ONE");
@@ -78,7 +78,7 @@ final class InstanceCommands {
     context.send(instance.link, reply -> {}, publish, Hello.CHANNEL, hello.toString());
   }
 
-  void helloToAll() {
+  void broadcastHello() {
     master.servers().stream().filter(server -> server.link.isOpen()).forEach(this::hello);
     master.peers.values().stream().filter(peer -> peer.link.isOpen()).forEach(this::hello);
   }
@@ -101,14 +101,14 @@ final class InstanceCommands {
     link.roundTripMs = context.nowMs - link.pingedMs;
     boolean isLoading = reply.beginsWith("LOADING");
     if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
-      link.letIn();
+      link.markAuthenticated();
       link.wellMs = context.nowMs;
       link.unansweredMs = -1;
       if (instance instanceof RedisInstance server && !isLoading) {
         server.rebootedMs = -1;
       }
     } else if (reply.beginsWith("NOAUTH")) {
-      link.shutOut();
+      link.markAuthFailed();
     } else if (reply.beginsWith("BUSY")
         && instance.isDown()
         && instance instanceof RedisInstance server) {

@@ -102,7 +102,7 @@ final class InstanceFields {
     add(flags, "o_down", isMaster && master.agreedDownMs >= 0);
     add(flags, isMaster ? "master" : instance instanceof PeerSentinel ? "sentinel" : "slave", true);
     add(flags, "disconnected", !instance.link.isOpen() || instance.link.isShutOut());
-    add(flags, "master_down", instance instanceof PeerSentinel peer && peer.saysDown);
+    add(flags, "master_down", instance instanceof PeerSentinel peer && peer.reportsMasterDown);
     add(
         flags,
         "failover_in_progress",

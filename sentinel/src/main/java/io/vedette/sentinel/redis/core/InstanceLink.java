@@ -40,7 +40,7 @@ final class InstanceLink {
     wellMs = nowMs;
   }
 
-  void opened(String host, long nowMs) {
+  void onOpened(String host, long nowMs) {
     open = true;
     openings++;
     lost = false;
@@ -60,11 +60,11 @@ final class InstanceLink {
     refused = true;
   }
 
-  void shutOut() {
+  void markAuthFailed() {
     shutOutOpening = openings;
   }
 
-  void letIn() {
+  void markAuthenticated() {
     if (!needsNewLogin()) {
       shutOutOpening = 0;
     }
@@ -111,7 +111,7 @@ final class InstanceLink {
   }
 
   /** This sentinel was away itself: what it did not hear meanwhile proves nothing. */
-  void forgive(long awayMs) {
+  void discountPause(long awayMs) {
     wellMs += awayMs;
     if (unansweredMs >= 0) {
       unansweredMs += awayMs;

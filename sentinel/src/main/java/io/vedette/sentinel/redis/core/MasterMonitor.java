@@ -27,10 +27,10 @@ final class MasterMonitor {
 
   final MonitoredMaster master;
   final RedisFailover failover;
-  final InstanceCommands talk;
+  final InstanceCommands commands;
   private final SentinelContext context;
-  private final RedisElection ballot;
-  private final ReplicaReconfiguration following;
+  private final RedisElection election;
+  private final ReplicaReconfiguration reconfiguration;
   private final Map<Long, MasterMonitor> byLink;
   private long blankUntilMs;
 
@@ -41,10 +41,10 @@ final class MasterMonitor {
     this.context = context;
     this.master = master;
     this.byLink = byLink;
-    this.ballot = new RedisElection(context);
-    this.talk = new InstanceCommands(context, master, this::told);
-    this.following = new ReplicaReconfiguration(context, master, talk);
-    this.failover = new RedisFailover(context, master, ballot, talk, following);
+    this.election = new RedisElection(context);
+    this.commands = new InstanceCommands(context, master, this::onInfo);
+    this.reconfiguration = new ReplicaReconfiguration(context, master, commands);
+    this.failover = new RedisFailover(context, master, election, commands, reconfiguration);
   }
 
   RedisInstance connect(Endpoint endpoint, boolean isMaster) {
@@ -54,7 +54,7 @@ final class MasterMonitor {
   }
 
   /** Null if it is known already, or there are too many. */
-  RedisInstance knowReplica(Endpoint endpoint) {
+  RedisInstance addReplica(Endpoint endpoint) {
     if (master.serverAt(endpoint) != null || master.replicas.size() >= MAX_INSTANCES) {
       return null;
     }
@@ -63,7 +63,7 @@ final class MasterMonitor {
     return replica;
   }
 
-  PeerSentinel knowPeer(String runId, Endpoint endpoint) {
+  PeerSentinel addPeer(String runId, Endpoint endpoint) {
     InstanceLink link = context.connectSentinel(endpoint);
     byLink.put(link.id, this);
     PeerSentinel peer = new PeerSentinel(runId, endpoint, link, context.nowMs);
@@ -94,8 +94,8 @@ final class MasterMonitor {
     master.replicas.clear();
     master.peers.values().forEach(this::drop);
     master.peers.clear();
-    failover.overtaken();
-    following.leave();
+    failover.onSuperseded();
+    reconfiguration.cancel();
     drop(master.server);
     master.server = connect(master.endpoint(), true);
     master.agreedDownMs = -1;
@@ -119,12 +119,12 @@ final class MasterMonitor {
     return instances().stream().filter(each -> each.link.id == link).findFirst().orElseThrow();
   }
 
-  void opened(Instance instance) {
-    talk.ping(instance);
+  void onConnected(Instance instance) {
+    commands.ping(instance);
     if (instance instanceof RedisInstance server && context.nowMs >= blankUntilMs) {
-      talk.askInfo(server);
+      commands.requestInfo(server);
     }
-    talk.hello(instance);
+    commands.hello(instance);
   }
 
   /** Does all that time has made due. */
@@ -132,7 +132,7 @@ final class MasterMonitor {
     for (Instance instance : instances()) {
       tend(instance);
     }
-    react(isTilted);
+    evaluate(isTilted);
   }
 
   private void tend(Instance instance) {
@@ -153,16 +153,16 @@ final class MasterMonitor {
       return;
     }
     if (nowMs - link.pingedMs >= Math.min(pingMs, Math.max(MIN_PING_MS, downAfterMs / 4))) {
-      talk.ping(instance);
+      commands.ping(instance);
     }
     if (nowMs - instance.helloSentMs >= context.ms(SentinelPeriod.PUBLISH_PERIOD)) {
-      talk.hello(instance);
+      commands.hello(instance);
     }
     long infoMs = context.ms(SentinelPeriod.INFO_PERIOD);
     boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
     if (instance instanceof RedisInstance server
         && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
-      talk.askInfo(server);
+      commands.requestInfo(server);
     }
   }
 
@@ -170,39 +170,39 @@ final class MasterMonitor {
    * Judges anew by all that is known, and acts. After an absence of this sentinel silence proves
    * nothing, but a refusal still does.
    */
-  void react(boolean isTilted) {
+  void evaluate(boolean isTilted) {
     for (Instance instance : instances()) {
       if (!isTilted || instance.isDown() || instance.link.isProvenDead()) {
         judge(instance);
       }
     }
-    if (isTilted && !findsMasterDown(true) && failover.step() != RedisFailover.Step.REWIRING) {
+    if (isTilted && !considersMasterDown(true) && failover.step() != RedisFailover.Step.REWIRING) {
       return;
     }
     if (master.server.isDown()) {
-      ballot.ask(master, failover.electionEpoch());
+      election.ask(master, failover.electionEpoch());
     }
     agree();
     failover.advance();
     if (failover.electionEpoch() >= 0) {
-      ballot.ask(master, failover.electionEpoch());
+      election.ask(master, failover.electionEpoch());
     }
     if (failover.step() == RedisFailover.Step.NONE && !isTilted) {
       List.copyOf(master.replicas.values()).stream()
           .filter(replica -> replica.infoMs >= 0)
-          .forEach(following::correct);
+          .forEach(reconfiguration::correct);
     }
   }
 
-  boolean findsMasterDown(boolean isTilted) {
+  boolean considersMasterDown(boolean isTilted) {
     return master.server.isDown() && (!isTilted || master.server.link.isProvenDead());
   }
 
   /** Somebody asks about the master, so one that had not noticed its end may have by now. */
   void askDoubters() {
     for (PeerSentinel peer : master.peers.values()) {
-      if (master.agreedDownMs < 0 && !peer.saysDown) {
-        ballot.ask(master, peer, failover.electionEpoch());
+      if (master.agreedDownMs < 0 && !peer.reportsMasterDown) {
+        election.ask(master, peer, failover.electionEpoch());
       }
     }
   }
@@ -210,15 +210,15 @@ final class MasterMonitor {
   private void judge(Instance instance) {
     boolean isDown = isSilent(instance) || instance == master.server && isUseless(master.server);
     if (isDown && !instance.isDown()) {
-      instance.down(context.nowMs);
+      instance.markDown(context.nowMs);
       context.warn(master, "+sdown", master.describe(instance));
       if (instance == master.server) {
-        master.replicas.values().forEach(talk::askInfo);
+        master.replicas.values().forEach(commands::requestInfo);
       }
     } else if (!isDown && instance.isDown()) {
-      instance.up();
+      instance.markUp();
       if (instance == master.server) {
-        master.peers.values().forEach(peer -> peer.saysDown = false);
+        master.peers.values().forEach(peer -> peer.reportsMasterDown = false);
       }
       context.warn(master, "-sdown", master.describe(instance));
     }
@@ -243,25 +243,25 @@ final class MasterMonitor {
   }
 
   private void agree() {
-    int opinions = ballot.opinions(master);
-    boolean isAgreed = master.server.isDown() && opinions >= master.settings.quorum;
+    int downVotes = election.countDownVotes(master);
+    boolean isAgreed = master.server.isDown() && downVotes >= master.settings.quorum;
     if (isAgreed && master.agreedDownMs < 0) {
       master.agreedDownMs = context.nowMs;
-      String count = " #quorum " + opinions + "/" + master.settings.quorum;
+      String count = " #quorum " + downVotes + "/" + master.settings.quorum;
       context.warn(master, "+odown", master.describe() + count);
-      failover.agreed();
+      failover.onObjectivelyDown();
     } else if (!isAgreed && master.agreedDownMs >= 0) {
       master.agreedDownMs = -1;
       context.warn(master, "-odown", master.describe());
     }
   }
 
-  private void told(RedisInstance server, String text, long askedMs) {
+  private void onInfo(RedisInstance server, String text, long askedMs) {
     ReplicationStatus before = server.info;
     ReplicationStatus info = ReplicationStatus.parse(text);
     boolean isRestarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
     if (isRestarted) {
-      context.tell("+reboot", master.describe(server));
+      context.publishEvent("+reboot", master.describe(server));
       server.hasFollowed = false;
       if (server == master.server) {
         server.rebootedMs = context.nowMs;
@@ -272,12 +272,12 @@ final class MasterMonitor {
     }
     server.hasFollowed |= !info.isMaster();
     server.info = info;
-    server.told(text, askedMs, context.nowMs);
+    server.recordInfo(text, askedMs, context.nowMs);
     if (server == master.server && info.isMaster()) {
       for (Endpoint replica : info.replicas()) {
-        RedisInstance found = context.names.isKnown(replica) ? knowReplica(replica) : null;
+        RedisInstance found = context.names.isKnown(replica) ? addReplica(replica) : null;
         if (found != null) {
-          context.tell("+slave", master.describe(found));
+          context.publishEvent("+slave", master.describe(found));
           context.saveIn(0);
         }
       }
@@ -285,7 +285,7 @@ final class MasterMonitor {
   }
 
   /** Another sentinel tells of itself and of the master. */
-  void heard(Hello hello) {
+  void onHello(Hello hello) {
     PeerSentinel peer = master.peers.get(hello.runId());
     if (peer == null || !context.names.areSame(peer.endpoint, hello.sentinel())) {
       peer = context.names.isKnown(hello.sentinel()) ? meet(hello, peer) : null;
@@ -295,7 +295,7 @@ final class MasterMonitor {
     }
     peer.helloMs = context.nowMs;
     peer.configEpoch = hello.configEpoch();
-    context.reach(hello.epoch(), master);
+    context.raiseEpoch(hello.epoch(), master);
     if (hello.configEpoch() <= master.configEpoch) {
       return;
     }
@@ -310,12 +310,12 @@ final class MasterMonitor {
       return;
     }
     context.warn(master, "+config-update-from", master.describe(peer));
-    failover.overtaken();
-    following.leave();
+    failover.onSuperseded();
+    reconfiguration.cancel();
     if (successor == null) {
       successor = connect(hello.master(), true);
     }
-    following.appoint(successor, hello.configEpoch(), "observer");
+    reconfiguration.appoint(successor, hello.configEpoch(), "observer");
   }
 
   /** A sentinel that is new here, or has another address than before. */
@@ -332,14 +332,14 @@ final class MasterMonitor {
       master.peers.remove(each.runId());
       drop(each);
     }
-    PeerSentinel peer = knowPeer(hello.runId(), hello.sentinel());
+    PeerSentinel peer = addPeer(hello.runId(), hello.sentinel());
     if (before == null) {
-      context.tell("+sentinel", master.describe(peer));
+      context.publishEvent("+sentinel", master.describe(peer));
     } else {
       // Its votes are its own, wherever it is.
       peer.leader = before.leader;
       peer.leaderEpoch = before.leaderEpoch;
-      context.tell("+sentinel-address-switch", master.describe(peer));
+      context.publishEvent("+sentinel-address-switch", master.describe(peer));
     }
     context.saveIn(0);
     return peer;
@@ -347,13 +347,13 @@ final class MasterMonitor {
 
   /** Casts this sentinel's vote if it is still free. */
   void vote(long epoch, String candidate) {
-    if (ballot.vote(master, epoch, candidate) && !candidate.equals(context.id)) {
-      failover.leaveTo(epoch);
+    if (election.vote(master, epoch, candidate) && !candidate.equals(context.id)) {
+      failover.yieldTo(epoch);
     }
   }
 
   /** What SENTINEL CKQUORUM tells. */
-  String quorumVerdict() {
+  String checkQuorum() {
     int usable = 1 + (int) master.peers.values().stream().filter(peer -> !peer.isDown()).count();
     boolean isQuorum = usable >= master.settings.quorum;
     boolean isMajority = usable > master.sentinels() / 2;

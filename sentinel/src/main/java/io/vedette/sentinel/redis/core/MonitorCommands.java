@@ -19,10 +19,10 @@ final class MonitorCommands {
 
   private static final int FIRST_OPTION = 3;
 
-  private final RedisSentinelCore watch;
+  private final RedisSentinelCore sentinelCore;
 
-  MonitorCommands(RedisSentinelCore watch) {
-    this.watch = watch;
+  MonitorCommands(RedisSentinelCore sentinelCore) {
+    this.sentinelCore = sentinelCore;
   }
 
   String monitor(List<String> args) {
@@ -41,25 +41,25 @@ final class MonitorCommands {
     if (quorum < 1) {
       return "ERR Quorum must be 1 or greater.";
     }
-    if (watch.masterMonitors.containsKey(name)) {
+    if (sentinelCore.masterMonitors.containsKey(name)) {
       return "ERR Duplicate master name.";
     }
     Endpoint endpoint = ReplicationStatus.endpoint(args.get(3), args.get(4));
     if (endpoint == null && !args.get(3).isEmpty()) {
       return "ERR Invalid port number.";
     }
-    if (endpoint == null || !watch.context.names.isKnown(endpoint)) {
+    if (endpoint == null || !sentinelCore.context.names.isKnown(endpoint)) {
       return "ERR Invalid IP address or hostname specified";
     }
-    watch.monitor(name, endpoint, new MasterSettings(quorum, watch.context));
-    watch.context.save();
+    sentinelCore.monitor(name, endpoint, new MasterSettings(quorum, sentinelCore.context));
+    sentinelCore.context.save();
     return OK;
   }
 
   String remove(MasterMonitor masterMonitor) {
-    watch.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
-    watch.remove(masterMonitor);
-    watch.context.save();
+    sentinelCore.context.warn(masterMonitor.master, "-monitor", masterMonitor.master.describe());
+    sentinelCore.remove(masterMonitor);
+    sentinelCore.context.save();
     return OK;
   }
 
@@ -67,7 +67,7 @@ final class MonitorCommands {
     if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
       return "INPROG Failover already in progress";
     }
-    if (RedisReplicaSelector.best(masterMonitor.master, watch.context).isEmpty()) {
+    if (RedisReplicaSelector.best(masterMonitor.master, sentinelCore.context).isEmpty()) {
       return "NOGOODSLAVE No suitable replica to promote";
     }
     masterMonitor.failover.force();
@@ -82,7 +82,7 @@ final class MonitorCommands {
       if (!MasterSettings.has(option) || next > args.size()) {
         return "ERR Unknown option or number of arguments for SENTINEL SET '" + args.get(at) + "'";
       }
-      if (SCRIPTS.contains(option) && watch.context.settings.deniesScripts) {
+      if (SCRIPTS.contains(option) && sentinelCore.context.settings.deniesScripts) {
         return "ERR Reconfiguration of scripts path is denied for security reasons. Check the"
             + " deny-scripts-reconfig configuration directive in your Sentinel configuration";
       }
@@ -109,19 +109,19 @@ final class MonitorCommands {
   }
 
   private boolean isProgramOrNone(String path) {
-    return path.isEmpty() || watch.context.settings.self.isProgram().test(path);
+    return path.isEmpty() || sentinelCore.context.settings.self.isProgram().test(path);
   }
 
   /** Holds even if a later option of the same command is refused. */
   private void changed(MasterMonitor masterMonitor, String option, List<String> values) {
     String shown = option.equals("auth-pass") ? "******" : String.join(" ", values);
-    watch.context.warn(
+    sentinelCore.context.warn(
         masterMonitor.master, "+set", masterMonitor.master.describe() + " " + option + " " + shown);
-    watch.context.save();
+    sentinelCore.context.save();
     if (GREETINGS.contains(option)) {
       masterMonitor.reconnectServers();
     } else if (option.equals(MasterSettings.QUORUM) && masterMonitor.master.server.isDown()) {
-      masterMonitor.failover.lookAgainFirst();
+      masterMonitor.failover.requireRecheck();
     }
   }
 }

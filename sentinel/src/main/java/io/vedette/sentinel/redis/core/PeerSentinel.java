@@ -10,8 +10,8 @@ final class PeerSentinel extends Instance {
   /** The newest configuration of the master that it has told of. */
   long configEpoch;
 
-  boolean saysDown;
-  long saidMs;
+  boolean reportsMasterDown;
+  long reportedMs;
   long askedMs;
 
   /** The epoch in which it was asked for a vote last. */

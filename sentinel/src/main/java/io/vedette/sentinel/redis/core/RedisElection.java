@@ -50,8 +50,8 @@ final class RedisElection {
     long patientMs = context.ms(SentinelPeriod.ASK_PERIOD);
     long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
     for (PeerSentinel peer : master.peers.values()) {
-      boolean hasSaid = epoch >= 0 ? peer.answeredEpoch == epoch : peer.saysDown;
-      if (peer.askedEpoch != epoch || nowMs - peer.askedMs >= (hasSaid ? patientMs : againMs)) {
+      boolean hasReported = epoch >= 0 ? peer.answeredEpoch == epoch : peer.reportsMasterDown;
+      if (peer.askedEpoch != epoch || nowMs - peer.askedMs >= (hasReported ? patientMs : againMs)) {
         ask(master, peer, epoch);
       }
     }
@@ -83,9 +83,9 @@ final class RedisElection {
     if (reply.items().size() != 3) {
       return;
     }
-    peer.saysDown = reply.number(0) == 1;
+    peer.reportsMasterDown = reply.number(0) == 1;
     peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
-    peer.saidMs = context.nowMs;
+    peer.reportedMs = context.nowMs;
     String leader = reply.items().get(1).text();
     if (leader != null && !leader.equals(NOBODY)) {
       peer.leader = leader;
@@ -94,20 +94,20 @@ final class RedisElection {
   }
 
   /** How many sentinels find the master down, if this one does. */
-  int opinions(MonitoredMaster master) {
+  int countDownVotes(MonitoredMaster master) {
     long others =
         master.peers.values().stream()
             .filter(
                 peer ->
-                    peer.saysDown
-                        && context.nowMs - peer.saidMs
+                    peer.reportsMasterDown
+                        && context.nowMs - peer.reportedMs
                             <= context.validMs(SentinelPeriod.ASK_PERIOD))
             .count();
     return 1 + (int) others;
   }
 
   /** Counts the votes of an epoch in which this sentinel stands. */
-  Outcome count(MonitoredMaster master, long epoch) {
+  Outcome countVotes(MonitoredMaster master, long epoch) {
     Map<String, Integer> votes = new HashMap<>();
     boolean isOwn = master.leaderEpoch == epoch && context.id.equals(master.leader);
     votes.put(context.id, isOwn ? 1 : 0);
@@ -137,7 +137,7 @@ final class RedisElection {
    * @return whether the vote is new
    */
   boolean vote(MonitoredMaster master, long epoch, String candidate) {
-    context.reach(epoch, master);
+    context.raiseEpoch(epoch, master);
     if (master.leaderEpoch >= epoch || context.epoch > epoch) {
       return false;
     }

@@ -47,9 +47,9 @@ final class RedisFailover {
 
   private final SentinelContext context;
   private final MonitoredMaster master;
-  private final RedisElection ballot;
-  private final InstanceCommands talk;
-  private final ReplicaReconfiguration following;
+  private final RedisElection election;
+  private final InstanceCommands commands;
+  private final ReplicaReconfiguration reconfiguration;
 
   private Step step = Step.NONE;
   private boolean isForced;
@@ -63,14 +63,14 @@ final class RedisFailover {
   RedisFailover(
       SentinelContext context,
       MonitoredMaster master,
-      RedisElection ballot,
-      InstanceCommands talk,
-      ReplicaReconfiguration following) {
+      RedisElection election,
+      InstanceCommands commands,
+      ReplicaReconfiguration reconfiguration) {
     this.context = context;
     this.master = master;
-    this.ballot = ballot;
-    this.talk = talk;
-    this.following = following;
+    this.election = election;
+    this.commands = commands;
+    this.reconfiguration = reconfiguration;
   }
 
   Step step() {
@@ -91,7 +91,7 @@ final class RedisFailover {
   }
 
   /** Enough sentinels have just agreed that the master is down. */
-  void agreed() {
+  void onObjectivelyDown() {
     notBeforeMs = Math.max(notBeforeMs, ownTurnMs(peer -> peer.link.isOpen(), TURN_MS));
   }
 
@@ -109,12 +109,12 @@ final class RedisFailover {
   }
 
   /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
-  void lookAgainFirst() {
+  void requireRecheck() {
     notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelPeriod.PING_PERIOD));
   }
 
   /** Another sentinel got this one's vote. */
-  void leaveTo(long otherEpoch) {
+  void yieldTo(long otherEpoch) {
     if (step != Step.NONE && step != Step.REWIRING && epoch < otherEpoch) {
       abort(NOT_ELECTED);
     }
@@ -129,7 +129,7 @@ final class RedisFailover {
   }
 
   /** Another sentinel has appointed a master, whose own failure need not wait for anybody. */
-  void overtaken() {
+  void onSuperseded() {
     lostElections = 0;
     notBeforeMs = 0;
     step = Step.NONE;
@@ -144,12 +144,12 @@ final class RedisFailover {
   }
 
   private void begin() {
-    context.reach(context.epoch + 1, master);
+    context.raiseEpoch(context.epoch + 1, master);
     epoch = context.epoch;
     chosen = null;
     enter(Step.ELECTION);
     context.warn(master, "+try-failover", master.describe());
-    ballot.vote(master, epoch, context.id);
+    election.vote(master, epoch, context.id);
   }
 
   private void enter(Step next) {
@@ -180,9 +180,9 @@ final class RedisFailover {
     }
     if (step == Step.REWIRING && master.agreedDownMs >= 0) {
       // The replicas would wait for a dead master until the time is up.
-      following.leave();
+      reconfiguration.cancel();
       step = Step.NONE;
-    } else if (step == Step.REWIRING && following.isDone(stepMs)) {
+    } else if (step == Step.REWIRING && reconfiguration.isDone(stepMs)) {
       step = Step.NONE;
     }
   }
@@ -192,7 +192,7 @@ final class RedisFailover {
       abort(NOT_ELECTED);
       return;
     }
-    RedisElection.Outcome outcome = ballot.count(master, epoch);
+    RedisElection.Outcome outcome = election.countVotes(master, epoch);
     if (outcome == RedisElection.Outcome.WON) {
       lostElections = 0;
       context.warn(master, "+elected-leader", master.describe());
@@ -219,15 +219,15 @@ final class RedisFailover {
   private void choose() {
     enter(Step.CHOICE);
     context.warn(master, "+failover-state-select-slave", master.describe());
-    master.replicas.values().forEach(talk::askInfo);
+    master.replicas.values().forEach(commands::requestInfo);
   }
 
   private void pick() {
-    context.pass(CrashPoint.AFTER_ELECTION);
+    context.checkCrashPoint(CrashPoint.AFTER_ELECTION);
     boolean allHeard =
         master.replicas.values().stream()
             .filter(replica -> replica.link.isOpen() && !replica.isDown())
-            .allMatch(replica -> replica.infoHeardSince(stepMs));
+            .allMatch(replica -> replica.hasInfoSince(stepMs));
     if (!allHeard && context.nowMs - stepMs < CHOICE_MS) {
       return;
     }
@@ -240,16 +240,16 @@ final class RedisFailover {
     chosen = best.get();
     isObeyed = false;
     context.warn(master, "+selected-slave", master.describe(chosen));
-    context.tell("+failover-state-send-slaveof-noone", master.describe(chosen));
+    context.publishEvent("+failover-state-send-slaveof-noone", master.describe(chosen));
     enter(Step.PROMOTION);
-    context.tell("+failover-state-wait-promotion", master.describe(chosen));
+    context.publishEvent("+failover-state-wait-promotion", master.describe(chosen));
     command();
   }
 
   private void command() {
     RedisInstance server = chosen;
     server.rewiredMs = context.nowMs;
-    talk.follow(
+    commands.sendReplicaOf(
         server,
         null,
         reply -> {
@@ -258,13 +258,13 @@ final class RedisFailover {
             notBeforeMs = context.nowMs + AGAIN_MS;
           } else {
             isObeyed = true;
-            talk.askInfo(server);
+            commands.requestInfo(server);
           }
         });
   }
 
   private void promote() {
-    if (chosen.info.isMaster() && chosen.infoHeardSince(stepMs)) {
+    if (chosen.info.isMaster() && chosen.hasInfoSince(stepMs)) {
       promoted();
     } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");
@@ -272,7 +272,7 @@ final class RedisFailover {
       // The connection may have been lost with the command or its reply.
       chosen.rewiredMs = context.nowMs;
       if (isObeyed) {
-        talk.askInfo(chosen);
+        commands.requestInfo(chosen);
       } else {
         command();
       }
@@ -286,9 +286,9 @@ final class RedisFailover {
     enter(Step.REWIRING);
     chosen = null;
     notBeforeMs = 0;
-    following.appoint(promoted, epoch, "leader");
-    following.begin();
-    context.pass(CrashPoint.AFTER_PROMOTION);
+    reconfiguration.appoint(promoted, epoch, "leader");
+    reconfiguration.begin();
+    context.checkCrashPoint(CrashPoint.AFTER_PROMOTION);
   }
 
   private void abort(String event) {

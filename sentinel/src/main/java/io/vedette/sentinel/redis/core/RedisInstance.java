@@ -51,14 +51,14 @@ final class RedisInstance extends Instance {
     return info.runId();
   }
 
-  void told(String text, long askedMs, long nowMs) {
+  void recordInfo(String text, long askedMs, long nowMs) {
     infoText = text;
     infoMs = nowMs;
     infoAnsweredFromMs = askedMs;
   }
 
   /** Whether it has answered INFO to a question of that time or later. */
-  boolean infoHeardSince(long ms) {
+  boolean hasInfoSince(long ms) {
     return infoMs >= 0 && infoAnsweredFromMs >= ms;
   }
 }

@@ -8,12 +8,12 @@ import java.util.Map;
 
 /** Implements SENTINEL CONFIG for a sentinel that monitors plain Redis masters. */
 final class RedisSentinelConfigCommands {
-  private final RedisSentinelCore watch;
+  private final RedisSentinelCore sentinelCore;
   private final LocalSentinelSettings settings;
 
-  RedisSentinelConfigCommands(RedisSentinelCore watch) {
-    this.watch = watch;
-    this.settings = watch.context.settings;
+  RedisSentinelConfigCommands(RedisSentinelCore sentinelCore) {
+    this.sentinelCore = sentinelCore;
+    this.settings = sentinelCore.context.settings;
   }
 
   void answer(List<String> words, ReplyBuffer out) {
@@ -63,15 +63,15 @@ final class RedisSentinelConfigCommands {
     }
     wanted.forEach(settings::set);
     if (wanted.containsKey(LocalSentinelSettings.LOGLEVEL)) {
-      watch.context.order(
+      sentinelCore.context.order(
           new RedisSentinelEffect.Log(
               LocalSentinelSettings.level(wanted.get(LocalSentinelSettings.LOGLEVEL))));
     }
     if (wanted.containsKey(LocalSentinelSettings.USER)
         || wanted.containsKey(LocalSentinelSettings.PASSWORD)) {
-      watch.masterMonitors.values().forEach(MasterMonitor::reconnectPeers);
+      sentinelCore.masterMonitors.values().forEach(MasterMonitor::reconnectPeers);
     }
-    watch.context.save();
+    sentinelCore.context.save();
     return "OK";
   }
 }

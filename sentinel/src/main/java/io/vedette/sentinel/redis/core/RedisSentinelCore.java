@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The state machine of a sentinel that monitors any number of plain Redis masters. After each
- * input, the caller must execute the effects from {@link #takeOrders} before it delivers the next
+ * input, the caller must execute the effects from {@link #drainEffects} before it delivers the next
  * input.
  */
 public final class RedisSentinelCore {
@@ -28,25 +28,25 @@ public final class RedisSentinelCore {
   private final Map<Long, MasterMonitor> byLink = new HashMap<>();
   private Tilt tilt;
   private boolean hasBegun;
-  private final RedisSentinelReplies answers;
+  private final RedisSentinelReplies replies;
 
   public RedisSentinelCore(LocalSentinel self, RandomGenerator random, long nowMs) {
     context = new SentinelContext(self, random, nowMs);
     tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
-    answers = new RedisSentinelReplies(this);
+    replies = new RedisSentinelReplies(this);
   }
 
   /** What shall be done since the last call. */
-  public List<RedisSentinelEffect> takeOrders() {
-    return context.takeOrders();
+  public List<RedisSentinelEffect> drainEffects() {
+    return context.drainEffects();
   }
 
   /** Goes by the clock; to be called every 20 to 50 ms. */
   public void tick(long nowMs) {
     at(nowMs);
     context.tick();
-    if (tilt.endsNow(nowMs)) {
-      context.tell("-tilt", "#tilt mode exited");
+    if (tilt.tryExit(nowMs)) {
+      context.publishEvent("-tilt", "#tilt mode exited");
     }
     masterMonitors.values().forEach(masterMonitor -> masterMonitor.tick(tilt.isActive()));
   }
@@ -65,14 +65,14 @@ public final class RedisSentinelCore {
     tilt.onInput(nowMs, ms(SentinelPeriod.TILT_TRIGGER), ms(SentinelPeriod.TILT_PERIOD));
     context.nowMs = nowMs;
     if (tilt.isActive() && !wasActive) {
-      context.tell("+tilt", "#tilt mode entered");
+      context.publishEvent("+tilt", "#tilt mode entered");
     }
   }
 
   private void forgive(long awayMs) {
     masterMonitors.values().stream()
         .flatMap(masterMonitor -> masterMonitor.instances().stream())
-        .forEach(instance -> instance.link.forgive(awayMs));
+        .forEach(instance -> instance.link.discountPause(awayMs));
   }
 
   /**
@@ -80,13 +80,13 @@ public final class RedisSentinelCore {
    *
    * @param localHost this side's address
    */
-  public void opened(long link, String localHost, long nowMs) {
+  public void onConnected(long link, String localHost, long nowMs) {
     at(nowMs);
     MasterMonitor masterMonitor = byLink.get(link);
     if (masterMonitor != null) {
       Instance instance = masterMonitor.find(link);
-      instance.link.opened(localHost, nowMs);
-      masterMonitor.opened(instance);
+      instance.link.onOpened(localHost, nowMs);
+      masterMonitor.onConnected(instance);
     }
   }
 
@@ -104,24 +104,24 @@ public final class RedisSentinelCore {
     MasterMonitor masterMonitor = byLink.get(link);
     if (masterMonitor != null) {
       masterMonitor.find(link).link.refused();
-      masterMonitor.react(tilt.isActive());
+      masterMonitor.evaluate(tilt.isActive());
     }
   }
 
-  public void replied(long link, RedisReply reply, long nowMs) {
+  public void onReply(long link, RedisReply reply, long nowMs) {
     at(nowMs);
     MasterMonitor masterMonitor = byLink.get(link);
     if (masterMonitor != null) {
       InstanceLink from = masterMonitor.find(link).link;
       if (!from.awaited.isEmpty()) {
         from.awaited.poll().accept(reply);
-        masterMonitor.react(tilt.isActive());
+        masterMonitor.evaluate(tilt.isActive());
       }
     }
   }
 
   /** What was published on {@value Hello#CHANNEL} of a server, or here. */
-  public void heard(String text, long nowMs) {
+  public void onHello(String text, long nowMs) {
     at(nowMs);
     Hello.parse(text)
         .filter(hello -> !hello.runId().equals(context.id))
@@ -129,7 +129,7 @@ public final class RedisSentinelCore {
             hello -> {
               MasterMonitor masterMonitor = masterMonitors.get(hello.name());
               if (masterMonitor != null) {
-                masterMonitor.heard(hello);
+                masterMonitor.onHello(hello);
               }
             });
   }
@@ -141,7 +141,7 @@ public final class RedisSentinelCore {
    */
   public void answer(List<String> args, long nowMs, ReplyBuffer out) {
     at(nowMs);
-    answers.write(args, out);
+    replies.write(args, out);
   }
 
   /** The host that must have been looked up before this command can be answered. */
@@ -157,13 +157,13 @@ public final class RedisSentinelCore {
    *
    * @param address null if none was found
    */
-  public void found(String host, String address, long nowMs) {
+  public void onResolved(String host, String address, long nowMs) {
     at(nowMs);
-    context.names.found(host, address);
+    context.names.onResolved(host, address);
   }
 
   /** What became of an attempt to write the state. */
-  public void saved(boolean isOnDisk) {
+  public void onSaved(boolean isOnDisk) {
     context.isUnsaved = !isOnDisk;
     if (!isOnDisk) {
       context.saveIn(SAVE_AGAIN_MS);
@@ -181,7 +181,7 @@ public final class RedisSentinelCore {
 
   /** The masters' lines in INFO. */
   public List<String> infoLines() {
-    return answers.infoLines();
+    return replies.infoLines();
   }
 
   public Collection<String> names() {

@@ -34,7 +34,7 @@ public sealed interface RedisSentinelEffect {
    */
   record Send(long link, int opening, List<String> words) implements RedisSentinelEffect {}
 
-  /** Finds the address of a host, for {@link RedisSentinelCore#found}. */
+  /** Finds the address of a host, for {@link RedisSentinelCore#onResolved}. */
   record LookUp(String host) implements RedisSentinelEffect {}
 
   /** Sets how much is logged, also in the file. */
@@ -43,7 +43,7 @@ public sealed interface RedisSentinelEffect {
   /** Ends the process as a crash does. */
   record Crash(String point) implements RedisSentinelEffect {}
 
-  /** Has the state on the disk, and tells {@link RedisSentinelCore#saved}. */
+  /** Has the state on the disk, and tells {@link RedisSentinelCore#onSaved}. */
   record Save() implements RedisSentinelEffect {}
 
   /** Tells the subscribers of the API, and the log. */

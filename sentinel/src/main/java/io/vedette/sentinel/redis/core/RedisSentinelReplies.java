@@ -20,16 +20,16 @@ final class RedisSentinelReplies {
   private static final Map<String, Integer> MIN_WORDS =
       Map.of("monitor", 6, "remove", 3, "set", 5, "info-cache", 3, "simulate-failure", 3);
 
-  private final RedisSentinelCore watch;
+  private final RedisSentinelCore sentinelCore;
   private final MonitorCommands commands;
   private final RedisSentinelConfigCommands config;
   private final RedisSentinelDebugCommands debug;
 
-  RedisSentinelReplies(RedisSentinelCore watch) {
-    this.watch = watch;
-    this.commands = new MonitorCommands(watch);
-    this.config = new RedisSentinelConfigCommands(watch);
-    this.debug = new RedisSentinelDebugCommands(watch.context);
+  RedisSentinelReplies(RedisSentinelCore sentinelCore) {
+    this.sentinelCore = sentinelCore;
+    this.commands = new MonitorCommands(sentinelCore);
+    this.config = new RedisSentinelConfigCommands(sentinelCore);
+    this.debug = new RedisSentinelDebugCommands(sentinelCore.context);
   }
 
   void write(List<String> args, ReplyBuffer out) {
@@ -42,16 +42,16 @@ final class RedisSentinelReplies {
     switch (subcommand) {
       case "masters" ->
           states(
-              watch.masterMonitors.values().stream()
+              sentinelCore.masterMonitors.values().stream()
                   .map(masterMonitor -> fields(masterMonitor, masterMonitor.master.server))
                   .toList(),
               out);
       case "get-master-addr-by-name" -> address(args.get(2), out);
-      case "myid" -> bulk(watch.context.id, out);
+      case "myid" -> bulk(sentinelCore.context.id, out);
       case "is-master-down-by-addr" -> isDown(args, out);
       case "reset" -> out.integer(reset(args.get(2)));
       case "flushconfig" -> {
-        watch.context.save();
+        sentinelCore.context.save();
         out.ok();
       }
       case "config" -> config.answer(rest, out);
@@ -64,7 +64,7 @@ final class RedisSentinelReplies {
   }
 
   private void ofMaster(List<String> args, ReplyBuffer out) {
-    MasterMonitor masterMonitor = watch.masterMonitors.get(args.get(2));
+    MasterMonitor masterMonitor = sentinelCore.masterMonitors.get(args.get(2));
     if (masterMonitor == null) {
       out.error(UNKNOWN_MASTER);
       return;
@@ -84,7 +84,7 @@ final class RedisSentinelReplies {
                   .map(peer -> fields(masterMonitor, peer))
                   .toList(),
               out);
-      case "ckquorum" -> result(masterMonitor.quorumVerdict(), out);
+      case "ckquorum" -> result(masterMonitor.checkQuorum(), out);
       case "failover" -> result(commands.failover(masterMonitor), out);
       case "remove" -> result(commands.remove(masterMonitor), out);
       case "set" -> result(commands.set(masterMonitor, args), out);
@@ -101,7 +101,7 @@ final class RedisSentinelReplies {
   }
 
   private Map<String, String> fields(MasterMonitor masterMonitor, Instance instance) {
-    return new InstanceFields(masterMonitor, watch.context.nowMs).of(instance);
+    return new InstanceFields(masterMonitor, sentinelCore.context.nowMs).of(instance);
   }
 
   static void bulk(String text, ReplyBuffer out) {
@@ -123,7 +123,7 @@ final class RedisSentinelReplies {
   }
 
   private void address(String name, ReplyBuffer out) {
-    MasterMonitor masterMonitor = watch.masterMonitors.get(name);
+    MasterMonitor masterMonitor = sentinelCore.masterMonitors.get(name);
     if (masterMonitor == null) {
       out.nullArray();
       return;
@@ -146,16 +146,16 @@ final class RedisSentinelReplies {
       return;
     }
     MasterMonitor masterMonitor =
-        watch.masterMonitors.values().stream()
+        sentinelCore.masterMonitors.values().stream()
             .filter(each -> each.master.isAt(asked))
             .findFirst()
             .orElse(null);
     String candidate = args.get(5);
-    boolean isVote = masterMonitor != null && !candidate.equals("*") && !watch.context.isUnsaved;
+    boolean isVote = masterMonitor != null && !candidate.equals("*") && !sentinelCore.context.isUnsaved;
     if (isVote) {
       masterMonitor.vote(epoch, candidate);
     }
-    boolean isDown = masterMonitor != null && masterMonitor.findsMasterDown(watch.isTilted());
+    boolean isDown = masterMonitor != null && masterMonitor.considersMasterDown(sentinelCore.isTilted());
     if (isDown && !isVote) {
       masterMonitor.askDoubters();
     }
@@ -167,7 +167,7 @@ final class RedisSentinelReplies {
 
   private int reset(String pattern) {
     List<MasterMonitor> chosen =
-        watch.masterMonitors.values().stream()
+        sentinelCore.masterMonitors.values().stream()
             .filter(masterMonitor -> matches(pattern, masterMonitor.master.name))
             .toList();
     chosen.forEach(MasterMonitor::reset);
@@ -183,7 +183,7 @@ final class RedisSentinelReplies {
     List<MonitoredMaster> asked =
         names.stream()
             .distinct()
-            .map(watch.masterMonitors::get)
+            .map(sentinelCore.masterMonitors::get)
             .filter(masterMonitor -> masterMonitor != null)
             .map(masterMonitor -> masterMonitor.master)
             .toList();
@@ -194,7 +194,7 @@ final class RedisSentinelReplies {
       out.array(servers.size());
       for (RedisInstance server : servers) {
         out.array(2);
-        out.integer(server.infoMs < 0 ? 0 : watch.context.nowMs - server.infoMs);
+        out.integer(server.infoMs < 0 ? 0 : sentinelCore.context.nowMs - server.infoMs);
         if (server.infoMs < 0) {
           out.nullBulk();
         } else {
@@ -206,7 +206,7 @@ final class RedisSentinelReplies {
 
   List<String> infoLines() {
     List<String> lines = new ArrayList<>();
-    for (MasterMonitor masterMonitor : watch.masterMonitors.values()) {
+    for (MasterMonitor masterMonitor : sentinelCore.masterMonitors.values()) {
       MonitoredMaster master = masterMonitor.master;
       String status = master.agreedDownMs >= 0 ? "odown" : master.server.isDown() ? "sdown" : "ok";
       lines.add(

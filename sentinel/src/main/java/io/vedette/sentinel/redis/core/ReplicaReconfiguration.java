@@ -16,7 +16,7 @@ final class ReplicaReconfiguration {
   private final SentinelContext context;
   private final MonitoredMaster master;
   private final InstanceCommands talk;
-  private boolean isRewiring;
+  private boolean isReconfiguring;
 
   ReplicaReconfiguration(SentinelContext context, MonitoredMaster master, InstanceCommands talk) {
     this.context = context;
@@ -38,7 +38,7 @@ final class ReplicaReconfiguration {
     master.agreedDownMs = -1;
     // What it was until now is held against it only if it stays so.
     successor.roleSinceMs = context.nowMs;
-    master.peers.values().forEach(peer -> peer.saysDown = false);
+    master.peers.values().forEach(peer -> peer.reportsMasterDown = false);
     context.save();
     Endpoint from = master.announced(former);
     Endpoint to = master.announced();
@@ -48,23 +48,23 @@ final class ReplicaReconfiguration {
     String change = String.join(" ", master.name, fromHost, fromPort, to.host(), toPort);
     context.warn(master, "+switch-master", change);
     master.servers().forEach(server -> server.astraySinceMs = -1);
-    context.tell("+slave", master.describe(former));
+    context.publishEvent("+slave", master.describe(former));
     if (!master.settings.reconfigScript.isEmpty()) {
-      context.run(
+      context.runScript(
           master.settings.reconfigScript,
           List.of(master.name, role, "start", fromHost, fromPort, to.host(), toPort));
     }
-    talk.helloToAll();
+    talk.broadcastHello();
   }
 
   /** Has the replicas follow the master that this sentinel has just appointed. */
   void begin() {
-    isRewiring = true;
+    isReconfiguring = true;
   }
 
   /** Another sentinel has appointed a master and sees to that. */
-  void leave() {
-    isRewiring = false;
+  void cancel() {
+    isReconfiguring = false;
     master.replicas.values().forEach(replica -> replica.rewiring = RedisInstance.Rewiring.NONE);
   }
 
@@ -87,7 +87,7 @@ final class ReplicaReconfiguration {
         look(replica);
       } else if (!master.leads(replica) && (isLate || busy < master.settings.parallelSyncs)) {
         busy++;
-        tell(replica, "+slave-reconf-sent");
+        startReconfiguration(replica, "+slave-reconf-sent");
       }
       areAllDone &= !isBusy(replica) && master.leads(replica);
     }
@@ -96,7 +96,7 @@ final class ReplicaReconfiguration {
         context.warn(master, "+failover-end-for-timeout", master.describe());
       }
       context.warn(master, "+failover-end", master.describe());
-      leave();
+      cancel();
       return true;
     }
     return false;
@@ -110,23 +110,23 @@ final class ReplicaReconfiguration {
     boolean follows = master.leads(replica);
     if (replica.rewiring == RedisInstance.Rewiring.SENT && follows) {
       replica.rewiring = RedisInstance.Rewiring.IN_PROGRESS;
-      context.tell("+slave-reconf-inprog", master.describe(replica));
+      context.publishEvent("+slave-reconf-inprog", master.describe(replica));
     }
     if (replica.rewiring == RedisInstance.Rewiring.IN_PROGRESS
         && follows
         && replica.info.linkUp()) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
-      context.tell("+slave-reconf-done", master.describe(replica));
+      context.publishEvent("+slave-reconf-done", master.describe(replica));
     } else if (replica.rewiring == RedisInstance.Rewiring.SENT
         && context.nowMs - replica.rewiredMs > context.ms(SentinelPeriod.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
-      context.tell("-slave-reconf-sent-timeout", master.describe(replica));
+      context.publishEvent("-slave-reconf-sent-timeout", master.describe(replica));
     } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
-      talk.askInfo(replica);
+      talk.requestInfo(replica);
     }
   }
 
-  private void tell(RedisInstance replica, String event) {
+  private void startReconfiguration(RedisInstance replica, String event) {
     replica.rewiring = RedisInstance.Rewiring.SENT;
     command(replica, event);
   }
@@ -134,18 +134,18 @@ final class ReplicaReconfiguration {
   private void command(RedisInstance replica, String event) {
     replica.rewiredMs = context.nowMs;
     replica.astraySinceMs = -1;
-    talk.follow(replica, master.announced(), reply -> talk.askInfo(replica));
-    context.tell(event, master.describe(replica));
+    talk.sendReplicaOf(replica, master.announced(), reply -> talk.requestInfo(replica));
+    context.publishEvent(event, master.describe(replica));
   }
 
   /** Brings back a server that is master beside the master, or follows somebody else. */
   void correct(RedisInstance replica) {
-    if (isRewiring || master.leads(replica) || !replica.link.isOpen()) {
+    if (isReconfiguring || master.leads(replica) || !replica.link.isOpen()) {
       replica.astraySinceMs = -1;
       return;
     }
-    boolean isTold = replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
-    if (isTold || !replica.infoHeardSince(replica.rewiredMs)) {
+    boolean isRecentlyReconfigured = replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
+    if (isRecentlyReconfigured || !replica.hasInfoSince(replica.rewiredMs)) {
       return;
     }
     if (replica.astraySinceMs < 0) {

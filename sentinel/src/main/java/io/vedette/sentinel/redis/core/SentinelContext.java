@@ -34,7 +34,7 @@ final class SentinelContext {
   /** The state could not be written. No vote counts then: once forgotten it may be given again. */
   boolean isUnsaved;
 
-  private List<RedisSentinelEffect> orders = new ArrayList<>();
+  private List<RedisSentinelEffect> effects = new ArrayList<>();
   private final List<RedisSentinelEffect> news = new ArrayList<>();
   private boolean mustSave;
   private long saveDueMs = Long.MAX_VALUE;
@@ -61,9 +61,9 @@ final class SentinelContext {
    * Commands do not wait for the disk, since none carries a vote, and the longer a candidate keeps
    * silent the more rivals it gets. Clients and programs hear only what is saved.
    */
-  List<RedisSentinelEffect> takeOrders() {
-    List<RedisSentinelEffect> taken = crash == null ? orders : new ArrayList<>();
-    orders = new ArrayList<>();
+  List<RedisSentinelEffect> drainEffects() {
+    List<RedisSentinelEffect> taken = crash == null ? effects : new ArrayList<>();
+    effects = new ArrayList<>();
     if (mustSave) {
       mustSave = false;
       saveDueMs = Long.MAX_VALUE;
@@ -78,7 +78,7 @@ final class SentinelContext {
   }
 
   void order(RedisSentinelEffect order) {
-    orders.add(order);
+    effects.add(order);
   }
 
   void save() {
@@ -97,7 +97,7 @@ final class SentinelContext {
     }
   }
 
-  void pass(CrashPoint point) {
+  void checkCrashPoint(CrashPoint point) {
     if (crashPoints.contains(point)) {
       crash = new RedisSentinelEffect.Crash(point.text);
     }
@@ -105,7 +105,7 @@ final class SentinelContext {
 
   InstanceLink connectServer(Endpoint endpoint, MasterSettings master) {
     InstanceLink link = new InstanceLink(++links, nowMs);
-    orders.add(
+    effects.add(
         new RedisSentinelEffect.Connect(
             link.id,
             endpoint,
@@ -118,26 +118,26 @@ final class SentinelContext {
 
   InstanceLink connectSentinel(Endpoint endpoint) {
     InstanceLink link = new InstanceLink(++links, nowMs);
-    orders.add(
+    effects.add(
         new RedisSentinelEffect.Connect(
             link.id, endpoint, settings.user(), settings.passwordOfSentinels(), "AUTH", null));
     return link;
   }
 
   void disconnect(Instance instance) {
-    orders.add(new RedisSentinelEffect.Disconnect(instance.link.id));
+    effects.add(new RedisSentinelEffect.Disconnect(instance.link.id));
   }
 
   /** Sends a command if the connection is open and not too much is without a reply. */
   void send(InstanceLink link, Consumer<RedisReply> answer, String... words) {
     if (link.isOpen() && link.awaited.size() < InstanceLink.MAX_AWAITED) {
       link.awaited.add(answer);
-      orders.add(new RedisSentinelEffect.Send(link.id, link.openings(), List.of(words)));
+      effects.add(new RedisSentinelEffect.Send(link.id, link.openings(), List.of(words)));
     }
   }
 
   /** Raises the epoch to one that was heard of, or that begins. */
-  void reach(long newEpoch, MonitoredMaster master) {
+  void raiseEpoch(long newEpoch, MonitoredMaster master) {
     if (newEpoch > epoch) {
       epoch = newEpoch;
       save();
@@ -149,15 +149,15 @@ final class SentinelContext {
   void warn(MonitoredMaster master, String type, String message) {
     news.add(new RedisSentinelEffect.Publish(type, message, true));
     if (!master.settings.notificationScript.isEmpty()) {
-      run(master.settings.notificationScript, List.of(type, message));
+      runScript(master.settings.notificationScript, List.of(type, message));
     }
   }
 
-  void tell(String type, String message) {
+  void publishEvent(String type, String message) {
     news.add(new RedisSentinelEffect.Publish(type, message, false));
   }
 
-  void run(String program, List<String> arguments) {
+  void runScript(String program, List<String> arguments) {
     news.add(new RedisSentinelEffect.Run(program, arguments));
   }
 }

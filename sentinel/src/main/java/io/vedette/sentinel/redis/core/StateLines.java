@@ -10,14 +10,14 @@ final class StateLines {
 
   private StateLines() {}
 
-  static List<StateLine> of(RedisSentinelCore watch) {
+  static List<StateLine> of(RedisSentinelCore sentinelCore) {
     StateLines state = new StateLines();
-    SentinelContext context = watch.context;
+    SentinelContext context = sentinelCore.context;
     state.add("myid", context.id);
     state.lines.addAll(context.settings.lines());
     boolean denies = context.settings.deniesScripts;
     state.lines.add(new StateLine(List.of("deny-scripts-reconfig", denies ? "yes" : "no"), denies));
-    watch.masterMonitors.values().forEach(masterMonitor -> state.add(masterMonitor.master));
+    sentinelCore.masterMonitors.values().forEach(masterMonitor -> state.add(masterMonitor.master));
     state.add("current-epoch", Long.toString(context.epoch));
     return state.lines;
   }

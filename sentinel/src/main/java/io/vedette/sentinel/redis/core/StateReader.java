@@ -41,13 +41,13 @@ final class StateReader {
     }
   }
 
-  private final RedisSentinelCore watch;
+  private final RedisSentinelCore sentinelCore;
   private final BiConsumer<Integer, String> refused;
   private final Map<String, Draft> drafts = new LinkedHashMap<>();
   private final Map<String, Integer> lengths = new HashMap<>();
 
-  StateReader(RedisSentinelCore watch, BiConsumer<Integer, String> refused) {
-    this.watch = watch;
+  StateReader(RedisSentinelCore sentinelCore, BiConsumer<Integer, String> refused) {
+    this.sentinelCore = sentinelCore;
     this.refused = refused;
     lengths.put("monitor", 5);
     lengths.put("config-epoch", 3);
@@ -78,7 +78,7 @@ final class StateReader {
   }
 
   private void read(String option, List<String> line) {
-    LocalSentinelSettings self = watch.context.settings;
+    LocalSentinelSettings self = sentinelCore.context.settings;
     int length =
         LocalSentinelSettings.isOfSentinel(option)
             ? 2
@@ -95,7 +95,7 @@ final class StateReader {
     switch (option) {
       case "myid" -> {}
       case "monitor" -> monitor(line);
-      case "current-epoch" -> watch.context.epoch = Long.parseLong(value);
+      case "current-epoch" -> sentinelCore.context.epoch = Long.parseLong(value);
       case "deny-scripts-reconfig" -> self.deniesScripts = LocalSentinelSettings.isYes(value);
       default -> {
         if (self.has(option)) {
@@ -130,7 +130,7 @@ final class StateReader {
     }
     drafts.put(
         name,
-        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, watch.context)));
+        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, sentinelCore.context)));
   }
 
   private void ofMaster(String option, Draft draft, List<String> values) {
@@ -146,22 +146,22 @@ final class StateReader {
 
   /** A name need not have an address yet: its host may come up later than this one. */
   private Endpoint address(String host, String port) {
-    if (!watch.context.names.isAllowed(host)) {
+    if (!sentinelCore.context.names.isAllowed(host)) {
       throw new IllegalArgumentException("host names require 'sentinel resolve-hostnames yes'");
     }
     return new Endpoint(host, Integer.parseInt(port));
   }
 
   private void begin(String name, Draft draft) {
-    MasterMonitor masterMonitor = watch.monitor(name, draft.endpoint, draft.settings);
+    MasterMonitor masterMonitor = sentinelCore.monitor(name, draft.endpoint, draft.settings);
     masterMonitor.master.configEpoch = draft.configEpoch;
     masterMonitor.master.leaderEpoch = draft.leaderEpoch;
-    watch.context.epoch = Math.max(watch.context.epoch, draft.configEpoch);
-    draft.replicas.forEach(masterMonitor::knowReplica);
+    sentinelCore.context.epoch = Math.max(sentinelCore.context.epoch, draft.configEpoch);
+    draft.replicas.forEach(masterMonitor::addReplica);
     draft.sentinels.forEach(
         (runId, endpoint) -> {
-          if (!runId.equals(watch.context.id)) {
-            masterMonitor.knowPeer(runId, endpoint);
+          if (!runId.equals(sentinelCore.context.id)) {
+            masterMonitor.addPeer(runId, endpoint);
           }
         });
   }

@@ -167,6 +167,6 @@ class RedisSentinelCoreSimTest {
 
   @Test
   void theRehearsalGoesThroughAWholeFailover() {
-    assertThat(new FailoverWarmup(new Random(1)).play()).isTrue();
+    assertThat(new FailoverWarmup(new Random(1)).simulate()).isTrue();
   }
 }

@@ -53,7 +53,7 @@ final class RedisSimulation {
         case "INFO" -> bulk(info());
         case "PUBLISH" -> {
           for (Conversation each : List.copyOf(subscribers)) {
-            each.deliver(() -> each.owner.watch.heard(words.get(2), nowMs));
+            each.deliver(() -> each.owner.watch.onHello(words.get(2), nowMs));
           }
           yield ":1\r\n";
         }
@@ -130,7 +130,7 @@ final class RedisSimulation {
     }
 
     void obey() {
-      List<RedisSentinelEffect> orders = watch.takeOrders();
+      List<RedisSentinelEffect> orders = watch.drainEffects();
       if (orders.stream().anyMatch(RedisSentinelEffect.Save.class::isInstance)) {
         saved = watch.lines();
       }
@@ -156,9 +156,9 @@ final class RedisSimulation {
             }
           }
           case RedisSentinelEffect.LookUp(String host) ->
-              after(delay(), () -> watch.found(host, "::1", nowMs));
+              after(delay(), () -> watch.onResolved(host, "::1", nowMs));
           case RedisSentinelEffect.Crash _ -> isCutOff = true;
-          case RedisSentinelEffect.Save _ -> watch.saved(!isDiskFull);
+          case RedisSentinelEffect.Save _ -> watch.onSaved(!isDiskFull);
           case RedisSentinelEffect.Run _, RedisSentinelEffect.Log _ -> {}
         }
       }
@@ -224,7 +224,7 @@ final class RedisSimulation {
             if (node() != null) {
               node().subscribers.add(this);
             }
-            owner.watch.opened(order.link(), "::1", nowMs);
+            owner.watch.onConnected(order.link(), "::1", nowMs);
             owner.obey();
           });
     }
@@ -286,7 +286,7 @@ final class RedisSimulation {
               return;
             }
             byte[] reply = reply(command.words());
-            deliver(() -> owner.watch.replied(order.link(), RedisReply.read(reply, 0), nowMs));
+            deliver(() -> owner.watch.onReply(order.link(), RedisReply.read(reply, 0), nowMs));
           });
     }
 
@@ -299,7 +299,7 @@ final class RedisSimulation {
       switch (words.getFirst()) {
         case "PING" -> out.pong();
         case "PUBLISH" -> {
-          peer.watch.heard(words.get(2), nowMs);
+          peer.watch.onHello(words.get(2), nowMs);
           out.integer(1);
         }
         default -> peer.watch.answer(words, nowMs, out);

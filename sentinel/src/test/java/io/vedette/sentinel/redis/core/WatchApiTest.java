@@ -63,7 +63,7 @@ class WatchApiTest {
     assertThat(ask(asked + "7 ccc")).isEqualTo("*3 :0 $3 bbb :7");
     assertThat(ask(asked + "6 ccc")).isEqualTo("*3 :0 $3 bbb :7");
     assertThat(ask(asked + "8 ccc")).isEqualTo("*3 :0 $3 ccc :8");
-    assertThat(watch.takeOrders()).hasAtLeastOneElementOfType(RedisSentinelEffect.Save.class);
+    assertThat(watch.drainEffects()).hasAtLeastOneElementOfType(RedisSentinelEffect.Save.class);
   }
 
   @Test
@@ -86,7 +86,7 @@ class WatchApiTest {
     for (long nowMs = 1; nowMs <= endMs; nowMs++) {
       watch.tick(nowMs);
     }
-    return watch.takeOrders().stream()
+    return watch.drainEffects().stream()
         .map(order -> order instanceof RedisSentinelEffect.Send send ? send.words().getFirst() : "")
         .toList();
   }
@@ -98,7 +98,7 @@ class WatchApiTest {
     assertThat(ask("debug info-period 100 default-down-after 7777")).isEqualTo("+OK");
     ask("monitor m 127.0.0.1 6379 1");
     assertThat(ask("master m")).contains("7777");
-    watch.opened(1, "127.0.0.1", 0);
+    watch.onConnected(1, "127.0.0.1", 0);
     assertThat(sentUntil(450)).filteredOn("INFO"::equals).hasSize(5);
   }
 
@@ -109,7 +109,7 @@ class WatchApiTest {
     assertThat(ask("config set announce-port 7 loglevel")).startsWith("-ERR Missing");
     assertThat(ask("config set loglevel WARNING sentinel-pass no")).isEqualTo("+OK");
     assertThat(ask("config get log* *port")).endsWith("$7 warning $13 announce-port $1 0");
-    assertThat(watch.takeOrders())
+    assertThat(watch.drainEffects())
         .containsExactly(
             new RedisSentinelEffect.Log(LogLevel.WARNING), new RedisSentinelEffect.Save());
     assertThat(watch.lines()).contains(new StateLine(List.of("sentinel-pass", "no"), false));
@@ -119,20 +119,20 @@ class WatchApiTest {
   void aNameKeepsItsAddressWhileNoNameServerAnswers() {
     ask("config set resolve-hostnames yes");
     assertThat(ask("monitor m redis.test 6379 1")).startsWith("-ERR Invalid IP address");
-    watch.found("redis.test", "127.0.0.9", 0);
+    watch.onResolved("redis.test", "127.0.0.9", 0);
     assertThat(ask("monitor m redis.test 6379 1")).isEqualTo("+OK");
-    watch.found("redis.test", null, 0);
+    watch.onResolved("redis.test", null, 0);
     assertThat(ask("get-master-addr-by-name m")).contains("127.0.0.9");
   }
 
   @Test
   void aServerThatWantsAPasswordIsGreetedAnew() {
     ask("monitor m 127.0.0.1 6379 1");
-    watch.opened(1, "127.0.0.1", 0);
-    watch.replied(1, new RedisReply('-', "NOAUTH Authentication required.", List.of()), 0);
+    watch.onConnected(1, "127.0.0.1", 0);
+    watch.onReply(1, new RedisReply('-', "NOAUTH Authentication required.", List.of()), 0);
     assertThat(ask("master m")).contains("master,disconnected");
     watch.tick(1_000);
-    assertThat(watch.takeOrders()).contains(new RedisSentinelEffect.Renew(1));
+    assertThat(watch.drainEffects()).contains(new RedisSentinelEffect.Renew(1));
   }
 
   @Test
@@ -146,7 +146,7 @@ class WatchApiTest {
         (line, reason) -> {
           throw new AssertionError(reason);
         });
-    assertThat(watch.takeOrders()).contains(new RedisSentinelEffect.LookUp("redis.test"));
+    assertThat(watch.drainEffects()).contains(new RedisSentinelEffect.LookUp("redis.test"));
     assertThat(ask("set m notification-script /absent")).contains("non existing");
     assertThat(ask("set m notification-script /there")).isEqualTo("+OK");
   }

@@ -55,6 +55,6 @@ final class SimAofDisk implements AofDisk {
 
   @Override
   public void wakeAfter(long delayNs) {
-    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.parts().appendOnly().woken());
+    copy.after(Math.ceilDiv(delayNs, 1000), () -> copy.parts().appendOnly().onWakeUp());
   }
 }

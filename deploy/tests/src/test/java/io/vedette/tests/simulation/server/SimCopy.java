@@ -194,7 +194,7 @@ final class SimCopy implements ShardClock, CopyHost {
   }
 
   @Override
-  public void serves() {
+  public void onServing() {
     node.scheduler().trace(() -> port + " has loaded its data");
   }
 

@@ -33,12 +33,12 @@ final class SimLoader implements LoadingState.Port, LoadObserver {
   }
 
   @Override
-  public void begins(long bytes) {
+  public void onStart(long bytes) {
     report(new LoadEvent.Begun(bytes));
   }
 
   @Override
-  public void loaded(long bytes) {
+  public void onProgress(long bytes) {
     report(new LoadEvent.Progress(bytes, 0));
   }
 

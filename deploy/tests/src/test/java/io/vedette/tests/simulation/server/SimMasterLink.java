@@ -126,7 +126,7 @@ final class SimMasterLink
   }
 
   @Override
-  public void resyncBegins() {
+  public void onFullResync() {
     report(new LinkEvent.Changed(number, MasterView.Link.SYNC));
   }
 
@@ -141,7 +141,7 @@ final class SimMasterLink
   }
 
   @Override
-  public void continued(String replicationIdOrNull, LinkEvent.Origin origin) {
+  public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
     report(new LinkEvent.Continued(number, replicationIdOrNull, origin));
   }
 

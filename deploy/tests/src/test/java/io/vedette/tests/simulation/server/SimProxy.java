@@ -97,7 +97,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
     isFlushScheduled = false;
     isTickScheduled = false;
     core = new ProxyCore(new FailoverBufferLimit(PARK_MAX_BYTES, PARK_TIMEOUT_MS), this);
-    core.clock(monotonicNs());
+    core.updateClock(monotonicNs());
     String runId = ReplicationHistory.newId(scheduler.random());
     routing = new ProxyAccess(config, core, runId, this::execute);
     network.listen(address(), socket -> new SimProxyConnection(this, socket));
@@ -108,7 +108,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
 
   @Override
   protected void beforeTask() {
-    core.clock(monotonicNs());
+    core.updateClock(monotonicNs());
   }
 
   @Override
@@ -184,7 +184,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   }
 
   @Override
-  public List<SiblingLoop> neighbours() {
+  public List<SiblingLoop> siblingLoops() {
     return List.of();
   }
 

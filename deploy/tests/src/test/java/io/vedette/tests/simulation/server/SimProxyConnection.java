@@ -57,7 +57,7 @@ final class SimProxyConnection implements SimSocket.Handler, ClientOutput {
   }
 
   @Override
-  public void reading(boolean on) {
+  public void setReading(boolean on) {
     isReading = on;
     if (on) {
       proxy.execute(this::drain);

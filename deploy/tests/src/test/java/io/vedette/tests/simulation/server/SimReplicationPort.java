@@ -83,11 +83,11 @@ final class SimReplicationPort implements ReplicationPort {
 
   @Override
   public void newerEpochSeen(long epoch) {
-    note("A replica knows the newer epoch " + epoch);
+    logInfo("A replica knows the newer epoch " + epoch);
   }
 
   @Override
-  public void note(String text) {
+  public void logInfo(String text) {
     copy.node().scheduler().trace(() -> copy + " " + text);
   }
 

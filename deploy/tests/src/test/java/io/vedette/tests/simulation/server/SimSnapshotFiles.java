@@ -73,7 +73,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
       if (isAborted) {
         return;
       }
-      finisher.end();
+      finisher.finish();
       try {
         DurableFile.replace(
             path, path.resolveSibling("temp.rdb"), ByteBuffer.wrap(content.toByteArray()));

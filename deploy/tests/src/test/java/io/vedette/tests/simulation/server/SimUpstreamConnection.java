@@ -50,7 +50,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   }
 
   @Override
-  public void shakeHands() {
+  public void repeatHandshake() {
     isReady = false;
     isRepeatedHandshake = true;
     isRefused = false;
@@ -60,7 +60,7 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
   }
 
   private void greet(ReplyBuffer lines) {
-    greetings = execContext.greet(lines);
+    greetings = execContext.writeSetup(lines);
     handshakeReplies += greetings;
     write(lines.bytes(), 0, lines.size());
     flush();
@@ -88,9 +88,9 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
     boolean isAccepted =
         handshakeReplies > greetings
             ? reply[0] != '-'
-            : execContext.onGreeted(reply, 0, reply.length);
+            : execContext.onSetupReply(reply, 0, reply.length);
     if (!isAccepted
-        && !(isRepeatedHandshake && UpstreamHandshake.mayPass(reply, 0, reply.length))) {
+        && !(isRepeatedHandshake && UpstreamHandshake.isTransientRefusal(reply, 0, reply.length))) {
       close();
       return;
     }

@@ -148,7 +148,7 @@ public final class AofBacklogReader implements AutoCloseable {
   /** Keeps what is in the range and was not handed out yet. */
   private final class Collector implements AofVisitor {
     @Override
-    public void commands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+    public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
         throws AofException {
       if (position == range.to()) {
         return;
@@ -165,7 +165,7 @@ public final class AofBacklogReader implements AutoCloseable {
     }
 
     @Override
-    public void history(AofAnnotation.History history) {
+    public void onHistory(AofAnnotation.History history) {
       // The offsets go on; whose they are was checked when the replica asked.
     }
   }

@@ -68,13 +68,13 @@ final class BitOpCommand {
               : combine(operation, sources, longest);
       StringValue value = new StringValue(result, longest);
       x.db().putValue(x.bytes(), x.offset(TARGET), x.length(TARGET), value, Database.NO_EXPIRY);
-      x.changed();
+      x.markChanged();
       x.notify(EventClass.STRING, "set", TARGET);
       if (operation.isNewer()) {
         x.effects().command(3).arg("SET").arg(x, TARGET).arg(result);
       }
     } else if (x.db().delete(x.bytes(), x.offset(TARGET), x.length(TARGET))) {
-      x.changed();
+      x.markChanged();
       x.notify(EventClass.GENERIC, "del", TARGET);
       if (operation.isNewer()) {
         x.effects().deletion(x, TARGET, false);

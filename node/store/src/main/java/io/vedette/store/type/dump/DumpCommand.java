@@ -38,7 +38,7 @@ final class DumpCommand {
     StringBytes bytes = StringBytes.of(entry);
     return DumpPayload.of(
         RdbFormat.TYPE_STRING,
-        out -> out.stringValue(bytes.array(), bytes.offset(), bytes.length()));
+        out -> out.writeString(bytes.array(), bytes.offset(), bytes.length()));
   }
 
   static byte[] payload(Value value, boolean compresses) {

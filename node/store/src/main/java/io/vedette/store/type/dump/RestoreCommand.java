@@ -59,7 +59,7 @@ final class RestoreCommand {
     boolean over = ttl > 0 && expiresAtMs <= x.nowMs();
     if (over && x.keyspace().expiryPolicy() == ExpiryPolicy.DELETE) {
       if (deleted) {
-        x.changed();
+        x.markChanged();
         x.effects().deletion(x, KEY, x.keyspace().lazyFree().byServer);
         x.notify(EventClass.GENERIC, "del", KEY);
       }
@@ -144,7 +144,7 @@ final class RestoreCommand {
         clock.setIdleSeconds(entry, options.idleSeconds);
       }
     }
-    x.changed();
+    x.markChanged();
   }
 
   /** The payload as we write it, if it is a newer server's that replicas may refuse; else null. */
@@ -157,7 +157,7 @@ final class RestoreCommand {
     }
     if (value instanceof byte[] text) {
       return DumpPayload.of(
-          RdbFormat.TYPE_STRING, false, out -> out.stringValue(text, 0, text.length));
+          RdbFormat.TYPE_STRING, false, out -> out.writeString(text, 0, text.length));
     }
     return DumpCommand.payload((Value) value, x.length(PAYLOAD) > LONGEST_PLAIN_BYTES);
   }

@@ -82,7 +82,7 @@ public final class GeoCommands {
     }
     if (added + moved > 0) {
       x.putBack(KEY, set);
-      x.changed(added + moved);
+      x.markChanged(added + moved);
       replicate(x, scores, first);
       x.notify(EventClass.ZSET, "zadd", KEY);
     }

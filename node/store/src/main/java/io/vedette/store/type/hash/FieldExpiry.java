@@ -61,7 +61,7 @@ final class FieldExpiry {
       return;
     }
     x.putBack(KEY, hash);
-    tell();
+    emitEvents();
     Effects effects = x.effects();
     if (!deleted.isEmpty()) {
       effects.command(2 + deleted.size()).arg("HDEL").arg(x, KEY);
@@ -72,11 +72,11 @@ final class FieldExpiry {
       effects.arg("FIELDS").arg(timed.size());
       timed.forEach(field -> effects.arg(x, field));
     }
-    x.changed(timed.size() + deleted.size());
+    x.markChanged(timed.size() + deleted.size());
   }
 
   /** Tells the events, once the hash was put back. */
-  void tell() {
+  void emitEvents() {
     if (!deleted.isEmpty()) {
       x.notify(EventClass.HASH, "hdel", KEY);
     }

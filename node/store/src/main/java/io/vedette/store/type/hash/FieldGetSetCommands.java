@@ -53,7 +53,7 @@ final class FieldGetSetCommands {
       return;
     }
     x.putBack(KEY, hash);
-    x.changed(persisted.size());
+    x.markChanged(persisted.size());
     x.notify(EventClass.HASH, "hpersist", KEY);
     Effects effects = x.effects().command(4 + persisted.size()).arg("HPERSIST").arg(x, KEY);
     effects.arg("FIELDS").arg(persisted.size());
@@ -82,9 +82,9 @@ final class FieldGetSetCommands {
       }
     }
     x.putBack(KEY, expiry.hash());
-    x.changed(options.fields());
+    x.markChanged(options.fields());
     x.notify(EventClass.HASH, "hset", KEY);
-    expiry.tell();
+    expiry.emitEvents();
     replicate(x, options, expiry);
     x.reply().integer(1);
   }

@@ -67,7 +67,7 @@ final class FieldTtlCommands {
     }
     if (persisted > 0) {
       x.putBack(KEY, hash);
-      x.changed(persisted);
+      x.markChanged(persisted);
       x.notify(EventClass.HASH, "hpersist", KEY);
     }
   }
@@ -86,7 +86,7 @@ final class FieldTtlCommands {
     }
     if (deleted > 0) {
       x.putBackLess(KEY, hash, EventClass.HASH, "hdel");
-      x.changed(deleted);
+      x.markChanged(deleted);
       x.effects().command(x.argumentCount() - 2).arg("HDEL").arg(x, KEY);
       for (int i = FIRST_FIELD; i < x.argumentCount(); i++) {
         x.effects().arg(x, i);

@@ -27,7 +27,7 @@ final class FrozenHashFields implements FrozenValue {
   public boolean writeSome(RdbWriter out, int budgetBytes) {
     if (!begun && out.dialect() == RdbDialect.REDIS) {
       begun = true;
-      out.littleEndian(earliestMs, Long.BYTES);
+      out.writeLittleEndian(earliestMs, Long.BYTES);
     }
     return fields.writeSome(out, budgetBytes);
   }

@@ -39,7 +39,7 @@ final class HashCounterCommands {
   private static void set(Execution x, HashValue hash, byte[] text, String event) {
     hash.setValue(x.limits(), x.bytes(), x.offset(FIELD), x.length(FIELD), text, 0, text.length);
     x.putBack(KEY, hash);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.HASH, event, KEY);
   }
 

@@ -91,7 +91,7 @@ public final class HashRdb {
     long timeMs = times.get(entry, at, length);
     if (out.dialect() == RdbDialect.VALKEY) {
       write(out, entry);
-      out.littleEndian(timeMs, Long.BYTES);
+      out.writeLittleEndian(timeMs, Long.BYTES);
     } else {
       out.length(timeMs == FieldTimes.NONE ? 0 : timeMs - earliestMs + 1);
       write(out, entry);
@@ -101,8 +101,8 @@ public final class HashRdb {
   private static void write(RdbWriter out, byte[] entry) {
     int at = MemberLayout.BEFORE_VALUE.memberOffset(entry);
     int valueAt = MemberLayout.valueOffset(entry);
-    out.stringValue(entry, at, valueAt - at);
-    out.stringValue(entry, valueAt, entry.length - valueAt);
+    out.writeString(entry, at, valueAt - at);
+    out.writeString(entry, valueAt, entry.length - valueAt);
   }
 
   /** Reads a count, fields and values; goes on behind the last pair when bytes were missing. */

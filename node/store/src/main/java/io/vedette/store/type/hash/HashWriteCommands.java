@@ -37,7 +37,7 @@ final class HashWriteCommands {
       added += set(x, hash, i, i + 1) ? 1 : 0;
     }
     x.putBack(KEY, hash);
-    x.changed((x.argumentCount() - FIELD) / 2);
+    x.markChanged((x.argumentCount() - FIELD) / 2);
     x.notify(EventClass.HASH, "hset", KEY);
     return added;
   }
@@ -61,7 +61,7 @@ final class HashWriteCommands {
     }
     set(x, hash, FIELD, VALUE);
     x.putBack(KEY, hash);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.HASH, "hset", KEY);
     x.reply().integer(1);
   }
@@ -74,7 +74,7 @@ final class HashWriteCommands {
     }
     if (deleted > 0) {
       x.putBackLess(KEY, hash, EventClass.HASH, "hdel");
-      x.changed(deleted);
+      x.markChanged(deleted);
     }
     x.reply().integer(deleted);
   }

@@ -78,7 +78,7 @@ public final class HyperLogLogCommands {
         Object entry = x.db().findForWrite(x.bytes(), x.offset(KEY), x.length(KEY));
         registers.cache(estimate);
         x.db().changed(entry);
-        x.changed();
+        x.markChanged();
       }
     }
     x.reply().integer(estimate);

@@ -43,6 +43,6 @@ record OpenedHyperLogLog(Object entry, HyperLogLog registers) {
       long expiry = entry == null ? Database.NO_EXPIRY : Database.KEEP_EXPIRY;
       x.db().putValue(x.bytes(), x.offset(key), x.length(key), value, expiry);
     }
-    x.changed(changes);
+    x.markChanged(changes);
   }
 }

@@ -61,7 +61,7 @@ final class ListChunks {
     ring[head + index & ring.length - 1] = chunk;
   }
 
-  private void makeRoom() {
+  private void ensureCapacity() {
     if (size == ring.length) {
       ListChunk[] larger = new ListChunk[size * 2];
       for (int i = 0; i < size; i++) {
@@ -75,7 +75,7 @@ final class ListChunks {
 
   /** Adds a chunk of the present epoch before the one of an index. */
   private void add(int index, ListChunk chunk) {
-    makeRoom();
+    ensureCapacity();
     if (index < size - index) {
       head = head - 1 & ring.length - 1;
       size++;

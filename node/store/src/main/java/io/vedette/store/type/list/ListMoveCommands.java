@@ -48,7 +48,7 @@ final class ListMoveCommands {
     } else {
       x.putBackLess(SOURCE, source, EventClass.LIST, from.popEvent);
     }
-    x.changed();
+    x.markChanged();
     x.reply().bulk(element);
     return true;
   }

@@ -50,7 +50,7 @@ final class ListPopCommands {
   static void taken(Execution x, int key, ListValue list, ListEnd end, long count) {
     list.remove(end == ListEnd.HEAD ? 0 : list.elements() - count, count, ListLimit.of(x.limits()));
     x.putBackLess(key, list, EventClass.LIST, end.popEvent);
-    x.changed(count);
+    x.markChanged(count);
   }
 
   /** LMPOP: from the first of some lists that there is. */
@@ -101,7 +101,7 @@ final class ListPopCommands {
         list.removeMatching(new ListPattern(x, 3), end, maximum, ListLimit.of(x.limits()));
     if (removed > 0) {
       x.putBackLess(KEY, list, EventClass.LIST, "lrem");
-      x.changed(removed);
+      x.markChanged(removed);
     }
     x.reply().integer(removed);
   }
@@ -123,7 +123,7 @@ final class ListPopCommands {
     list.remove(size - behind, behind, limit);
     list.remove(0, before, limit);
     x.putBackLess(KEY, list, EventClass.LIST, "ltrim");
-    x.changed(before + behind);
+    x.markChanged(before + behind);
     x.reply().ok();
   }
 }

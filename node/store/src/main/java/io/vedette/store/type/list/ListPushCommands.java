@@ -40,7 +40,7 @@ final class ListPushCommands {
     long size = list.elements();
     x.putBack(KEY, list);
     x.notify(EventClass.LIST, end.pushEvent, KEY);
-    x.changed(last - FIRST_ELEMENT + 1L);
+    x.markChanged(last - FIRST_ELEMENT + 1L);
     x.reply().integer(size);
   }
 
@@ -70,7 +70,7 @@ final class ListPushCommands {
     long size = list.elements();
     x.putBack(KEY, list);
     x.notify(EventClass.LIST, "linsert", KEY);
-    x.changed();
+    x.markChanged();
     x.reply().integer(size);
   }
 
@@ -89,7 +89,7 @@ final class ListPushCommands {
     list.shrunk(limit);
     x.putBack(KEY, list);
     x.notify(EventClass.LIST, "lset", KEY);
-    x.changed();
+    x.markChanged();
     x.reply().ok();
   }
 }

@@ -54,7 +54,7 @@ public final class ListRdb {
     public boolean writeSome(RdbWriter out, int budgetBytes) {
       out.length(1);
       out.length(PACKED_NODE);
-      out.stringValue(bytes, from, bytes.length - from);
+      out.writeString(bytes, from, bytes.length - from);
       return false;
     }
   }
@@ -81,7 +81,7 @@ public final class ListRdb {
       for (long left = budgetBytes; left > 0 && next < chunks.length; next++) {
         byte[] listpack = chunks[next].toListpack();
         out.length(PACKED_NODE);
-        out.stringValue(listpack, 0, listpack.length);
+        out.writeString(listpack, 0, listpack.length);
         left -= listpack.length;
       }
       return next < chunks.length;

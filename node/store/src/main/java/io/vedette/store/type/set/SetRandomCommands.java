@@ -48,7 +48,7 @@ final class SetRandomCommands {
     byte[] member = set.random(x.keyspace().random());
     set.remove(member, 0, member.length);
     SetWriteCommands.putBackLess(x, set, "spop");
-    x.changed();
+    x.markChanged();
     removal(x, 1).arg(member);
     x.reply().bulk(member);
   }
@@ -62,7 +62,7 @@ final class SetRandomCommands {
 
   private static void popAll(Execution x, SetValue set) {
     SetCommands.reply(x.reply(), set);
-    x.changed(set.elements());
+    x.markChanged(set.elements());
     x.db().delete(x.bytes(), x.offset(KEY), x.length(KEY));
     x.notify(EventClass.SET, "spop", KEY);
     x.notify(EventClass.GENERIC, "del", KEY);
@@ -82,7 +82,7 @@ final class SetRandomCommands {
       }
     }
     SetWriteCommands.putBackLess(x, isRemnant(set, count) ? remade(x, set) : set, "spop");
-    x.changed(count);
+    x.markChanged(count);
     Effects removal = removal(x, count);
     x.reply().set(count);
     for (byte[] member : popped) {

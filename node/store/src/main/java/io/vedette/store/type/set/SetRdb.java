@@ -42,7 +42,7 @@ public final class SetRdb {
         MEMBERS,
         table.size(),
         table.freeze()::next,
-        (out, entry) -> out.stringValue(entry, 0, entry.length));
+        (out, entry) -> out.writeString(entry, 0, entry.length));
   }
 
   /** A packed set: Redis 7.0 knows no listpacks of sets. */
@@ -55,7 +55,7 @@ public final class SetRdb {
     @Override
     public boolean writeSome(RdbWriter out, int budgetBytes) {
       out.length(set.elements());
-      set.forEach(out::stringValue);
+      set.forEach(out::writeString);
       return false;
     }
   }

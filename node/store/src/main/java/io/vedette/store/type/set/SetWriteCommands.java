@@ -27,7 +27,7 @@ final class SetWriteCommands {
     }
     if (added > 0) {
       x.putBack(KEY, set);
-      x.changed(added);
+      x.markChanged(added);
       x.notify(EventClass.SET, "sadd", KEY);
     }
     x.reply().integer(added);
@@ -41,7 +41,7 @@ final class SetWriteCommands {
     }
     if (removed > 0) {
       putBackLess(x, set, "srem");
-      x.changed(removed);
+      x.markChanged(removed);
     }
     x.reply().integer(removed);
   }
@@ -68,11 +68,11 @@ final class SetWriteCommands {
       return;
     }
     putBackLess(x, source, "srem");
-    x.changed();
+    x.markChanged();
     SetValue to = target == null ? SetValue.KIND.create().get() : target;
     if (to.add(x.limits(), x.bytes(), x.offset(MOVED), x.length(MOVED))) {
       x.putBack(TARGET, to);
-      x.changed();
+      x.markChanged();
       x.notify(EventClass.SET, "sadd", TARGET);
     }
     x.reply().integer(1);

@@ -139,7 +139,7 @@ public final class SortCommands {
     ListValue list = ListValue.of(x.limits(), results);
     x.store(request.target(), list, EventClass.LIST, "sortstore");
     if (!results.isEmpty()) {
-      x.changed(results.size() - 1L);
+      x.markChanged(results.size() - 1L);
       if (request.isAlphabetic() && request.by() != null) {
         replicateResult(x, list, request.target());
       }

@@ -105,7 +105,7 @@ final class AutoClaimCommand {
     insertBulk(reply, head, at.isAtEnd() ? StreamId.MIN : at.id());
     reply.array(gone.size());
     gone.forEach(id -> id.reply(reply));
-    found.kept();
+    found.storeStream();
   }
 
   private static void reply(ReplyBuffer reply, StreamId id, StreamCursor entry, boolean justId) {

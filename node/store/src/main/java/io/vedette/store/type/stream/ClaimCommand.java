@@ -52,7 +52,7 @@ final class ClaimCommand {
     if (readOn && x.changes() == before) {
       effects.read(group);
     }
-    found.kept();
+    found.storeStream();
   }
 
   /** Claims one entry and replies with it, if it is there and idle enough. */

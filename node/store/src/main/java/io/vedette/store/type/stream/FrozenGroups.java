@@ -74,14 +74,14 @@ final class FrozenGroups {
   }
 
   private static void name(RdbWriter out, SortedNames.Named named) {
-    out.stringValue(named.name(), 0, named.name().length);
+    out.writeString(named.name(), 0, named.name().length);
   }
 
   private int pending(RdbWriter out, int budgetBytes) {
     int bytes = 0;
     for (; !at.isAtEnd() && bytes < budgetBytes; at.next()) {
       id(out);
-      out.littleEndian(at.timeMs(), Long.BYTES);
+      out.writeLittleEndian(at.timeMs(), Long.BYTES);
       out.length(at.deliveries());
       bytes += DELIVERY_BYTES;
     }
@@ -97,7 +97,7 @@ final class FrozenGroups {
   private void id(RdbWriter out) {
     StreamId next = at.id();
     StreamId.writeBytes(next.ms(), next.seq(), id);
-    out.raw(id, 0, id.length);
+    out.writeRaw(id, 0, id.length);
   }
 
   private int consumer(RdbWriter out, StreamGroup of) {
@@ -108,7 +108,7 @@ final class FrozenGroups {
     }
     StreamConsumer written = of.consumers().get(consumer);
     name(out, written);
-    out.littleEndian(written.seenTimeMs, Long.BYTES);
+    out.writeLittleEndian(written.seenTimeMs, Long.BYTES);
     out.length(written.pending.size());
     at = written.pending.first();
     step = Step.CONSUMER_PENDING;

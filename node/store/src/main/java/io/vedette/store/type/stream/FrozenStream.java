@@ -65,8 +65,8 @@ final class FrozenStream implements FrozenValue {
   private static void writeNode(RdbWriter out, StreamNode node) {
     byte[] id = new byte[StreamId.BYTES];
     StreamId.writeBytes(node.ms, node.seq, id);
-    out.stringValue(id, 0, id.length);
-    out.stringValue(node.bytes(), 0, node.size());
+    out.writeString(id, 0, id.length);
+    out.writeString(node.bytes(), 0, node.size());
   }
 
   private static void writeId(RdbWriter out, StreamId id) {

@@ -27,7 +27,7 @@ final class GroupCommands {
         .register("xreadgroup", GroupReadCommand::read)
         .register("xack", GroupCommands::acknowledge)
         .register("xpending", XPendingCommand::pending)
-        .register("xnack", NackCommand::giveBack)
+        .register("xnack", NackCommand::nack)
         .register("xclaim", ClaimCommand::claim)
         .register("xautoclaim", AutoClaimCommand::claim)
         .register("xinfo|groups", GroupInfo::groups)
@@ -83,7 +83,7 @@ final class GroupCommands {
   }
 
   private static void changed(Execution x, String event) {
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STREAM, event, KEY);
   }
 
@@ -185,8 +185,8 @@ final class GroupCommands {
       acknowledged += found.group().acknowledge(id) ? 1 : 0;
     }
     if (acknowledged > 0) {
-      found.kept();
-      x.changed(acknowledged);
+      found.storeStream();
+      x.markChanged(acknowledged);
     }
     x.reply().integer(acknowledged);
   }

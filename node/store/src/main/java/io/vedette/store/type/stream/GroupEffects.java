@@ -67,7 +67,7 @@ final class GroupEffects {
         .arg(JUSTID)
         .arg(LASTID);
     id(group.lastDeliveredId);
-    x.changed();
+    x.markChanged();
   }
 
   /** The group has read on. */
@@ -77,7 +77,7 @@ final class GroupEffects {
     argument(groupName);
     id(group.lastDeliveredId);
     x.effects().arg(ENTRIESREAD).arg(group.entriesRead);
-    x.changed();
+    x.markChanged();
   }
 
   /** A consumer was created. */
@@ -86,6 +86,6 @@ final class GroupEffects {
     argument(key);
     argument(groupName);
     x.effects().arg(consumer.name());
-    x.changed();
+    x.markChanged();
   }
 }

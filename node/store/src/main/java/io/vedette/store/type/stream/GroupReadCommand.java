@@ -87,7 +87,7 @@ final class GroupReadCommand {
     int list = reply.beginArray();
     int entries = isNew ? deliver(found, consumer, effects) : showAgain(found, consumer, from);
     reply.endArray(list, entries);
-    found.kept();
+    found.storeStream();
     return true;
   }
 
@@ -132,7 +132,7 @@ final class GroupReadCommand {
       }
       shown++;
     }
-    x.changed();
+    x.markChanged();
     return shown;
   }
 }

@@ -33,7 +33,7 @@ final class NackCommand {
 
   private NackCommand() {}
 
-  static void giveBack(Execution x) {
+  static void nack(Execution x) {
     GroupLookup found = GroupLookup.write(x, KEY, GROUP).required();
     Options options = options(x);
     StreamGroup group = found.group();
@@ -55,7 +55,7 @@ final class NackCommand {
       }
       given += pending || moves ? 1 : 0;
     }
-    found.kept();
+    found.storeStream();
     x.reply().integer(given);
   }
 

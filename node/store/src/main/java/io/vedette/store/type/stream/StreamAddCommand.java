@@ -70,7 +70,7 @@ final class StreamAddCommand {
     long trimmed =
         trim == null ? 0 : removal == null ? trim.apply(stream) : trim.apply(stream, removal);
     x.putBack(KEY, stream);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STREAM, "xadd", KEY);
     if (trimmed > 0) {
       x.notify(EventClass.STREAM, "xtrim", KEY);

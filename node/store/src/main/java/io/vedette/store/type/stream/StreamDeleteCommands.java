@@ -47,11 +47,11 @@ final class StreamDeleteCommands {
     }
     if (removal.removed() > 0) {
       x.putBack(KEY, stream);
-      x.changed(removal.removed());
+      x.markChanged(removal.removed());
       x.notify(EventClass.STREAM, "xdel", KEY);
     } else if (removal.hasAcknowledged()) {
       x.putBackUnnoticed(KEY);
-      x.changed();
+      x.markChanged();
     }
     removal.replicate(x);
   }

@@ -78,14 +78,14 @@ final class StreamNodes {
   /** Adds a node behind the last one. */
   void addLast(StreamNode node) {
     if (to == nodes.length) {
-      makeRoom();
+      ensureCapacity();
     }
     nodes[to++] = node;
     radixTreeNodes = 0;
     nodeBytes += node.memoryBytes();
   }
 
-  private void makeRoom() {
+  private void ensureCapacity() {
     int size = to - from;
     // Moved only when as many were removed as there are: so each node moves a few times at most.
     boolean moves = from >= nodes.length / 2 && from > 0;

@@ -51,7 +51,7 @@ final class StreamWriteCommands {
     }
     if (deleted > 0) {
       x.putBack(KEY, stream);
-      x.changed(deleted);
+      x.markChanged(deleted);
       x.notify(EventClass.STREAM, "xdel", KEY);
     }
     x.reply().integer(deleted);
@@ -69,7 +69,7 @@ final class StreamWriteCommands {
     long trimmed = removal == null ? trim.apply(stream) : trim.apply(stream, removal);
     if (trimmed > 0) {
       x.putBack(KEY, stream);
-      x.changed(trimmed);
+      x.markChanged(trimmed);
       x.notify(EventClass.STREAM, "xtrim", KEY);
       if (removal != null) {
         removal.replicate(x);
@@ -119,7 +119,7 @@ final class StreamWriteCommands {
         maxDeleted.isZero() ? stream.maxDeletedId() : maxDeleted,
         entriesAdded < 0 ? stream.entriesAdded() : entriesAdded);
     x.putBackUnnoticed(KEY);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STREAM, "xsetid", KEY);
     x.reply().ok();
   }

@@ -48,7 +48,7 @@ final class CounterCommands {
     } else {
       db.putInteger(x.bytes(), x.offset(KEY), x.length(KEY), sum, Database.KEEP_EXPIRY);
     }
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STRING, "incrby", KEY);
     x.reply().integer(sum);
   }
@@ -70,7 +70,7 @@ final class CounterCommands {
     byte[] shown = sum.toString().getBytes(StandardCharsets.US_ASCII);
     db.putString(
         x.bytes(), x.offset(KEY), x.length(KEY), shown, 0, shown.length, Database.KEEP_EXPIRY);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STRING, "incrbyfloat", KEY);
     x.effects()
         .command(4)

@@ -88,7 +88,7 @@ final class GetCommands {
 
   private static void deleteKey(Execution x, boolean lazily) {
     x.db().delete(x.bytes(), x.offset(KEY), x.length(KEY));
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.GENERIC, "del", KEY);
     x.effects().deletion(x, KEY, lazily);
   }
@@ -123,7 +123,7 @@ final class GetCommands {
       expire(x, expiresAtMs, unit);
     } else if (persist && Entry.expiresAtMs(entry) >= 0) {
       x.db().setExpiry(x.bytes(), x.offset(KEY), x.length(KEY), Database.NO_EXPIRY);
-      x.changed();
+      x.markChanged();
       x.notify(EventClass.GENERIC, "persist", KEY);
       x.effects().command(2).arg("PERSIST").arg(x.bytes(), x.offset(KEY), x.length(KEY));
     }
@@ -136,7 +136,7 @@ final class GetCommands {
       return;
     }
     x.db().setExpiry(x.bytes(), x.offset(KEY), x.length(KEY), expiresAtMs);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.GENERIC, "expire", KEY);
     x.effects()
         .command(3)

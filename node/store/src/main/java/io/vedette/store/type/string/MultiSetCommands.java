@@ -117,6 +117,6 @@ final class MultiSetCommands {
         x.notify(EventClass.GENERIC, "expire", i);
       }
     }
-    x.changed((to - from) / 2);
+    x.markChanged((to - from) / 2);
   }
 }

@@ -34,7 +34,7 @@ final class RangeCommands {
       write(x, entry, length, 2);
       x.reply().integer(length + added);
     }
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STRING, "append", KEY);
   }
 
@@ -52,7 +52,7 @@ final class RangeCommands {
     }
     StringEntry.requireLength(x, Math.clamp(at, 0, Integer.MAX_VALUE) + (long) added);
     write(x, entry, (int) at, 3);
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STRING, "setrange", KEY);
     x.reply().integer(Math.max(length, at + added));
   }

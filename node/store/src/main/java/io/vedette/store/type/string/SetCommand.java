@@ -120,7 +120,7 @@ final class SetCommand {
               x.length(value),
               expiresAtMs);
     }
-    x.changed();
+    x.markChanged();
     x.notify(EventClass.STRING, "set", KEY);
   }
 

@@ -82,6 +82,6 @@ public final class WritableString {
    */
   public void changed(Execution x, int changes) {
     x.db().changed(entry);
-    x.changed(changes);
+    x.markChanged(changes);
   }
 }

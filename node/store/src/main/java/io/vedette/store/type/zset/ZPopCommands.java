@@ -65,7 +65,7 @@ final class ZPopCommands {
     }
     set.remove(range);
     x.putBackLess(key, set, EventClass.ZSET, highest ? "zpopmax" : "zpopmin");
-    x.changed(count);
+    x.markChanged(count);
   }
 
   private static void blockingPop(Execution x, boolean highest) {

@@ -53,8 +53,8 @@ public final class ZSetRdb {
 
   private static void write(RdbWriter out, byte[] element) {
     int at = ScoredMember.MEMBER_AT;
-    out.stringValue(element, at, element.length - at);
-    out.raw(element, 0, at);
+    out.writeString(element, at, element.length - at);
+    out.writeRaw(element, 0, at);
   }
 
   /** Reads the score behind a member. */

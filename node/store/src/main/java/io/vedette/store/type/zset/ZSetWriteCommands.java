@@ -112,7 +112,7 @@ final class ZSetWriteCommands {
     int changed = addition.added + addition.updated;
     if (changed > 0) {
       x.putBack(KEY, addition.set);
-      x.changed(changed);
+      x.markChanged(changed);
       x.notify(EventClass.ZSET, options.increment() ? "zincr" : "zadd", KEY);
     }
     if (!options.increment()) {
@@ -198,6 +198,6 @@ final class ZSetWriteCommands {
   /** Keeps the first key's set after members were taken away, and tells so. */
   static void removed(Execution x, ZSetValue set, String event, int members) {
     x.putBackLess(KEY, set, EventClass.ZSET, event);
-    x.changed(members);
+    x.markChanged(members);
   }
 }

@@ -57,12 +57,12 @@ class HashRdbTest {
   void readsTheFormsOfEveryVersion(int type, String hex) throws Exception {
     byte[] form = HexFormat.ofDelimiter(" ").parseHex(hex);
     HashValue entry =
-        load(OneValueRdb.of(type, out -> out.stringValue(form, 0, form.length)), 1_000);
+        load(OneValueRdb.of(type, out -> out.writeString(form, 0, form.length)), 1_000);
     assertThat(content(entry)).isEqualTo(Map.of("a", "1", "b", "two"));
     assertThat(entry.encoding()).isEqualTo("listpack");
     keyspace.limits().hashMaxListpackEntries = 1;
     HashValue large =
-        load(OneValueRdb.of(type, out -> out.stringValue(form, 0, form.length)), 1_000);
+        load(OneValueRdb.of(type, out -> out.writeString(form, 0, form.length)), 1_000);
     assertThat(content(large)).isEqualTo(Map.of("a", "1", "b", "two"));
     assertThat(large.encoding()).isEqualTo("hashtable");
   }
@@ -101,12 +101,12 @@ class HashRdbTest {
         .hasMessageContaining("Duplicate");
     byte[] odd = HexFormat.ofDelimiter(" ").parseHex("0a 00 00 00 01 00 81 61 02 ff");
     assertThatThrownBy(
-            () -> load(OneValueRdb.of(16, out -> out.stringValue(odd, 0, odd.length)), 100))
+            () -> load(OneValueRdb.of(16, out -> out.writeString(odd, 0, odd.length)), 100))
         .isInstanceOf(RdbException.class)
         .hasMessageContaining("without a value");
     byte[] cut = HexFormat.ofDelimiter(" ").parseHex("0a 00 00 00 01 00 85 61 02 ff");
     assertThatThrownBy(
-            () -> load(OneValueRdb.of(16, out -> out.stringValue(cut, 0, cut.length)), 100))
+            () -> load(OneValueRdb.of(16, out -> out.writeString(cut, 0, cut.length)), 100))
         .isInstanceOf(RdbException.class);
   }
 
@@ -155,7 +155,7 @@ class HashRdbTest {
   })
   void readsWhenFieldsExpireOfBothServers(String header, int type, String hex) throws Exception {
     byte[] value = HexFormat.of().parseHex(hex.replace(" ", ""));
-    byte[] rdb = OneValueRdb.of(type, out -> out.raw(value, 0, value.length));
+    byte[] rdb = OneValueRdb.of(type, out -> out.writeRaw(value, 0, value.length));
     System.arraycopy(header.getBytes(ISO_8859_1), 0, rdb, 0, header.length());
     Arrays.fill(rdb, rdb.length - 8, rdb.length, (byte) 0);
     for (int step : new int[] {1, 1_000}) {

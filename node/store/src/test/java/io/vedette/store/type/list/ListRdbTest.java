@@ -49,7 +49,7 @@ class ListRdbTest {
   @ValueSource(ints = {1, 3, 1000})
   void readsAZiplist(int step) throws Exception {
     ListValue list =
-        load(OneValueRdb.of(10, out -> out.stringValue(ZIPLIST, 0, ZIPLIST.length)), step);
+        load(OneValueRdb.of(10, out -> out.writeString(ZIPLIST, 0, ZIPLIST.length)), step);
     assertThat(content(list)).containsExactly("a", "1", "b", "two");
     assertThat(list.isPacked()).isTrue();
   }
@@ -62,8 +62,8 @@ class ListRdbTest {
             14,
             out -> {
               out.length(2);
-              out.stringValue(ZIPLIST, 0, ZIPLIST.length);
-              out.stringValue(ZIPLIST, 0, ZIPLIST.length);
+              out.writeString(ZIPLIST, 0, ZIPLIST.length);
+              out.writeString(ZIPLIST, 0, ZIPLIST.length);
             });
     assertThat(content(load(rdb, step)))
         .containsExactly("a", "1", "b", "two", "a", "1", "b", "two");
@@ -78,11 +78,11 @@ class ListRdbTest {
             out -> {
               out.length(3);
               out.length(2);
-              out.stringValue(LISTPACK, 0, LISTPACK.length);
+              out.writeString(LISTPACK, 0, LISTPACK.length);
               out.length(1);
               OneValueRdb.string(out, "plain");
               out.length(2);
-              out.stringValue(LISTPACK, 0, LISTPACK.length);
+              out.writeString(LISTPACK, 0, LISTPACK.length);
             });
     assertThat(content(load(rdb, step)))
         .containsExactly("a", "1", "b", "two", "plain", "a", "1", "b", "two");
@@ -96,7 +96,7 @@ class ListRdbTest {
             out -> {
               out.length(1);
               out.length(2);
-              out.stringValue(LISTPACK, 0, LISTPACK.length);
+              out.writeString(LISTPACK, 0, LISTPACK.length);
             });
     assertThat(load(rdb, 1000).encoding()).isEqualTo("listpack");
     keyspace.limits().listMaxListpackSize = 3;

@@ -24,7 +24,7 @@ class SetRdbTest {
 
   private static byte[] packed(int type, String hex) {
     byte[] form = HexFormat.ofDelimiter(" ").parseHex(hex);
-    return OneValueRdb.of(type, out -> out.stringValue(form, 0, form.length));
+    return OneValueRdb.of(type, out -> out.writeString(form, 0, form.length));
   }
 
   private SetValue load(byte[] rdb, int step) throws RdbException {
@@ -66,7 +66,7 @@ class SetRdbTest {
               out.length(members);
               for (int i = 0; i < members; i++) {
                 byte[] text = ("member" + i).getBytes(ISO_8859_1);
-                out.stringValue(text, 0, text.length);
+                out.writeString(text, 0, text.length);
               }
             });
     SetValue set = load(rdb, step);

@@ -40,8 +40,8 @@ class StreamRdbFormatTest {
     byte[] id = HexFormat.of().parseHex("00000000000000010000000000000001");
     byte[] node = HexFormat.ofDelimiter(" ").parseHex(hex);
     node[0] = (byte) node.length;
-    out.stringValue(id, 0, id.length);
-    out.stringValue(node, 0, node.length);
+    out.writeString(id, 0, id.length);
+    out.writeString(node, 0, node.length);
   }
 
   private static void lengths(RdbWriter out, long... lengths) {
@@ -51,8 +51,8 @@ class StreamRdbFormatTest {
   }
 
   private static void pending(RdbWriter out, int ms, int seq) {
-    out.littleEndian(Long.reverseBytes(ms), 8);
-    out.littleEndian(Long.reverseBytes(seq), 8);
+    out.writeLittleEndian(Long.reverseBytes(ms), 8);
+    out.writeLittleEndian(Long.reverseBytes(seq), 8);
   }
 
   /** A stream of one group with one consumer, as the versions of Redis have it. */
@@ -72,12 +72,12 @@ class StreamRdbFormatTest {
       }
       out.length(1);
       pending(out, 2, 5);
-      out.littleEndian(1_000, 8);
+      out.writeLittleEndian(1_000, 8);
       lengths(out, 9, 1);
       OneValueRdb.string(out, "consumer");
-      out.littleEndian(2_000, 8);
+      out.writeLittleEndian(2_000, 8);
       if (type == 21) {
-        out.littleEndian(1_500, 8);
+        out.writeLittleEndian(1_500, 8);
       }
       out.length(1);
       pending(out, 2, 5);
@@ -125,14 +125,14 @@ class StreamRdbFormatTest {
     lengths(out, 2, 5, 2, pending);
     for (int i = 0; i < pending; i++) {
       pending(out, i / 2, 5);
-      out.littleEndian(1_000, 8);
+      out.writeLittleEndian(1_000, 8);
       out.length(1);
     }
   }
 
   private static void consumer(RdbWriter out, int pending) {
     OneValueRdb.string(out, "consumer" + pending);
-    out.littleEndian(2_000, 8);
+    out.writeLittleEndian(2_000, 8);
     out.length(pending);
     for (int i = 0; i < pending; i++) {
       pending(out, i, 5);
@@ -187,7 +187,7 @@ class StreamRdbFormatTest {
           out.length(2);
           consumer(out, 1);
           OneValueRdb.string(out, "thief");
-          out.littleEndian(2_000, 8);
+          out.writeLittleEndian(2_000, 8);
           out.length(1);
           pending(out, 0, 5);
         });
@@ -206,9 +206,9 @@ class StreamRdbFormatTest {
     Consumer<RdbWriter> broken =
         out -> {
           out.length(1);
-          out.stringValue(new byte[16], 0, 16);
+          out.writeString(new byte[16], 0, 16);
           byte[] node = HexFormat.ofDelimiter(" ").parseHex("09 00 00 00 01 00 02 01 ff");
-          out.stringValue(node, 0, node.length);
+          out.writeString(node, 0, node.length);
         };
     assertThatThrownBy(() -> load(OneValueRdb.of(19, broken), 100))
         .hasMessageContaining("integrity");

@@ -24,7 +24,7 @@ class ZSetRdbTest {
 
   private static Consumer<RdbWriter> form(String hex) {
     byte[] form = HexFormat.ofDelimiter(" ").parseHex(hex);
-    return out -> out.stringValue(form, 0, form.length);
+    return out -> out.writeString(form, 0, form.length);
   }
 
   private ZSetValue load(byte[] rdb, int step) throws RdbException {
@@ -90,15 +90,15 @@ class ZSetRdbTest {
             out -> {
               out.length(4);
               OneValueRdb.string(out, "high");
-              out.byte1(254);
+              out.writeByte(254);
               OneValueRdb.string(out, "low");
-              out.byte1(255);
+              out.writeByte(255);
               OneValueRdb.string(out, "some");
-              out.byte1(3);
-              out.raw("0.5".getBytes(ISO_8859_1), 0, 3);
+              out.writeByte(3);
+              out.writeRaw("0.5".getBytes(ISO_8859_1), 0, 3);
               OneValueRdb.string(out, "12");
-              out.byte1(2);
-              out.raw("-7".getBytes(ISO_8859_1), 0, 2);
+              out.writeByte(2);
+              out.writeRaw("-7".getBytes(ISO_8859_1), 0, 2);
             });
     assertThat(content(load(rdb, 1)))
         .containsExactly(
@@ -119,7 +119,7 @@ class ZSetRdbTest {
               out.length(members);
               for (int i = members - 1; i >= 0; i--) {
                 OneValueRdb.string(out, "member" + i);
-                out.littleEndian(Double.doubleToRawLongBits(i / 4.0), 8);
+                out.writeLittleEndian(Double.doubleToRawLongBits(i / 4.0), 8);
               }
             });
     ZSetValue set = load(rdb, step);
@@ -136,9 +136,9 @@ class ZSetRdbTest {
             out -> {
               out.length(2);
               OneValueRdb.string(out, "zero");
-              out.littleEndian(Double.doubleToRawLongBits(-0.0), 8);
+              out.writeLittleEndian(Double.doubleToRawLongBits(-0.0), 8);
               OneValueRdb.string(out, "long".repeat(100));
-              out.littleEndian(Double.doubleToRawLongBits(-1), 8);
+              out.writeLittleEndian(Double.doubleToRawLongBits(-1), 8);
             });
     ZSetValue set = load(rdb, 5);
     assertThat(set.encoding()).isEqualTo("skiplist");
@@ -154,7 +154,7 @@ class ZSetRdbTest {
           out.length(2);
           for (int i = 0; i < 2; i++) {
             OneValueRdb.string(out, "member");
-            out.littleEndian(0, 8);
+            out.writeLittleEndian(0, 8);
           }
         };
     assertThatThrownBy(() -> load(OneValueRdb.of(5, twice), 100)).hasMessageContaining("Duplicate");
@@ -162,7 +162,7 @@ class ZSetRdbTest {
         out -> {
           out.length(1);
           OneValueRdb.string(out, "member");
-          out.byte1(253);
+          out.writeByte(253);
         };
     assertThatThrownBy(() -> load(OneValueRdb.of(3, notANumber), 100)).hasMessageContaining("NAN");
     Consumer<RdbWriter> odd = form("0a 00 00 00 01 00 81 61 02 ff");
