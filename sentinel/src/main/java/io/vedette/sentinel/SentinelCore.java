@@ -225,7 +225,8 @@ public final class SentinelCore {
    * @return why it can't, code word first; empty if it begins
    */
   public Optional<String> requestReshard(int shards, long nowMs) {
-    Optional<String> refusal = reconciler.resharding().rejectionReason(ledger.committed(), shards, nowMs);
+    Optional<String> refusal =
+        reconciler.resharding().rejectionReason(ledger.committed(), shards, nowMs);
     if (refusal.isEmpty()) {
       reconciler.reshardRequests().request(shards, nowMs);
     }
@@ -263,7 +264,15 @@ public final class SentinelCore {
 
   public SentinelViews views(long nowMs) {
     return new CoreViews(
-        config, ledger, monitor, tilt, writeAhead.stallReason(nowMs), leader, resyncTracker, reconciler, nowMs);
+        config,
+        ledger,
+        monitor,
+        tilt,
+        writeAhead.stallReason(nowMs),
+        leader,
+        resyncTracker,
+        reconciler,
+        nowMs);
   }
 
   private void passTime(long nowMs) {

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The default benchmark of CPU time and throughput. Rounds alternate between Vedette and
- * {@code redis-server}, so that drift in machine speed affects both equally. Blocking; stops the
- * processes that it starts.
+ * The default benchmark of CPU time and throughput. Rounds alternate between Vedette and {@code
+ * redis-server}, so that drift in machine speed affects both equally. Blocking; stops the processes
+ * that it starts.
  */
 public final class Bench {
   private static final int WARM_UP_ROUNDS = 3;

@@ -1,6 +1,6 @@
 package io.vedette.drill;
 
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.view.ClusterView;
@@ -27,7 +27,7 @@ final class LockTableProbe {
     for (ShardView shard : view.shards()) {
       Optional<String> problem = inspect(shard, access, findings);
       while (problem.isPresent() && System.nanoTime() - deadlineNanos < 0) {
-        PollInterval.ms(POLL_MS);
+        PollSleep.ms(POLL_MS);
         problem = inspect(shard, access, findings);
       }
       problem.ifPresent(

@@ -28,7 +28,7 @@ import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
 import io.vedette.node.subsystem.lostwrites.LostWritesSubsystem;
-import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemoryShare;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
@@ -95,7 +95,9 @@ public final class CopyAssembly {
     // Keys and clients.
     add(new KeyspaceSubsystem(copy));
     AccessSubsystem access =
-        add(new AccessSubsystem(copy, environment.port(), environment.userReplication(), this::slotGuard));
+        add(
+            new AccessSubsystem(
+                copy, environment.port(), environment.userReplication(), this::slotGuard));
     ClientPause pause =
         add(new ClientSubsystem(copy, environment.port(), this::blockedClients)).pause();
     CommandRecorder recorder = add(new DiagnosticsSubsystem(copy)).recorder();
@@ -129,7 +131,7 @@ public final class CopyAssembly {
     // Memory, messages and shutdown.
     ProcessInfo process = environment.process();
     MemoryShare share = environment.memory();
-    MemoryLimit memory =
+    MaxMemoryEnforcer memory =
         add(new MemorySubsystem(copy, share, process, replication, appendOnly, scriptPaused))
             .limit();
     PubSub pubSub = add(new PubSubSubsystem(copy)).pubSub();
@@ -197,7 +199,9 @@ public final class CopyAssembly {
             new CommandPipeline(
                 copy, replication, acl, slotGuard, recorder, confirm, isolation.hooks()));
     ScriptSubsystem script =
-        add(new ScriptSubsystem(copy, replication, acl, pipeline.invoker(), isolation, copy.clock()));
+        add(
+            new ScriptSubsystem(
+                copy, replication, acl, pipeline.invoker(), isolation, copy.clock()));
     add(
         new ServerSubsystem(
             copy,
@@ -206,7 +210,8 @@ public final class CopyAssembly {
             slotGuard,
             environment.configFile(),
             environment.shutdowns()));
-    scriptScheduler = new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy.ports());
+    scriptScheduler =
+        new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy.ports());
     core = new ShardCore(copy, pipeline, replication, recorder, pause, memory, scriptScheduler);
 
     // Dependencies on subsystems that were created later.
@@ -218,7 +223,8 @@ public final class CopyAssembly {
       control.connect(pipeline.blocking().proxied());
       slots.connect();
       ClusterSubsystem cluster =
-          new ClusterSubsystem(copy, membership, replication, control, slots.migrationState(), pubSub);
+          new ClusterSubsystem(
+              copy, membership, replication, control, slots.migrationState(), pubSub);
       transactions =
           new TransactionSubsystem(
               copy,
@@ -249,7 +255,8 @@ public final class CopyAssembly {
 
   /** Starts to load the copy's data files and returns the handler of its messages. */
   public ShardMessageHandler start() {
-    return new ShardMessageHandler(copy, core, scriptScheduler, replication, environment.host(), recovery);
+    return new ShardMessageHandler(
+        copy, core, scriptScheduler, replication, environment.host(), recovery);
   }
 
   // ---- the receivers of the events that replaced adapters produce

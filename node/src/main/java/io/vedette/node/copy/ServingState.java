@@ -10,7 +10,7 @@ import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.debug.Reload;
-import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.shutdown.CopyShutdown;
@@ -42,7 +42,7 @@ public final class ServingState implements CopyState, Subsystem {
   private final RdbSaver saves;
   private final Reload reload;
   private final CopyShutdown shutdown;
-  private final MemoryLimit memory;
+  private final MaxMemoryEnforcer memory;
   private final ShardClock clock;
   private final Runnable resumeAll;
   private boolean hasHeld;
@@ -62,7 +62,7 @@ public final class ServingState implements CopyState, Subsystem {
       RdbSaver saves,
       Reload reload,
       CopyShutdown shutdown,
-      MemoryLimit memory) {
+      MaxMemoryEnforcer memory) {
     this.replication = replication;
     this.control = control;
     this.slots = slots;

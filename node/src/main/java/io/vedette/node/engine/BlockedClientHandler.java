@@ -116,7 +116,8 @@ public final class BlockedClientHandler {
   }
 
   /** A command of a client asked to wait: so do its further ones. */
-  void blockClient(Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
+  void blockClient(
+      Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     boolean muted = session.replyMode() != ReplyMode.ON;
     BlockedClient client =
         blocked.add(

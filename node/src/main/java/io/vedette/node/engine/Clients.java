@@ -135,7 +135,9 @@ public final class Clients {
     ReaderLimit limit =
         session.isMonitor() ? policy.outputLimits.pubsub() : policy.outputLimits.of(session.kind());
     return limit.isSet()
-        && client.slowReaderWatch().exceeded(limit, client.session().socket().outputBytes(), 0, nowMs);
+        && client
+            .slowReaderWatch()
+            .exceeded(limit, client.session().socket().outputBytes(), 0, nowMs);
   }
 
   /**

@@ -14,7 +14,8 @@ public interface CommandObserver {
   boolean shouldTime(CommandSpec spec);
 
   /** A command whose time was taken has been executed. */
-  void recordDuration(CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
+  void recordDuration(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long atMs, long tookNs);
 
   /** A round of deleting expired keys took so long. */
   void recordExpiryCycle(long atMs, long tookNs);

@@ -38,7 +38,8 @@ public final class CommandPipeline implements Subsystem {
             slots);
     this.transactions = transactions;
     this.invoker = new CommandInvoker(copy, stream, observer, confirmation, transactions);
-    this.blocking = new BlockedClientHandler(copy, stream, preconditions, invoker, transactions.admission());
+    this.blocking =
+        new BlockedClientHandler(copy, stream, preconditions, invoker, transactions.admission());
   }
 
   public CommandInvoker invoker() {

@@ -41,7 +41,8 @@ record PostponePolicy(
     }
     CommandBatch queued = executed.commands();
     for (int i = 0; i < queued.size(); i++) {
-      if (executed.spec(i).mayReplicate() && !scriptScheduler.isReadOnlyCall(executed.spec(i), queued, i)) {
+      if (executed.spec(i).mayReplicate()
+          && !scriptScheduler.isReadOnlyCall(executed.spec(i), queued, i)) {
         return false;
       }
     }

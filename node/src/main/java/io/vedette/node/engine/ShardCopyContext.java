@@ -60,7 +60,10 @@ public final class ShardCopyContext {
     CrossProtocolWarning crossProtocolWarning = new CrossProtocolWarning();
     this.server =
         new LocalServer(
-            clients, ports.resume(), pushes, session -> crossProtocolWarning.raise(session, System.nanoTime()));
+            clients,
+            ports.resume(),
+            pushes,
+            session -> crossProtocolWarning.raise(session, System.nanoTime()));
   }
 
   // ---- subsystems

@@ -173,7 +173,8 @@ public final class ShardCore {
       }
       prefetcher.reached(batch, command, keyspace.database(session.db()));
       CommandSpec spec =
-          proxiedUsers.effectiveCommand(commands.resolveNamed(batch, command), session, batch, command);
+          proxiedUsers.effectiveCommand(
+              commands.resolveNamed(batch, command), session, batch, command);
       if (postponePolicy.concerns(session, spec, batch, command)) {
         session.postponed(true);
         break;

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * Executes the commands of a master's replication stream without precondition checks, replies or
  * propagation. The received stream is itself the record of their effects.
  */
-public final class StreamExecutor implements ReplicatedCommands, AofReplayer {
+public final class StreamExecutor implements ReplicatedCommandExecutor, AofReplayer {
   private final Commands commands;
   private final ShardClock clock;
   private final Session nobody = new Session(0, "", "", 0, NullSocket.INSTANCE);

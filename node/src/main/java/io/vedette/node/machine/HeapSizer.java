@@ -3,7 +3,7 @@ package io.vedette.node.machine;
 import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
-import io.vedette.offheap.HeapLimit;
+import io.vedette.offheap.OffHeapUsageNotifier;
 import io.vedette.runtime.process.PeriodicTask;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -69,7 +69,7 @@ public final class HeapSizer {
   public static HeapSizer begin() {
     HeapSizer goal = new HeapSizer();
     Thread.ofPlatform().daemon().name("vedette-heap").start(goal::lookForEver);
-    HeapLimit.setListener(goal::outside);
+    OffHeapUsageNotifier.setListener(goal::outside);
     return goal;
   }
 

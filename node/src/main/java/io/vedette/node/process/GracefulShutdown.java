@@ -174,7 +174,8 @@ public final class GracefulShutdown {
     attempt++;
     for (Copy copy : copies) {
       copy.shard.tell(
-          new ShardMessage.ToSubsystem<>(ShutdownSubsystem.class, ShutdownSubsystem::cancelShutdown));
+          new ShardMessage.ToSubsystem<>(
+              ShutdownSubsystem.class, ShutdownSubsystem::cancelShutdown));
     }
     requesters.forEach(Runnable::run);
     requesters.clear();

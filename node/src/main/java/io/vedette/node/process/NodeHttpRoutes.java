@@ -83,7 +83,8 @@ public final class NodeHttpRoutes {
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
             WebHealth.ready(
-                gracefulShutdown::isInProgress, () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
+                gracefulShutdown::isInProgress,
+                () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,

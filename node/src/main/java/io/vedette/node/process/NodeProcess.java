@@ -97,15 +97,20 @@ public final class NodeProcess {
             "node " + identity.name() + " of database " + identity.database());
     List<Endpoint> sentinels =
         new SentinelDiscovery(
-                new JoinQuery(identity.control(), peerAuthentication), Optional.of(directory.path()))
+                new JoinQuery(identity.control(), peerAuthentication),
+                Optional.of(directory.path()))
             .sentinels(config, NodeDirectives.SENTINELS);
     Optional<NodeProxy> proxy = NodeProxy.open(config, identity, sentinels, peerAuthentication);
     ControlTransport controlTransport =
         ControlTransport.open(
-            identity.control(), config.get(NodeDirectives.BIND), identity.incarnation(), peerAuthentication);
+            identity.control(),
+            config.get(NodeDirectives.BIND),
+            identity.incarnation(),
+            peerAuthentication);
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
     controlTransport.users().join(sentinels, LwwStore.in(directory.path().resolve("users")));
-    followDatabase(config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
+    followDatabase(
+        config, controlTransport, sentinels, LwwStore.in(directory.path().resolve("settings")));
     proxy.ifPresent(open -> open.port().join(controlTransport));
     EventLoops loops =
         new EventLoops(
@@ -161,11 +166,15 @@ public final class NodeProcess {
 
   /** Returns when the node has the settings that held when it ended: copies load by them. */
   private static void followDatabase(
-      ConfigSet config, ControlTransport controlTransport, List<Endpoint> sentinels, LwwStore kept) {
+      ConfigSet config,
+      ControlTransport controlTransport,
+      List<Endpoint> sentinels,
+      LwwStore kept) {
     DatabaseSettings settings = new DatabaseSettings(config, LoggerFactory.getLogger("Node")::warn);
     CompletableFuture<Void> known = new CompletableFuture<>();
     controlTransport.settings().join(sentinels, kept);
-    controlTransport.settings()
+    controlTransport
+        .settings()
         .subscribe(
             texts -> {
               settings.applySettings(texts);
@@ -309,7 +318,11 @@ public final class NodeProcess {
           ActorRef<WireMessage> node =
               context.spawn(
                   NodeActor.create(
-                      identity, sentinels, outbox, starter, stay(identity, host.gracefulShutdown(), controlTransport)),
+                      identity,
+                      sentinels,
+                      outbox,
+                      starter,
+                      stay(identity, host.gracefulShutdown(), controlTransport)),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);
@@ -328,7 +341,10 @@ public final class NodeProcess {
                       Role.PROXY,
                       context.spawn(
                               ProxyActor.create(
-                                  open.config(), open.port(), identity.incarnation(), controlTransport),
+                                  open.config(),
+                                  open.port(),
+                                  identity.incarnation(),
+                                  controlTransport),
                               Role.PROXY.actorName())
                           ::tell));
           return Behaviors.receive(Void.class)

@@ -135,7 +135,8 @@ public final class ShardCopyLauncher {
     ShardCopyLauncher copy = new ShardCopyLauncher(host, loop, port, membership, serves);
     EventLoops loops = host.loops();
     ShardRunner shard =
-        new ShardRunner(loops.loop(loop), copy::assemble, host.gracefulShutdown()::fail, actorWanted);
+        new ShardRunner(
+            loops.loop(loop), copy::assemble, host.gracefulShutdown()::fail, actorWanted);
     ShardPort listener =
         new ShardPort(
             copy.connections,
@@ -186,7 +187,8 @@ public final class ShardCopyLauncher {
   /** A user was changed, or deleted, at this copy. */
   private void changed(String name, String rules) {
     membership.ifPresentOrElse(
-        cluster -> cluster.users().publish(name, rules), () -> host.web().onUserChanged(name, rules));
+        cluster -> cluster.users().publish(name, rules),
+        () -> host.web().onUserChanged(name, rules));
   }
 
   private ProcessInfo processInfo() {

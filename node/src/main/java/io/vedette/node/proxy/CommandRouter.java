@@ -167,7 +167,12 @@ final class CommandRouter implements CommandDispatch {
           if (Scatter.isAboutRunningScripts(spec) && session.hasUnanswered()) {
             return false;
           }
-          scatter.all(session, batch, command, spec, local.localContribution(session, batch, command, spec));
+          scatter.all(
+              session,
+              batch,
+              command,
+              spec,
+              local.localContribution(session, batch, command, spec));
         }
       }
       case TRANSACTION ->
@@ -202,7 +207,8 @@ final class CommandRouter implements CommandDispatch {
   /** Has one of the keys' shards coordinate the command. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     boolean hasUndeclaredKeys =
-        spec.runsScript() || routes.of(spec) == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
+        spec.runsScript()
+            || routes.of(spec) == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
     CommandBatch judged =
         hasUndeclaredKeys ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     ReplyBuffer request = judged == null ? core.request(batch, command) : core.request(judged, 0);

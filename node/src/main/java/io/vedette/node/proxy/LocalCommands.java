@@ -81,7 +81,8 @@ final class LocalCommands {
     out.protocol(session.protocol());
     LocalCall call = new LocalCall(session, batch, command, spec, out);
     String family = spec.container() == null ? spec.name() : spec.container().name();
-    // Behind these its commands may take other upstream connections, where they could overtake earlier ones.
+    // Behind these its commands may take other upstream connections, where they could overtake
+    // earlier ones.
     boolean needsQuiet =
         switch (spec.name()) {
           case "hello", "reset", "client|confirm" -> true;
@@ -104,7 +105,8 @@ final class LocalCommands {
   }
 
   /** What the proxy has to add to the shards' answers; null for nothing. */
-  byte[] localContribution(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+  byte[] localContribution(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     if (!spec.name().equals("acl|log")) {
       return null;
     }

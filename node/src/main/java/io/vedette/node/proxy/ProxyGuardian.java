@@ -158,7 +158,8 @@ public final class ProxyGuardian {
   private static ControlTransport join(
       ProxyConfig config, ProxyPort port, PeerAuthentication peerAuthentication, WebUsers users) {
     ControlTransport wire =
-        ControlTransport.create(config.control(), new SecureRandom().nextLong(), peerAuthentication);
+        ControlTransport.create(
+            config.control(), new SecureRandom().nextLong(), peerAuthentication);
     wire.users().join(config.sentinels(), LwwStore.NONE);
     wire.settings().join(config.sentinels(), LwwStore.NONE);
     port.join(wire);

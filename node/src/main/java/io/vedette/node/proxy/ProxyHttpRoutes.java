@@ -53,11 +53,15 @@ final class ProxyHttpRoutes {
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
             WebHealth.ready(
-                proxy::isShuttingDown, () -> CompletableFuture.completedFuture(proxy.readinessProblems())))
+                proxy::isShuttingDown,
+                () -> CompletableFuture.completedFuture(proxy.readinessProblems())))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
-            _ -> proxy.reportStats(JvmMetrics.collect(new MetricSet())).thenApply(MetricSet::answer));
+            _ ->
+                proxy
+                    .reportStats(JvmMetrics.collect(new MetricSet()))
+                    .thenApply(MetricSet::answer));
   }
 
   /** Shows people the whole database, of which sentinels tell. */

@@ -117,7 +117,8 @@ final class ProxyLoop implements ProxyCore.Shell {
     processInfo.settings().setPublisher(database.settings()::publish);
     processInfo
         .settings()
-        .setSentinelClient(new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
+        .setSentinelClient(
+            new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
     SettingsReplication settingsReplication = database.users();
     loop.execute(() -> users.setChangePublisher(settingsReplication::publish));
     settingsReplication.subscribe(

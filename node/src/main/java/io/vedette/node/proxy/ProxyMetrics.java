@@ -21,7 +21,9 @@ final class ProxyMetrics {
       long parkedBytes,
       FamilyLatencies times) {
     out.gauge(
-        "vedette_proxy_connected_clients", "Number of connected clients", processInfo.clients().count());
+        "vedette_proxy_connected_clients",
+        "Number of connected clients",
+        processInfo.clients().count());
     out.gauge(
         "vedette_proxy_max_clients",
         "Maximum number of clients (maxclients)",

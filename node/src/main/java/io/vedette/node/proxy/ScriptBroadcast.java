@@ -41,7 +41,8 @@ final class ScriptBroadcast {
    * @param spec of the command, which may call a script by its digest instead
    * @param session the client: its next commands take the same way, and find the script
    */
-  void broadcastIfNeeded(CommandBatch batch, int command, CommandSpec spec, int shard, ProxySession session) {
+  void broadcastIfNeeded(
+      CommandBatch batch, int command, CommandSpec spec, int shard, ProxySession session) {
     if (core.routing().shards() < 2 || !isEval(spec)) {
       return;
     }

@@ -144,7 +144,8 @@ final class TransactionRouter {
         hasKeys ? CommandShard.of(core.routing(), batch, command, spec) : SlotRouting.ANY_SHARD;
     boolean isJudgedThere =
         spec.runsScript() || route == Route.SORT && SortPatterns.readsExternalKeys(batch, command);
-    CommandBatch judged = isJudgedThere ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
+    CommandBatch judged =
+        isJudgedThere ? ProxyUsers.wrapForAclCheck(session.info(), batch, command) : null;
     transaction.publishes |= route == Route.PUBLISH;
     transaction.callsScripts |= spec.runsScript();
     transaction.roams |= spec.runsScript() && core.crossShardScripts().has(batch, command);

@@ -20,7 +20,7 @@ import io.vedette.node.subsystem.diagnostics.CommandRecorder;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSettings;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
-import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.pubsub.PubSubSubsystem;
@@ -99,7 +99,7 @@ public final class ShardRig {
   public final Replication replication;
   public final ReplicationLog log;
   public final BlockedClientHandler blocking;
-  public final MemoryLimit memory;
+  public final MaxMemoryEnforcer memory;
   public final KeyspaceSnapshots snapshots;
   public final ConfirmSubsystem confirm;
   public final CommandInvoker calls;

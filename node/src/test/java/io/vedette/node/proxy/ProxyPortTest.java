@@ -70,7 +70,8 @@ class ProxyPortTest {
       assertThat(client.ask("SET foo 1")).isEqualTo("+OK");
       assertThat(proxy.readinessProblems()).isEmpty();
       String told =
-          new String(proxy.reportStats(new MetricSet()).get().answer().body(), StandardCharsets.UTF_8);
+          new String(
+              proxy.reportStats(new MetricSet()).get().answer().body(), StandardCharsets.UTF_8);
       assertThat(told)
           .contains("vedette_proxy_connected_clients 1.0\n", "vedette_proxy_shards 2.0\n")
           .doesNotContain("vedette_proxy_commands_total 0.0\n");

@@ -111,7 +111,8 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       return done(400, e.getMessage());
     }
     InetSocketAddress from = (InetSocketAddress) context.channel().remoteAddress();
-    WebAuthenticator.Visitor visitor = clients.guard().authenticate(from.getAddress(), request.headers());
+    WebAuthenticator.Visitor visitor =
+        clients.guard().authenticate(from.getAddress(), request.headers());
     if (visitor.failed()) {
       return late(WebResponse.unauthorized("wrong user or password"));
     }

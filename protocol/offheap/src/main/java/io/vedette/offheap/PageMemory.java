@@ -24,7 +24,7 @@ public final class PageMemory {
   private final Thread thread = new Thread(this::giveBackForEver, "pages");
   private final BuddyAllocator pool =
       new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread));
-  private final HeapLimit heap = new HeapLimit();
+  private final OffHeapUsageNotifier heap = new OffHeapUsageNotifier();
   private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -68,7 +68,8 @@ public final class PageMemory {
   private void giveBackForEver() {
     Runnable look = new PeriodicTask("off-heap memory release", this::look);
     Runnable notifyHeap =
-        new PeriodicTask("heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(UNTOLD_BYTES)));
+        new PeriodicTask(
+            "heap sizing", () -> heap.reportOffHeapBytes(pool.memoryBytes(UNTOLD_BYTES)));
     long lookAt = System.nanoTime();
     while (true) {
       LockSupport.parkNanos(this, lookAt - System.nanoTime());

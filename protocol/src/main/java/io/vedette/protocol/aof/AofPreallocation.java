@@ -5,8 +5,9 @@ import java.util.Arrays;
 
 /**
  * Defines the space that is preallocated at the end of an incremental AOF file. An fsync after a
- * small write into this space need not persist a new file size or new disk blocks, which makes it much faster on ext4. The writer follows these rules, so that a reader can distinguish a
- * crash from corruption:
+ * small write into this space need not persist a new file size or new disk blocks, which makes it
+ * much faster on ext4. The writer follows these rules, so that a reader can distinguish a crash
+ * from corruption:
  *
  * <ul>
  *   <li>preallocated space is synced to disk before it is overwritten;

@@ -59,10 +59,10 @@ public final class AofScanner {
   private long unitsSinceClosed;
 
   /** Start of the transaction that is open, or of what is later than wanted. */
-  private HoldPoint hold;
+  private OpenTransactionStart hold;
 
   /** The same, as it was when the last block ended: what is scanned since may be forgotten. */
-  private HoldPoint closedHold;
+  private OpenTransactionStart closedHold;
 
   private boolean inTransaction;
   private boolean pastWanted;
@@ -199,7 +199,7 @@ public final class AofScanner {
       return;
     }
     if (opens && !pastWanted) {
-      hold = new HoldPoint(start, streamOffset, parts.size());
+      hold = new OpenTransactionStart(start, streamOffset, parts.size());
     }
     parts.command(start, end, streamOffset, opens);
     streamOffset += end - start;
@@ -261,7 +261,7 @@ public final class AofScanner {
       case Timestamp time -> {
         if (time.unixSeconds() > untilUnixSeconds && !pastWanted) {
           pastWanted = true;
-          hold = hold != null ? hold : new HoldPoint(start, streamOffset, parts.size());
+          hold = hold != null ? hold : new OpenTransactionStart(start, streamOffset, parts.size());
         }
         parts.annotation(start, start + length, streamOffset);
       }
@@ -351,7 +351,7 @@ public final class AofScanner {
   public AofScanResult finish() {
     refuseSwallowedBlocks();
     refuseForeignTail();
-    HoldPoint cut = form == Form.PLAIN ? hold : closedHold;
+    OpenTransactionStart cut = form == Form.PLAIN ? hold : closedHold;
     boolean holds = cut != null;
     long keep = form == Form.PLAIN ? base + at : closedAt;
     long keepOffset = form == Form.PLAIN ? streamOffset : closedOffset;

@@ -3,8 +3,8 @@ package io.vedette.protocol.rdb;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes an RDB. Call {@link #writeHeader}, then {@link #writeAux} for each auxiliary field, then {@link
- * #selectDatabase} and the entries for each database, and finally {@link #finish}.
+ * Writes an RDB. Call {@link #writeHeader}, then {@link #writeAux} for each auxiliary field, then
+ * {@link #selectDatabase} and the entries for each database, and finally {@link #finish}.
  *
  * <p>The writer fills {@linkplain RdbDraft drafts}. Compression and the checksum are left to {@link
  * RdbFinisher}, which may run on another thread. A full draft is passed on automatically, and

@@ -84,7 +84,9 @@ public final class ReplyBuffer {
     return largeValues == null ? size : size + largeValues.bytes();
   }
 
-  /** Shows everything that was written, where there {@linkplain #hasLargeValues are} long values. */
+  /**
+   * Shows everything that was written, where there {@linkplain #hasLargeValues are} long values.
+   */
   public void visit(ReplyVisitor visitor) {
     largeValues.visit(bytes, size, visitor);
   }

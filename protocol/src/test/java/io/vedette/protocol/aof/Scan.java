@@ -60,7 +60,8 @@ final class Scan implements AofVisitor {
   }
 
   @Override
-  public void onCommands(byte[] bytes, int offset, int length, long filePosition, long offsetBytes) {
+  public void onCommands(
+      byte[] bytes, int offset, int length, long filePosition, long offsetBytes) {
     if (nextOffset >= 0 && offsetBytes != nextOffset) {
       throw new AssertionError("a gap: " + nextOffset + " to " + offsetBytes);
     }

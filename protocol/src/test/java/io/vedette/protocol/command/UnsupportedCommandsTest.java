@@ -17,6 +17,7 @@ class UnsupportedCommandsTest {
         "readonly = ERR This instance has cluster support disabled",
       })
   void theReasonIsTold(String name, String error) {
-    assertThat(UnsupportedCommands.errorMessage(CommandTable.standard().find(name))).isEqualTo(error);
+    assertThat(UnsupportedCommands.errorMessage(CommandTable.standard().find(name)))
+        .isEqualTo(error);
   }
 }

@@ -46,7 +46,8 @@ final class SentinelCommands {
     add(ApiCommand.container("client", new SentinelClientCommands(context).all()));
     add(
         ApiCommand.container(
-            "acl", new SentinelAclCommands(context, this::has, context.users()::publishChanges).all()));
+            "acl",
+            new SentinelAclCommands(context, this::has, context.users()::publishChanges).all()));
     add(ApiCommand.container("config", new SentinelConfigCommands(context).all()));
     add(ApiCommand.container("sentinel", new SentinelSubcommands(context).all()));
   }

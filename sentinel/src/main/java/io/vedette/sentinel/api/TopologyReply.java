@@ -27,8 +27,8 @@ import java.util.Optional;
  *       two are -1 until the master reports them. Each copy is a map of {@code node ip port
  *       control}.
  *   <li>A process has {@code role name pid ip port control alive silent-ms release membership
- *       membership-ms}. {@code alive} means that this sentinel receives its messages, and
- *       {@code silent-ms} is how long it has not answered this sentinel. {@code membership} is its
+ *       membership-ms}. {@code alive} means that this sentinel receives its messages, and {@code
+ *       silent-ms} is how long it has not answered this sentinel. {@code membership} is its
  *       {@linkplain KnownMember.State membership state}, and {@code membership-ms} tells how long
  *       it has had that state.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.

@@ -248,7 +248,8 @@ public final class Election {
 
   private void holdOff(List<String> shards, long epoch, long nowMs) {
     for (String name : shards) {
-      leaseGrants.suspendAfterVote(name, ledger.committed().shard(name), epoch, nowMs + HOLD_OFF_MS);
+      leaseGrants.suspendAfterVote(
+          name, ledger.committed().shard(name), epoch, nowMs + HOLD_OFF_MS);
     }
   }
 

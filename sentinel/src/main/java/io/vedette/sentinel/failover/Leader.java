@@ -189,8 +189,7 @@ public final class Leader {
   }
 
   private void removeCopies(Plan plan, long nowMs, Outbox out) {
-    plan
-        .dropped()
+    plan.dropped()
         .filter(this::isStartable)
         .ifPresent(
             drop -> {

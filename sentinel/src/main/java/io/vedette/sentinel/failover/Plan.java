@@ -17,8 +17,8 @@ import java.util.Optional;
  *     leader failed midway
  * @param placement whether there is no topology yet and there are enough nodes to create one
  * @param adoption whether a topology was accepted here but is not known to be committed
- * @param reshaping whether shards or slot migrations must be added or removed; see
- *     {@link io.vedette.sentinel.placement.Resharding}
+ * @param reshaping whether shards or slot migrations must be added or removed; see {@link
+ *     io.vedette.sentinel.placement.Resharding}
  * @param ready slot migrations that are ready for the ownership transfer
  * @param placed copies to add or whose address has changed, by shard
  * @param dropped a copy to remove from its shard

@@ -31,8 +31,8 @@ import scala.runtime.AbstractPartialFunction;
 import scala.runtime.BoxedUnit;
 
 /**
- * An Akka Persistence journal that keeps {@link JournalFile}s in the directory named by its
- * {@code dir} setting.
+ * An Akka Persistence journal that keeps {@link JournalFile}s in the directory named by its {@code
+ * dir} setting.
  *
  * <p>All file I/O runs on the actor's pinned thread. A failed write is retried until it succeeds,
  * because a sentinel that temporarily cannot vote is still useful. Callers must not rely on a write

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Exports a sentinel's view of the database as Prometheus metrics. Metrics named
- * {@code redis_sentinel_*} have the same meaning as in the monitoring of Redis Sentinel.
+ * Exports a sentinel's view of the database as Prometheus metrics. Metrics named {@code
+ * redis_sentinel_*} have the same meaning as in the monitoring of Redis Sentinel.
  */
 public final class SentinelMetrics {
   /** Events that are counted, and what they mean. */

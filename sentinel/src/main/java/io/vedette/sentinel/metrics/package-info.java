@@ -1,5 +1,5 @@
 /**
- * A sentinel's Prometheus metrics and readiness check. Start with
- * {@link io.vedette.sentinel.metrics.SentinelMetrics}.
+ * A sentinel's Prometheus metrics and readiness check. Start with {@link
+ * io.vedette.sentinel.metrics.SentinelMetrics}.
  */
 package io.vedette.sentinel.metrics;

@@ -22,8 +22,7 @@ public final class FailureDetector {
   }
 
   /** Returns how many sentinels agree. */
-  static int agreeing(
-      Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
+  static int agreeing(Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
     int count = ownVote ? 1 : 0;
     for (PeerObservation peer : peers) {
       count += peer.findsMasterDown(shard, nowMs) ? 1 : 0;

@@ -53,7 +53,8 @@ public final class HealthMonitor {
   private final Set<Endpoint> downedMembers = new HashSet<>();
   private final DesiredState desiredState;
 
-  public HealthMonitor(SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
+  public HealthMonitor(
+      SentinelConfig config, VoteLedger ledger, LeaseGrants leaseGrants, long nowMs) {
     this.config = config;
     this.ledger = ledger;
     this.leaseGrants = leaseGrants;
@@ -73,7 +74,9 @@ public final class HealthMonitor {
   public boolean isLeaving(String node) {
     Optional<Announce> told = members.node(node).map(Member::announce);
     return told.map(Announce::leaving).orElse(false)
-        || desiredState.leaving().has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
+        || desiredState
+            .leaving()
+            .has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
   }
 
   /** What the settings of the database ask for. */

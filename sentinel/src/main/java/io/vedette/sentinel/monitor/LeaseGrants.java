@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Tracks the leases that this sentinel has granted to masters. A grant is a promise not to help
- * replace the master before it expires. This is the sentinel's side of
- * {@link io.vedette.control.lease.Lease}.
+ * replace the master before it expires. This is the sentinel's side of {@link
+ * io.vedette.control.lease.Lease}.
  *
  * <p>A grant is timed from the receipt of the report whose timestamp it echoes, so it always
  * outlasts the master's own view of the lease.

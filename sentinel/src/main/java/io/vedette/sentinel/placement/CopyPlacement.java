@@ -182,7 +182,8 @@ public final class CopyPlacement {
 
     /** Who only ends for a moment keeps its copies. */
     private boolean isAskedToLeave(String node) {
-      return monitor.desiredState().leaving().incarnations().containsKey(node) && monitor.isLeaving(node);
+      return monitor.desiredState().leaving().incarnations().containsKey(node)
+          && monitor.isLeaving(node);
     }
 
     private boolean isLost(CopyLocation copy, Shard shard) {

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Changes the number of shards of a running database. The plan is stored in the topology as
- * {@link SlotMove}s, so any leader can continue it. A shard participates in one slot migration at a
- * time, so migrations do not compete for a master.
+ * Changes the number of shards of a running database. The plan is stored in the topology as {@link
+ * SlotMove}s, so any leader can continue it. A shard participates in one slot migration at a time,
+ * so migrations do not compete for a master.
  */
 public final class Resharding {
   /** What a new owner may lack when slots change hands: writes wait until it has that as well. */
@@ -222,7 +222,8 @@ public final class Resharding {
   private boolean hasItsCopies(Topology topology, SlotMove move) {
     Shard from = topology.shard(move.from()).orElseThrow();
     Shard to = topology.shard(move.to()).orElseThrow();
-    return to.copies().size() >= Math.min(from.copies().size(), monitor.desiredState().replicas() + 1);
+    return to.copies().size()
+        >= Math.min(from.copies().size(), monitor.desiredState().replicas() + 1);
   }
 
   /** The last ones, as those after them would otherwise listen on other ports. */

@@ -53,7 +53,10 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
     // What a connection brings must stay in order, which tasks that wait do not.
     system.join();
     return new ServerLinkAdapter(
-        loop, effect, clientName, task -> tell((actor, nowMs) -> task.accept(actor.sentinelCore, nowMs)));
+        loop,
+        effect,
+        clientName,
+        task -> tell((actor, nowMs) -> task.accept(actor.sentinelCore, nowMs)));
   }
 
   void publish(String channel, String message) {

@@ -91,7 +91,8 @@ public final class RedisSentinelMain {
     open(outside.port);
     StateFile file = new StateFile(settings.file);
     file.write(sentinelCore.lines());
-    NotificationScripts scripts = new NotificationScripts(settings.dir().toFile(), sentinelCore::ms);
+    NotificationScripts scripts =
+        new NotificationScripts(settings.dir().toFile(), sentinelCore::ms);
     ActorSystem<RedisSentinelActor.Input> system =
         ActorSystem.create(
             new RedisSentinelActor(sentinelCore, scripts, file, outside).behavior(),

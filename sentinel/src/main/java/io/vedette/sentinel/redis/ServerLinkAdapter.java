@@ -36,7 +36,8 @@ final class ServerLinkAdapter {
    */
   ServerLinkAdapter(EventLoop loop, RedisSentinelEffect.Connect effect, String name, Inlet inlet) {
     commands =
-        connection(loop, effect, greeting(effect, name + "-cmd"), new Commands(effect.link(), inlet));
+        connection(
+            loop, effect, greeting(effect, name + "-cmd"), new Commands(effect.link(), inlet));
     if (effect.subscribe() == null) {
       hellos = null;
     } else {

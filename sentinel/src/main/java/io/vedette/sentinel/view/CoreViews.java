@@ -344,7 +344,8 @@ public final class CoreViews implements SentinelViews {
 
   private MoveView describe(SlotMove move) {
     String acting = move.phase() == SlotMove.Phase.CLEANING ? move.from() : move.to();
-    Optional<SlotMoveProgress> progress = reconciler.resharding().progress(topology(), move, acting);
+    Optional<SlotMoveProgress> progress =
+        reconciler.resharding().progress(topology(), move, acting);
     // The new owner still saves while the old owner deletes.
     String trouble =
         progress

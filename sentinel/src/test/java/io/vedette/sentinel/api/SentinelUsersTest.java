@@ -20,7 +20,9 @@ class SentinelUsersTest {
     users.publishChanges();
     assertThat(told).containsOnlyKeys("anna");
     User before = users.all().defaultUser().user();
-    assertThat(users.applyRemoteChanges(Map.of(User.DEFAULT, "on nopass ~* &* +@all", "bob", "on nopass")))
+    assertThat(
+            users.applyRemoteChanges(
+                Map.of(User.DEFAULT, "on nopass ~* &* +@all", "bob", "on nopass")))
         .isTrue();
     assertThat(users.all().defaultUser().user()).isEqualTo(before);
     assertThat(users.all().find("bob")).isNotNull();

@@ -1,9 +1,9 @@
 package io.vedette.cli.command;
 
 import io.vedette.cli.client.DatabaseClient;
-import io.vedette.cli.lostwrites.CurrentState;
 import io.vedette.cli.lostwrites.EscapedText;
 import io.vedette.cli.lostwrites.LostWrite;
+import io.vedette.cli.lostwrites.LostWriteStatus;
 import io.vedette.cli.lostwrites.LostWritesFile;
 import io.vedette.cli.lostwrites.LostWritesReplay;
 import io.vedette.cli.lostwrites.LostWritesReport;
@@ -228,7 +228,7 @@ final class LostWritesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       Optional<Choice.Present> present = present();
-      Map<CurrentState, Long> counts = new EnumMap<>(CurrentState.class);
+      Map<LostWriteStatus, Long> counts = new EnumMap<>(LostWriteStatus.class);
       choice
           .survey(present)
           .show(
@@ -260,7 +260,7 @@ final class LostWritesCommand implements Callable<Integer> {
       }
     }
 
-    private static String line(LostWrite write, CurrentState today, String value) {
+    private static String line(LostWrite write, LostWriteStatus today, String value) {
       StringBuilder line = new StringBuilder();
       line.append(time(write).orElse("-"));
       line.append(" ".repeat(22 - line.length())).append(today.word());
@@ -268,7 +268,7 @@ final class LostWritesCommand implements Callable<Integer> {
       if (write.database() != 0) {
         line.append("  (database ").append(write.database()).append(')');
       }
-      if (!value.isEmpty() && today != CurrentState.SAME) {
+      if (!value.isEmpty() && today != LostWriteStatus.SAME) {
         line.append("  (current ").append(EscapedText.shortened(value)).append(')');
       }
       return line.toString();
@@ -280,18 +280,18 @@ final class LostWritesCommand implements Callable<Integer> {
           : Optional.of(Instant.ofEpochSecond(write.notBeforeSeconds()).toString());
     }
 
-    private static String sum(Map<CurrentState, Long> counts) {
+    private static String sum(Map<LostWriteStatus, Long> counts) {
       long all = counts.values().stream().mapToLong(Long::longValue).sum();
       String each =
           counts.entrySet().stream()
-              .filter(count -> count.getKey() != CurrentState.UNKNOWN)
+              .filter(count -> count.getKey() != LostWriteStatus.UNKNOWN)
               .map(count -> count.getValue() + " " + count.getKey().word())
               .collect(Collectors.joining(", "));
       return count(all) + (each.isEmpty() ? "" : ": " + each);
     }
 
     private static Map<String, Object> json(
-        LostWritesFile file, LostWrite write, CurrentState today, String value) {
+        LostWritesFile file, LostWrite write, LostWriteStatus today, String value) {
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("file", file.name());
       json.put("copy", file.copy());

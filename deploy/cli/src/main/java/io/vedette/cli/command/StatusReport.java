@@ -30,7 +30,9 @@ final class StatusReport {
     root.put("moves", moves(view).stream().map(StatusReport::moveJson).toList());
     root.put(
         "processes",
-        view.inventory().processes().stream().map(one -> processJson(one, view.member(one))).toList());
+        view.inventory().processes().stream()
+            .map(one -> processJson(one, view.member(one)))
+            .toList());
     root.put("ready", view.missing().isEmpty());
     root.put("missing", view.missing());
     return Json.write(root);

@@ -2,7 +2,7 @@ package io.vedette.cli.hosts;
 
 import io.vedette.cli.hosts.HostJoin.Joined;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.process.ExternalProgram;
@@ -10,7 +10,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.PlacementStatus;
+import io.vedette.cluster.view.CopyRebalanceClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +84,7 @@ public final class HostStart {
       ClusterView view = ClusterView.look(ClusterInventory.of(joined.sentinels(), access));
       String missing = missing(view, joined.names());
       if (missing.isEmpty()) {
-        PlacementStatus.complete(view.inventory(), progress);
+        CopyRebalanceClient.complete(view.inventory(), progress);
         return;
       }
       if (!missing.equals(told)) {
@@ -100,7 +100,7 @@ public final class HostStart {
                 + missing
                 + ". The processes are still running");
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 

@@ -2,7 +2,7 @@ package io.vedette.cli.importer;
 
 import io.vedette.cli.client.DatabaseClient;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.cluster.client.Reply;
@@ -234,7 +234,7 @@ public final class Importer implements AutoCloseable {
 
   private void pause() {
     expiry.renew(nowMs());
-    PollInterval.ms(POLL_MS);
+    PollSleep.ms(POLL_MS);
   }
 
   private long behindBytes(List<Long> ends) {
@@ -248,7 +248,7 @@ public final class Importer implements AutoCloseable {
   private void followOn() {
     told.accept("the target follows the source until you press Ctrl-C; use --switch to cut over");
     while (true) {
-      PollInterval.ms(TELL_FOLLOWING_MS);
+      PollSleep.ms(TELL_FOLLOWING_MS);
       awaitStep(TELL_FOLLOWING_MS);
       told.accept(
           String.format(
@@ -338,7 +338,7 @@ public final class Importer implements AutoCloseable {
       }
     }
     for (int i = 0; i < LOOKS && !sampled(VerificationSample::unequal).isEmpty(); i++) {
-      PollInterval.ms(LOOK_AGAIN_MS);
+      PollSleep.ms(LOOK_AGAIN_MS);
       awaitStep(TELL_MS);
       samples.forEach(VerificationSample::lookAgain);
     }

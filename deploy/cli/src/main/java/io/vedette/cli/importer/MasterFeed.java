@@ -2,7 +2,7 @@ package io.vedette.cli.importer;
 
 import io.vedette.cli.client.ReplicaConnection;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
 import io.vedette.protocol.psync.PayloadHeader;
@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Replicates from a source master, writing its snapshot and then its replication stream to a
- * {@link Spool}. If the connection is lost during the stream, it reconnects, provided that a
- * partial resync is possible.
+ * Replicates from a source master, writing its snapshot and then its replication stream to a {@link
+ * Spool}. If the connection is lost during the stream, it reconnects, provided that a partial
+ * resync is possible.
  */
 final class MasterFeed implements Closeable {
   private static final int PIECE_BYTES = 64 * 1024;
@@ -199,7 +199,7 @@ final class MasterFeed implements Closeable {
       } catch (IOException e) {
         last = e;
       }
-      PollInterval.ms(RETRY_MS);
+      PollSleep.ms(RETRY_MS);
     }
     throw last;
   }

@@ -2,9 +2,8 @@
  * Online import of data from one or more Redis-compatible servers, while clients keep using both
  * sides.
  *
- * <p>Start with {@link io.vedette.cli.importer.Importer}.
- * {@link io.vedette.cli.importer.ReplicationImport} reads the source as a replica;
- * {@link io.vedette.cli.importer.ScanImport} copies key by key when the source does not allow
- * replication.
+ * <p>Start with {@link io.vedette.cli.importer.Importer}. {@link
+ * io.vedette.cli.importer.ReplicationImport} reads the source as a replica; {@link
+ * io.vedette.cli.importer.ScanImport} copies key by key when the source does not allow replication.
  */
 package io.vedette.cli.importer;

@@ -20,8 +20,8 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
    *
    * @param value that is there today, where it is one; else empty
    */
-  record Finding(CurrentState today, String value) {
-    Finding(CurrentState today) {
+  record Finding(LostWriteStatus today, String value) {
+    Finding(LostWriteStatus today) {
       this(today, "");
     }
   }
@@ -47,7 +47,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
               List.of("LPOS", key, words.get(2)),
               reply ->
                   new Finding(
-                      reply instanceof Reply.Nil ? CurrentState.GONE : CurrentState.UNSURE));
+                      reply instanceof Reply.Nil ? LostWriteStatus.GONE : LostWriteStatus.UNSURE));
       case "XADD" -> entry(key, words);
       case "INCR", "DECR", "INCRBY", "DECRBY", "INCRBYFLOAT", "APPEND" -> adds("GET", key);
       case "HINCRBY", "HINCRBYFLOAT" -> adds("HGET", key, words.get(2));
@@ -58,7 +58,8 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
           new LostWriteCheck(
               ask(write.keys(), "EXISTS"),
               reply ->
-                  new Finding(reply.text().equals("0") ? CurrentState.GONE : CurrentState.UNSURE));
+                  new Finding(
+                      reply.text().equals("0") ? LostWriteStatus.GONE : LostWriteStatus.UNSURE));
     };
   }
 
@@ -117,10 +118,10 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         reply -> new Finding(same(lost, reply), reply instanceof Reply.Text t ? t.value() : ""));
   }
 
-  private static CurrentState same(String lost, Reply today) {
+  private static LostWriteStatus same(String lost, Reply today) {
     return today instanceof Reply.Nil
-        ? CurrentState.GONE
-        : today.is(lost) ? CurrentState.SAME : CurrentState.DIFFERS;
+        ? LostWriteStatus.GONE
+        : today.is(lost) ? LostWriteStatus.SAME : LostWriteStatus.DIFFERS;
   }
 
   /** Of several values, some of which may be there. */
@@ -130,9 +131,9 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         reply -> {
           List<Reply> items = reply.items();
           if (items.size() != lost.size()) {
-            return new Finding(CurrentState.DIFFERS);
+            return new Finding(LostWriteStatus.DIFFERS);
           }
-          List<CurrentState> each = new ArrayList<>();
+          List<LostWriteStatus> each = new ArrayList<>();
           for (int i = 0; i < lost.size(); i++) {
             each.add(same(lost.get(i), items.get(i)));
           }
@@ -140,10 +141,10 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         });
   }
 
-  private static CurrentState all(List<CurrentState> each) {
-    return each.contains(CurrentState.DIFFERS)
-        ? CurrentState.DIFFERS
-        : each.contains(CurrentState.GONE) ? CurrentState.GONE : CurrentState.SAME;
+  private static LostWriteStatus all(List<LostWriteStatus> each) {
+    return each.contains(LostWriteStatus.DIFFERS)
+        ? LostWriteStatus.DIFFERS
+        : each.contains(LostWriteStatus.GONE) ? LostWriteStatus.GONE : LostWriteStatus.SAME;
   }
 
   /** What was deleted should not be there. */
@@ -154,7 +155,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
           boolean isThere =
               (reply instanceof Reply.Many ? reply.items() : List.of(reply))
                   .stream().anyMatch(one -> !(one instanceof Reply.Nil) && !one.text().equals("0"));
-          return new Finding(isThere ? CurrentState.DIFFERS : CurrentState.SAME);
+          return new Finding(isThere ? LostWriteStatus.DIFFERS : LostWriteStatus.SAME);
         });
   }
 
@@ -163,10 +164,10 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         question,
         reply -> {
           if (!(reply instanceof Reply.Many)) {
-            return new Finding(CurrentState.DIFFERS);
+            return new Finding(LostWriteStatus.DIFFERS);
           }
           boolean all = reply.items().stream().allMatch(one -> one.text().equals("1"));
-          return new Finding(all ? CurrentState.SAME : CurrentState.GONE);
+          return new Finding(all ? LostWriteStatus.SAME : LostWriteStatus.GONE);
         });
   }
 
@@ -212,7 +213,8 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
     return new LostWriteCheck(
         List.of(question),
         reply ->
-            new Finding(CurrentState.ADDS, reply instanceof Reply.Text text ? text.value() : ""));
+            new Finding(
+                LostWriteStatus.ADDS, reply instanceof Reply.Text text ? text.value() : ""));
   }
 
   private static LostWriteCheck expiry(String lost, String key) {
@@ -221,8 +223,8 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         reply ->
             new Finding(
                 reply.text().equals("-2")
-                    ? CurrentState.GONE
-                    : reply.text().equals(lost) ? CurrentState.SAME : CurrentState.DIFFERS));
+                    ? LostWriteStatus.GONE
+                    : reply.text().equals(lost) ? LostWriteStatus.SAME : LostWriteStatus.DIFFERS));
   }
 
   private static LostWriteCheck entry(String key, List<String> words) {
@@ -235,7 +237,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
         List.of("XRANGE", key, words.get(id), words.get(id)),
         reply -> {
           if (reply instanceof Reply.Many(List<Reply> found) && found.isEmpty()) {
-            return new Finding(CurrentState.GONE);
+            return new Finding(LostWriteStatus.GONE);
           }
           boolean same =
               !reply.items().isEmpty()
@@ -243,7 +245,7 @@ record LostWriteCheck(List<String> question, Function<Reply, Finding> judge) {
                       .map(Reply::text)
                       .toList()
                       .equals(fields);
-          return new Finding(same ? CurrentState.SAME : CurrentState.DIFFERS);
+          return new Finding(same ? LostWriteStatus.SAME : LostWriteStatus.DIFFERS);
         });
   }
 

@@ -57,10 +57,10 @@ public final class LostWritesReplay {
     Set<String> changed = new HashSet<>();
     survey.show(
         (file, write, today, _) -> {
-          keyless += today == CurrentState.KEYLESS ? 1 : 0;
+          keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
           // What is the same now will not be when an earlier write has been played back.
           boolean isUndone =
-              today == CurrentState.SAME && write.places().stream().anyMatch(changed::contains);
+              today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
           if (today.isPlayable() || isUndone) {
             changed.addAll(write.places());
             wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());

@@ -24,10 +24,10 @@ public final class LostWritesReport {
      *
      * @param value that the database has in its place, where that is one; else empty
      */
-    void found(LostWritesFile file, LostWrite write, CurrentState today, String value);
+    void found(LostWritesFile file, LostWrite write, LostWriteStatus today, String value);
   }
 
-  private record Pending(LostWritesFile file, LostWrite write, CurrentState known) {}
+  private record Pending(LostWritesFile file, LostWrite write, LostWriteStatus known) {}
 
   private final List<LostWritesFile> files;
   private final Set<String> keys;
@@ -116,21 +116,21 @@ public final class LostWritesReport {
   }
 
   /** What needs no question; null: the database must be asked. */
-  private CurrentState known(LostWrite write, int index, ReplayedWrites played) {
+  private LostWriteStatus known(LostWrite write, int index, ReplayedWrites played) {
     if (played.has(write)) {
-      return CurrentState.PLAYED;
+      return LostWriteStatus.PLAYED;
     }
     if (write.keys().isEmpty()) {
-      return CurrentState.KEYLESS;
+      return LostWriteStatus.KEYLESS;
     }
     if (write.places().stream().allMatch(place -> replaced.getOrDefault(place, -1) > index)) {
-      return CurrentState.REPLACED;
+      return LostWriteStatus.REPLACED;
     }
     if (write.places().stream()
         .allMatch(place -> expiring.getOrDefault(place, Long.MAX_VALUE) <= nowMs)) {
-      return CurrentState.EXPIRED;
+      return LostWriteStatus.EXPIRED;
     }
-    return database.isEmpty() ? CurrentState.UNKNOWN : null;
+    return database.isEmpty() ? LostWriteStatus.UNKNOWN : null;
   }
 
   private void tell(Listener listener) {
@@ -159,15 +159,17 @@ public final class LostWritesReport {
   }
 
   /** Says more of a value that is another, where the stream since then is known. */
-  private CurrentState judged(Pending one, CurrentState found) {
-    boolean isDeleted = found == CurrentState.GONE && LostWriteCheck.replacesAll(one.write);
-    if (found != CurrentState.DIFFERS && found != CurrentState.UNSURE && !isDeleted) {
+  private LostWriteStatus judged(Pending one, LostWriteStatus found) {
+    boolean isDeleted = found == LostWriteStatus.GONE && LostWriteCheck.replacesAll(one.write);
+    if (found != LostWriteStatus.DIFFERS && found != LostWriteStatus.UNSURE && !isDeleted) {
       return found;
     }
     Optional<Boolean> isNewer = newer.has(one.file, one.write);
     if (isNewer.isEmpty()) {
       return found;
     }
-    return isNewer.get() ? CurrentState.NEWER : isDeleted ? CurrentState.GONE : CurrentState.OLDER;
+    return isNewer.get()
+        ? LostWriteStatus.NEWER
+        : isDeleted ? LostWriteStatus.GONE : LostWriteStatus.OLDER;
   }
 }

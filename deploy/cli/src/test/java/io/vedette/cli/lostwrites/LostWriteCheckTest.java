@@ -16,7 +16,7 @@ class LostWriteCheckTest {
     return new LostWrite(0, 0, 0, List.of(words), List.of(words[1]));
   }
 
-  private static CurrentState today(Reply reply, String... words) {
+  private static LostWriteStatus today(Reply reply, String... words) {
     return LostWriteCheck.of(write(words)).judge().apply(reply).today();
   }
 
@@ -29,36 +29,36 @@ class LostWriteCheckTest {
   void aValueIsGoneTheSameOrAnother() {
     LostWriteCheck set = LostWriteCheck.of(write("set", "k", "lost", "PXAT", "99"));
     assertThat(set.question()).containsExactly("GET", "k");
-    assertThat(set.judge().apply(NIL).today()).isEqualTo(CurrentState.GONE);
-    assertThat(set.judge().apply(new Reply.Text("lost")).today()).isEqualTo(CurrentState.SAME);
+    assertThat(set.judge().apply(NIL).today()).isEqualTo(LostWriteStatus.GONE);
+    assertThat(set.judge().apply(new Reply.Text("lost")).today()).isEqualTo(LostWriteStatus.SAME);
     assertThat(set.judge().apply(new Reply.Text("new")))
-        .isEqualTo(new Finding(CurrentState.DIFFERS, "new"));
-    assertThat(set.judge().apply(WRONG_TYPE).today()).isEqualTo(CurrentState.DIFFERS);
+        .isEqualTo(new Finding(LostWriteStatus.DIFFERS, "new"));
+    assertThat(set.judge().apply(WRONG_TYPE).today()).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
   @Test
   void partsThatAreMissingReplaceNothing() {
     String[] hset = {"HSET", "h", "a", "1", "b", "2"};
     assertThat(LostWriteCheck.of(write(hset)).question()).containsExactly("HMGET", "h", "a", "b");
-    assertThat(today(many("1", "2"), hset)).isEqualTo(CurrentState.SAME);
-    assertThat(today(many("1", null), hset)).isEqualTo(CurrentState.GONE);
-    assertThat(today(many("3", null), hset)).isEqualTo(CurrentState.DIFFERS);
-    assertThat(today(WRONG_TYPE, hset)).isEqualTo(CurrentState.DIFFERS);
+    assertThat(today(many("1", "2"), hset)).isEqualTo(LostWriteStatus.SAME);
+    assertThat(today(many("1", null), hset)).isEqualTo(LostWriteStatus.GONE);
+    assertThat(today(many("3", null), hset)).isEqualTo(LostWriteStatus.DIFFERS);
+    assertThat(today(WRONG_TYPE, hset)).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
   @Test
   void scoresAreNumbers() {
     String[] zadd = {"ZADD", "z", "GT", "1.50", "m", "+inf", "n"};
     assertThat(LostWriteCheck.of(write(zadd)).question()).containsExactly("ZMSCORE", "z", "m", "n");
-    assertThat(today(many("1.5", "inf"), zadd)).isEqualTo(CurrentState.SAME);
-    assertThat(today(many("2", null), zadd)).isEqualTo(CurrentState.DIFFERS);
+    assertThat(today(many("1.5", "inf"), zadd)).isEqualTo(LostWriteStatus.SAME);
+    assertThat(today(many("2", null), zadd)).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
   @Test
   void whatWasDeletedShouldNotBeThere() {
-    assertThat(today(new Reply.Number(0), "DEL", "k")).isEqualTo(CurrentState.SAME);
-    assertThat(today(new Reply.Number(1), "DEL", "k")).isEqualTo(CurrentState.DIFFERS);
-    assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(CurrentState.DIFFERS);
+    assertThat(today(new Reply.Number(0), "DEL", "k")).isEqualTo(LostWriteStatus.SAME);
+    assertThat(today(new Reply.Number(1), "DEL", "k")).isEqualTo(LostWriteStatus.DIFFERS);
+    assertThat(today(many(null, "x"), "HDEL", "h", "a", "b")).isEqualTo(LostWriteStatus.DIFFERS);
   }
 
   /** The stream says how many entries were left then; today it would delete newer ones. */
@@ -71,8 +71,9 @@ class LostWriteCheckTest {
     assertThat(LostWriteCheck.again(plain)).containsExactly("XADD", "s", "7-0", "maxlen", "3");
     Reply there =
         new Reply.Many(List.of(new Reply.Many(List.of(new Reply.Text("7-0"), many("f", "v")))));
-    assertThat(LostWriteCheck.of(add).judge().apply(there).today()).isEqualTo(CurrentState.SAME);
-    assertThat(LostWriteCheck.of(add).judge().apply(many()).today()).isEqualTo(CurrentState.GONE);
+    assertThat(LostWriteCheck.of(add).judge().apply(there).today()).isEqualTo(LostWriteStatus.SAME);
+    assertThat(LostWriteCheck.of(add).judge().apply(many()).today())
+        .isEqualTo(LostWriteStatus.GONE);
   }
 
   @Test

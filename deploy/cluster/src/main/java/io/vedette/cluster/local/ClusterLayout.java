@@ -32,7 +32,10 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
 
   /** Chooses ports: those of last time where they are free, else the usual ones, else others. */
   static ClusterLayout choose(
-      ClusterOptions options, int firstSentinelPort, FreePorts ports, Optional<PreviousCluster> former) {
+      ClusterOptions options,
+      int firstSentinelPort,
+      FreePorts ports,
+      Optional<PreviousCluster> former) {
     if (options.portFixed() && !ports.takeFixed(options.port())) {
       throw new ClusterException(
           "port " + options.port() + " is in use; choose another with --port");

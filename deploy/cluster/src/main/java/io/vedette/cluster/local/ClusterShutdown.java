@@ -1,7 +1,7 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterProcesses.Found;
@@ -83,7 +83,7 @@ final class ClusterShutdown {
         progress.accept("waiting for " + names(left) + " to stop");
         told = true;
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 
@@ -95,16 +95,19 @@ final class ClusterShutdown {
         throw new ClusterException(
             "some processes did not exit after SIGKILL: " + names(processes));
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 
   private void requireSaving(
       Found node, long logBytesBefore, ProgressDetector progressDetector, long nowMs) {
-    node.id().usedNanos().ifPresent(cpuNs -> progressDetector.recordCpuTime(node.id().pid(), cpuNs, nowMs));
+    node.id()
+        .usedNanos()
+        .ifPresent(cpuNs -> progressDetector.recordCpuTime(node.id().pid(), cpuNs, nowMs));
     String said = Launcher.tailOf(log(node), logBytesBefore);
     progressDetector.said(said.lines().toList(), nowMs);
-    if (said.contains(REFUSAL) || Timeout.whileProgressing().isOver(0, progressDetector.quietMs(nowMs))) {
+    if (said.contains(REFUSAL)
+        || Timeout.whileProgressing().isOver(0, progressDetector.quietMs(nowMs))) {
       throw new ClusterException(
           node.name()
               + " (pid "

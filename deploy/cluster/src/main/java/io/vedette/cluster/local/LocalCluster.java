@@ -12,7 +12,7 @@ import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.PortReservations;
 import io.vedette.cluster.process.ProcessId;
-import io.vedette.cluster.view.PlacementStatus;
+import io.vedette.cluster.view.CopyRebalanceClient;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 public final class LocalCluster {
   private static final int DEFAULT_SENTINEL_PORT = 26379;
+
   /** Also the mark of a folder that is ours. */
   private static final String LOCK_FILE = "cluster.lock";
 
@@ -139,7 +140,7 @@ public final class LocalCluster {
             state = restart(state.withAdded(node), node);
             progress.accept("started " + node.name() + "; log: " + node.logFile(dir));
             awaitReady(state, timeout, progress);
-            PlacementStatus.complete(state.inventory(), progress);
+            CopyRebalanceClient.complete(state.inventory(), progress);
             return state;
           }
         });
@@ -237,7 +238,8 @@ public final class LocalCluster {
       forget();
     }
     try (PortReservations claims = new PortReservations()) {
-      ClusterLayout layout = ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former);
+      ClusterLayout layout =
+          ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former);
       layout.write(dir);
       return start(options, layout, timeout, progress);
     }

@@ -1,7 +1,7 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.Launcher;
@@ -60,7 +60,7 @@ final class ReadinessCheck {
                 endOfAllLogs()));
       }
       report(missing.getFirst(), nowMs);
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 
@@ -84,7 +84,9 @@ final class ReadinessCheck {
     }
     observedMs = nowMs;
     for (Running one : state.processes()) {
-      one.id().usedNanos().ifPresent(cpuNs -> progressDetector.recordCpuTime(one.id().pid(), cpuNs, nowMs));
+      one.id()
+          .usedNanos()
+          .ifPresent(cpuNs -> progressDetector.recordCpuTime(one.id().pid(), cpuNs, nowMs));
       progressDetector.said(Launcher.tailOf(one.member().logFile(dir)).lines().toList(), nowMs);
     }
   }

@@ -1,7 +1,7 @@
 package io.vedette.cluster.local;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterMember;
@@ -124,7 +124,7 @@ final class RollingRestart {
                 + " to hand over to the new "
                 + proxy.name());
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
     state = both;
     return true;

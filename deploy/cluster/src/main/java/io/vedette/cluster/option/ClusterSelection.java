@@ -47,7 +47,10 @@ public final class ClusterSelection {
     }
     ClusterInventory inventory = directory.cluster().require().inventory();
     return new ClusterInventory(
-        inventory.shards(), inventory.replicas(), inventory.processes(), entrance.orElse(inventory.access()));
+        inventory.shards(),
+        inventory.replicas(),
+        inventory.processes(),
+        entrance.orElse(inventory.access()));
   }
 
   private List<Address> addresses(MemberConfiguration member) {

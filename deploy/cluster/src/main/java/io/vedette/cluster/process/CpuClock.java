@@ -9,9 +9,9 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Reads the CPU time of any process, including its terminated threads, with Linux's
- * {@code clock_gettime(2)}. {@code /proc/PID/stat} has a resolution of only 10 ms, too coarse for a
- * short benchmark round.
+ * Reads the CPU time of any process, including its terminated threads, with Linux's {@code
+ * clock_gettime(2)}. {@code /proc/PID/stat} has a resolution of only 10 ms, too coarse for a short
+ * benchmark round.
  */
 @SuppressWarnings("restricted") // A call into the C library.
 final class CpuClock {

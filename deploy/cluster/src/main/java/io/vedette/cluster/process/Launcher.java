@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts processes through the launcher script: {@code deploy/vedette} in a checkout,
- * {@code bin/vedette} in a package. Each process gets its own session, so it outlives the shell.
- * The script executes the JVM without forking, so the process id is known immediately.
+ * Starts processes through the launcher script: {@code deploy/vedette} in a checkout, {@code
+ * bin/vedette} in a package. Each process gets its own session, so it outlives the shell. The
+ * script executes the JVM without forking, so the process id is known immediately.
  */
 public final class Launcher {
   private static final String IN_CHECKOUT = "deploy/vedette";

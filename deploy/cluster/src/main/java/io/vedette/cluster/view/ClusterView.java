@@ -88,7 +88,8 @@ public record ClusterView(
             .filter(one -> !one.shards().isEmpty())
             .max(Comparator.comparingLong(SentinelReport::epoch));
     List<Reply> newest = latest.map(SentinelReport::shards).orElse(List.of());
-    List<ShardView> shards = Parallel.each(newest, shard -> ask(shard.fields(), inventory.access()));
+    List<ShardView> shards =
+        Parallel.each(newest, shard -> ask(shard.fields(), inventory.access()));
     List<ShardView> masters = shards.stream().filter(one -> one.master().isMaster()).toList();
     List<Optional<String>> refusals =
         Parallel.each(masters, shard -> refusal(shard, inventory.access()));

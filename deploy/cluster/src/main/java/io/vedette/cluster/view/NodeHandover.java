@@ -1,7 +1,7 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
@@ -57,7 +57,7 @@ public final class NodeHandover {
         ask(left);
         askedMs = nowMs;
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
     return masters;
   }

@@ -1,7 +1,7 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
@@ -88,7 +88,7 @@ public final class NodeLeave {
                         + " because other nodes are not ready to take them; run 'vedette"
                         + " status' for details"));
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.vedette.cluster.view;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
@@ -100,7 +100,7 @@ public final class ReshardClient {
     check(reply);
     long startMs = nowMs();
     while (currentMoves().isEmpty() && nowMs() - startMs < BEGIN_MS) {
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
     return Optional.empty();
   }
@@ -150,7 +150,7 @@ public final class ReshardClient {
         told = text;
         toldMs = nowMs;
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 

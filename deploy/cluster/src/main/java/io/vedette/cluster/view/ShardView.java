@@ -9,8 +9,8 @@ import java.util.Locale;
  *
  * @param slots as {@code first-last}; empty if unknown
  * @param epoch the configuration epoch of its master
- * @param beforeBytes the master's replication offset before the replicas were queried;
- *     {@code master} is queried after them
+ * @param beforeBytes the master's replication offset before the replicas were queried; {@code
+ *     master} is queried after them
  * @param dataBytes size of its keys and values; -1 if unknown
  * @param commandsPerSecond rate of commands on its keys; -1 if unknown
  */

@@ -1,7 +1,7 @@
 package io.vedette.drill.fault;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.ClientAccess;
@@ -79,7 +79,7 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
         throw new ClusterException(
             "the cluster is not ready after " + timeout.toSeconds() + " s: " + problem);
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Records every write and error of one group of clients. Each writer thread fills its own
- * {@link Page}; the log is read after the threads have finished.
+ * Records every write and error of one group of clients. Each writer thread fills its own {@link
+ * Page}; the log is read after the threads have finished.
  *
  * @param route how the clients reached the database, for display
  */

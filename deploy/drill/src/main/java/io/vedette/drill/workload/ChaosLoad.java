@@ -1,7 +1,7 @@
 package io.vedette.drill.workload;
 
 import io.vedette.cluster.Parallel;
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.Await;
 import io.vedette.cluster.client.ClientAccess;
@@ -107,7 +107,7 @@ public final class ChaosLoad {
         Optional<Outcome> outcome = client.step(session);
         outcome.ifPresent(known -> statistics.addOperation(client.workload(), known));
         if (outcome.isPresent() && outcome.get() != Outcome.CONFIRMED) {
-          PollInterval.ms(BACKOFF_MS);
+          PollSleep.ms(BACKOFF_MS);
         }
         LockSupport.parkNanos(nextNanos - System.nanoTime());
       }
@@ -128,7 +128,7 @@ public final class ChaosLoad {
   public void stop() {
     isStopped = true;
     while (threads.stream().anyMatch(Thread::isAlive)) {
-      PollInterval.ms(BACKOFF_MS);
+      PollSleep.ms(BACKOFF_MS);
     }
   }
 

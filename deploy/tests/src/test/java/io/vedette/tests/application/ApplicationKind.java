@@ -78,7 +78,7 @@ enum ApplicationKind {
   SHARED_TILL(30) {
     @Override
     Application start(ApplicationDatabase database) {
-      return SharedCounter.start(database);
+      return SharedLockApplication.start(database);
     }
   };
 

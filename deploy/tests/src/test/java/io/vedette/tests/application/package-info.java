@@ -4,7 +4,7 @@
  * holds their data is killed. Each application records the replies that it gets and finally
  * compares them with the database.
  *
- * <p>Start with {@link io.vedette.tests.application.ApplicationsIT} and
- * {@link io.vedette.tests.application.Application}.
+ * <p>Start with {@link io.vedette.tests.application.ApplicationsIT} and {@link
+ * io.vedette.tests.application.Application}.
  */
 package io.vedette.tests.application;

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that no code formats text or converts case with the default locale; it must use
- * {@link Locale#ROOT}. In a Persian locale, {@code %d} produces digits that are invalid in files
- * and replies. In a Turkish locale, {@code "INFO"} in lower case is not {@code "info"}.
+ * Checks that no code formats text or converts case with the default locale; it must use {@link
+ * Locale#ROOT}. In a Persian locale, {@code %d} produces digits that are invalid in files and
+ * replies. In a Turkish locale, {@code "INFO"} in lower case is not {@code "info"}.
  */
 class LocaleTest {
   /** {@code owner.name descriptor} of the methods whose result depends on the default locale. */

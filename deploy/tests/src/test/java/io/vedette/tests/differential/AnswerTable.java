@@ -18,8 +18,8 @@ import java.util.regex.PatternSyntaxException;
  * <ul>
  *   <li>{@code lua CODE} means {@code EVAL CODE 0}, and {@code fn CODE} loads CODE as the library
  *       {@code t}.
- *   <li>An argument in backquotes is literal, one in double quotes may contain escapes, and
- *       {@code ⏎} is a newline.
+ *   <li>An argument in backquotes is literal, one in double quotes may contain escapes, and {@code
+ *       ⏎} is a newline.
  *   <li>The prefix {@code @b} selects a connection; {@code @b>} only sends, and {@code @b<} only
  *       reads.
  *   <li>In a reply, {@code ...} matches any text and {@code SHA} matches a digest.

@@ -23,7 +23,8 @@ public final class RestoreFuzz {
     if (input.length == 0) {
       return;
     }
-    byte[] payload = DumpPayload.of(input[0] & 0xff, out -> out.writeRaw(input, 1, input.length - 1));
+    byte[] payload =
+        DumpPayload.of(input[0] & 0xff, out -> out.writeRaw(input, 1, input.length - 1));
     StandaloneKeyspace keys = new StandaloneKeyspace();
     RespReply restored = keys.run("RESTORE", "k", "0", text(payload));
     if (restored.isError()) {

@@ -167,7 +167,8 @@ class ClusterClientsIT {
 
   /** Every step begins at the same copy, and goes where that says. */
   private static List<String> scanned(String pattern) throws IOException {
-    Address any = ClusterView.look(cluster.state().inventory()).shards().getLast().master().address();
+    Address any =
+        ClusterView.look(cluster.state().inventory()).shards().getLast().master().address();
     List<String> keys = new ArrayList<>();
     String cursor = "0";
     do {

@@ -267,7 +267,7 @@ class ClusterFaultIT {
     assertThat(
             refusal(
                 cluster.state().members(ProcessRole.SENTINEL).getFirst(), "quorum 2", "quorum 4"))
-        .contains("quorum 4", "3 sentinels");
+        .contains("quorum 4", "number of sentinels (3)");
   }
 
   /** What a process says that must not start with such a change of its configuration. */

@@ -110,7 +110,7 @@ class ClusterRestartIT {
   void tellsThoseWhoWatchWhatTheirFilesName() throws Exception {
     writeDurably("watched");
     assertNothingIsMissing();
-    WatchedCluster.awaitWhatTheFilesName(cluster.state().processes());
+    MonitoringAssertions.awaitWhatTheFilesName(cluster.state().processes());
   }
 
   @Test
@@ -122,7 +122,7 @@ class ClusterRestartIT {
     try (RespClient client = RespClient.connect(copy, TIMEOUT_MS, cluster.state().password())) {
       client.send("DEBUG", "SLEEP", "300");
       client.flush();
-      WatchedCluster.awaitTrouble(
+      MonitoringAssertions.awaitTrouble(
           cluster.state().members(ProcessRole.SENTINEL).getFirst(),
           "node " + replica.member().name() + ": thread loop-");
     }

@@ -24,7 +24,7 @@ final class CallExpressions {
 
   /** Pushes what a call gives, one value or many. */
   void call(Call call, boolean isTail) {
-    String name = ChunkNames.of(call.function(), out.body);
+    String name = ExpressionNames.of(call.function(), out.body);
     if (call.function() instanceof Variable(Local local)
         && local.function != null
         && !local.reassigned) {
@@ -40,7 +40,7 @@ final class CallExpressions {
   }
 
   void call(MethodCall call, boolean isTail) {
-    String object = ChunkNames.of(call.object(), out.body);
+    String object = ExpressionNames.of(call.object(), out.body);
     expressions.value(call.object());
     out.code.dup();
     out.string(call.name());

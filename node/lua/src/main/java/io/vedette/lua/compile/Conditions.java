@@ -6,7 +6,7 @@ import io.vedette.lua.syntax.Expression.Comparison;
 import io.vedette.lua.syntax.Expression.Constant;
 import io.vedette.lua.syntax.Expression.Not;
 import io.vedette.lua.syntax.Expression.Operator;
-import io.vedette.lua.syntax.Numbers;
+import io.vedette.lua.syntax.NumericInference;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 
@@ -56,7 +56,7 @@ final class Conditions {
     Operator operator = comparison.operator();
     boolean isEquality = operator == Operator.EQUAL || operator == Operator.NOT_EQUAL;
     boolean wanted = when == (operator != Operator.NOT_EQUAL);
-    if (Numbers.isNumber(left) && Numbers.isNumber(right)) {
+    if (NumericInference.isNumber(left) && NumericInference.isNumber(right)) {
       expressions.number(left);
       expressions.number(right);
       compareReals(operator, when, target);
@@ -64,8 +64,8 @@ final class Conditions {
       expressions.value(left);
       out.code.branch(wanted ? Opcode.IFNULL : Opcode.IFNONNULL, target);
     } else {
-      boolean leftIsReal = !isEquality && Numbers.isNumber(left);
-      boolean rightIsReal = Numbers.isNumber(right);
+      boolean leftIsReal = !isEquality && NumericInference.isNumber(left);
+      boolean rightIsReal = NumericInference.isNumber(right);
       expressions.operand(left, leftIsReal);
       expressions.operand(right, rightIsReal);
       out.site(comparison.line());

@@ -22,7 +22,7 @@ import io.vedette.lua.syntax.Expression.Varargs;
 import io.vedette.lua.syntax.Expression.Variable;
 import io.vedette.lua.syntax.FunctionBody;
 import io.vedette.lua.syntax.Local;
-import io.vedette.lua.syntax.Numbers;
+import io.vedette.lua.syntax.NumericInference;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.util.List;
@@ -94,7 +94,7 @@ final class Expressions {
           return;
         }
         value(operand);
-        out.site(line, ChunkNames.of(operand, body));
+        out.site(line, ExpressionNames.of(operand, body));
         out.call(Jvm.ARITHMETIC, "negate", Jvm.OBJECT_TO_OBJECT);
       }
       case Arithmetic arithmetic -> {
@@ -106,7 +106,7 @@ final class Expressions {
   }
 
   private boolean boxed(Expression expression) {
-    if (!Numbers.isNumber(expression)) {
+    if (!NumericInference.isNumber(expression)) {
       return false;
     }
     number(expression);
@@ -126,7 +126,7 @@ final class Expressions {
       }
       case Length(Expression operand, int line) -> {
         value(operand);
-        out.site(line, ChunkNames.of(operand, body));
+        out.site(line, ExpressionNames.of(operand, body));
         out.call(Jvm.ARITHMETIC, "length", Jvm.OBJECT_TO_REAL);
       }
       case Arithmetic(Operator operator, Expression left, Expression right, _) -> {
@@ -158,25 +158,25 @@ final class Expressions {
     value(index.object());
     if (index.key() instanceof Constant(LuaString name)) {
       out.string(name);
-      out.site(index.line(), ChunkNames.of(index.object(), body));
+      out.site(index.line(), ExpressionNames.of(index.object(), body));
       out.call(Jvm.ACCESS, "get", Jvm.GET_BY_NAME);
       return;
     }
-    boolean isReal = Numbers.isNumber(index.key());
+    boolean isReal = NumericInference.isNumber(index.key());
     operand(index.key(), isReal);
-    out.site(index.line(), ChunkNames.of(index.object(), body));
+    out.site(index.line(), ExpressionNames.of(index.object(), body));
     out.call(Jvm.ACCESS, "get", isReal ? Jvm.GET_BY_NUMBER : Jvm.TWO_OBJECTS);
   }
 
   private void compute(Arithmetic arithmetic) {
-    boolean leftIsReal = Numbers.isNumber(arithmetic.left());
-    boolean rightIsReal = Numbers.isNumber(arithmetic.right());
+    boolean leftIsReal = NumericInference.isNumber(arithmetic.left());
+    boolean rightIsReal = NumericInference.isNumber(arithmetic.right());
     operand(arithmetic.left(), leftIsReal);
     operand(arithmetic.right(), rightIsReal);
     out.site(
         arithmetic.line(),
-        ChunkNames.of(arithmetic.left(), body),
-        ChunkNames.of(arithmetic.right(), body));
+        ExpressionNames.of(arithmetic.left(), body),
+        ExpressionNames.of(arithmetic.right(), body));
     String name =
         switch (arithmetic.operator()) {
           case ADD -> "add";
@@ -199,7 +199,7 @@ final class Expressions {
     }
     out.site(
         concatenation.line(),
-        operands.stream().map(operand -> ChunkNames.of(operand, body)).toArray(String[]::new));
+        operands.stream().map(operand -> ExpressionNames.of(operand, body)).toArray(String[]::new));
     out.call(
         Jvm.CONCATENATION,
         "concat",
@@ -290,7 +290,7 @@ final class Expressions {
   /** Sets a field of the object on the stack, which it takes. */
   void set(Expression key, Expression value, int line, String... names) {
     boolean isName = key instanceof Constant(LuaString _);
-    boolean isReal = Numbers.isNumber(key);
+    boolean isReal = NumericInference.isNumber(key);
     operand(key, isReal);
     value(value);
     out.site(line, names);

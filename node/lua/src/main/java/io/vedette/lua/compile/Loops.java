@@ -3,7 +3,7 @@ package io.vedette.lua.compile;
 import io.vedette.lua.syntax.Expression;
 import io.vedette.lua.syntax.Expression.Constant;
 import io.vedette.lua.syntax.Local;
-import io.vedette.lua.syntax.Numbers;
+import io.vedette.lua.syntax.NumericInference;
 import io.vedette.lua.syntax.Statement;
 import io.vedette.lua.syntax.Statement.GenericFor;
 import io.vedette.lua.syntax.Statement.NumericFor;
@@ -78,7 +78,7 @@ final class Loops {
     int[] slots = new int[3];
     for (int i = 0; i < 3; i++) {
       slots[i] = out.newRealSlot();
-      if (Numbers.isNumber(bounds.get(i))) {
+      if (NumericInference.isNumber(bounds.get(i))) {
         expressions.number(bounds.get(i));
         out.code.dstore(slots[i]);
       } else {
@@ -87,7 +87,7 @@ final class Loops {
       }
     }
     for (int i = 0; i < 3; i++) {
-      if (!Numbers.isNumber(bounds.get(i))) {
+      if (!NumericInference.isNumber(bounds.get(i))) {
         out.code.aload(slots[i]).loadConstant(i);
         out.site(loop.line());
         out.call(Jvm.ITERATION, "bound", Jvm.OBJECT_INT_TO_REAL);

@@ -11,7 +11,7 @@ import io.vedette.lua.syntax.Expression.MethodCall;
 import io.vedette.lua.syntax.Expression.Variable;
 import io.vedette.lua.syntax.FunctionBody;
 import io.vedette.lua.syntax.Local;
-import io.vedette.lua.syntax.Numbers;
+import io.vedette.lua.syntax.NumericInference;
 import io.vedette.lua.syntax.Statement;
 import io.vedette.lua.syntax.Statement.Assignment;
 import io.vedette.lua.syntax.Statement.Block;
@@ -138,7 +138,7 @@ final class Statements {
       }
       case Index(Expression object, Expression key, _) -> {
         expressions.value(object);
-        expressions.set(key, values.getFirst(), line, ChunkNames.of(object, out.body));
+        expressions.set(key, values.getFirst(), line, ExpressionNames.of(object, out.body));
       }
       default -> throw new IllegalArgumentException("not a target");
     }
@@ -200,7 +200,7 @@ final class Statements {
         out.store(local);
       } else {
         String name =
-            target instanceof Index index ? ChunkNames.of(index.object(), out.body) : null;
+            target instanceof Index index ? ExpressionNames.of(index.object(), out.body) : null;
         out.site(assignment.line(), name);
         out.call(Jvm.ACCESS, "set", Jvm.SET);
       }
@@ -209,7 +209,7 @@ final class Statements {
   }
 
   private static boolean isNumeric(Expression target) {
-    return target instanceof Variable && Numbers.isNumber(target);
+    return target instanceof Variable && NumericInference.isNumber(target);
   }
 
   private void choose(If statement) {

@@ -5,7 +5,7 @@ import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Memory;
+import io.vedette.lua.runtime.ScriptMemoryLimit;
 import java.io.ByteArrayOutputStream;
 import java.util.function.BiFunction;
 
@@ -40,7 +40,7 @@ final class ChunkFunctions {
       if (!(piece instanceof LuaString text)) {
         return new Object[] {null, LuaString.of("reader function must return a string")};
       }
-      Memory.checkLarge((long) source.size() + text.length());
+      ScriptMemoryLimit.checkLarge((long) source.size() + text.length());
       source.writeBytes(text.bytes());
     }
   }

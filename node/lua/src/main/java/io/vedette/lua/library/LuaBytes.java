@@ -2,7 +2,7 @@ package io.vedette.lua.library;
 
 import io.vedette.lua.runtime.LuaNumber;
 import io.vedette.lua.runtime.LuaString;
-import io.vedette.lua.runtime.Memory;
+import io.vedette.lua.runtime.ScriptMemoryLimit;
 import java.util.Arrays;
 
 /** A growable byte buffer for building Lua strings within the script's memory limit. */
@@ -14,7 +14,7 @@ final class LuaBytes {
   void ensure(int more) {
     if (array.length - length < more) {
       long size = Math.max((long) length + more, 2L * array.length);
-      Memory.checkLarge(size);
+      ScriptMemoryLimit.checkLarge(size);
       array = Arrays.copyOf(array, (int) size);
     }
   }

@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
-import io.vedette.lua.runtime.Memory;
+import io.vedette.lua.runtime.ScriptMemoryLimit;
 
 /** The table {@code string}, which is also where {@code s:method()} looks. */
 final class StringLibrary {
@@ -86,7 +86,7 @@ final class StringLibrary {
     LuaString text = Arguments.string(args, 0);
     int count = Math.max(0, Arguments.integer(args, 1));
     long length = (long) text.length() * count;
-    Memory.checkLarge(length);
+    ScriptMemoryLimit.checkLarge(length);
     byte[] repeated = new byte[(int) length];
     int done = Math.min(text.length(), repeated.length);
     System.arraycopy(text.bytes(), 0, repeated, 0, done);

@@ -52,7 +52,7 @@ public final class Concatenation {
   }
 
   private static byte[] room(long length) {
-    Memory.checkLarge(length);
+    ScriptMemoryLimit.checkLarge(length);
     return new byte[(int) length];
   }
 

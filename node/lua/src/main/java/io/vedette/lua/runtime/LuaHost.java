@@ -22,6 +22,6 @@ public interface LuaHost {
    * What the host's functions need must be left beyond it. A simple function takes about 400 bytes.
    */
   default int stackLimitBytes() {
-    return Memory.threadStackBytes() / 5 * 2;
+    return ScriptMemoryLimit.threadStackBytes() / 5 * 2;
   }
 }

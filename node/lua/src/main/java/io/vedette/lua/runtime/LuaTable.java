@@ -312,7 +312,7 @@ public final class LuaTable extends TableNodes {
   }
 
   private void layOut(int arraySize, int nodes) {
-    Memory.checkLarge(8L * arraySize + 20L * nodes);
+    ScriptMemoryLimit.checkLarge(8L * arraySize + 20L * nodes);
     Object[] oldArray = array;
     if (arraySize != oldArray.length) {
       array = arraySize == 0 ? NO_ARRAY : Arrays.copyOf(oldArray, arraySize);

@@ -22,7 +22,7 @@ public final class ResourceMeter {
 
   private final LuaHost host;
   private final int stackLimitBytes;
-  private final Memory memory;
+  private final ScriptMemoryLimit memory;
   private final LuaTable stringMetatable;
   private int steps = INTERVAL_STEPS;
   private int stackBytes;
@@ -35,7 +35,7 @@ public final class ResourceMeter {
   public ResourceMeter(LuaHost host, LuaTable stringMetatable) {
     this.host = host;
     this.stackLimitBytes = host.stackLimitBytes();
-    this.memory = new Memory(host.memoryLimitBytes());
+    this.memory = new ScriptMemoryLimit(host.memoryLimitBytes());
     this.stringMetatable = stringMetatable;
   }
 
@@ -76,7 +76,7 @@ public final class ResourceMeter {
     left.add(fiber);
   }
 
-  Memory memory() {
+  ScriptMemoryLimit memory() {
     return memory;
   }
 
@@ -160,7 +160,7 @@ public final class ResourceMeter {
 
   /** What {@code os.clock} tells. */
   public double cpuSeconds() {
-    return Memory.cpuNanos() / 1e9;
+    return ScriptMemoryLimit.cpuNanos() / 1e9;
   }
 
   /** Also after an exception, which has passed by the ends of the functions it came through. */

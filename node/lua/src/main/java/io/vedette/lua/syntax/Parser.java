@@ -52,7 +52,7 @@ public final class Parser extends ExpressionParser {
     if (parser.lexer.token != Token.END_OF_CHUNK) {
       throw parser.expected(Token.END_OF_CHUNK);
     }
-    Numbers.infer(parser.locals);
+    NumericInference.infer(parser.locals);
     return parser.functions;
   }
 

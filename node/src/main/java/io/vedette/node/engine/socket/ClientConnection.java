@@ -387,7 +387,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
   public Optional<String> upgradeToMux() {
     // A client that has sent more, or has left, does not wait for the answer as it must.
     Optional<String> offer =
-        receiving == null && !ended ? port.muxPorts().upgradeToMux(channel, this) : Optional.empty();
+        receiving == null && !ended
+            ? port.muxPorts().upgradeToMux(channel, this)
+            : Optional.empty();
     isMux |= offer.isPresent();
     return offer;
   }

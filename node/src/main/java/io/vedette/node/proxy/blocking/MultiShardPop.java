@@ -63,7 +63,7 @@ final class MultiShardPop {
     boolean isClientGone();
 
     /** From now on the client is seen to wait; it may be sent away for that. */
-    void waits();
+    void markBlocked();
 
     /** The end: what the client is answered, unless an element or error was its answer. */
     void end(End end);
@@ -248,7 +248,7 @@ final class MultiShardPop {
       finish(end);
     } else if (!waits) {
       waits = true;
-      world.waits();
+      world.markBlocked();
     }
   }
 

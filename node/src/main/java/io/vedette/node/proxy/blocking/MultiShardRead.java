@@ -42,7 +42,7 @@ final class MultiShardRead {
     boolean isClientGone();
 
     /** From now on the client is seen to wait; it may be sent away for that. */
-    void waits();
+    void markBlocked();
 
     /**
      * The end.
@@ -83,7 +83,7 @@ final class MultiShardRead {
     }
 
     /** There is nothing yet. */
-    void waits() {
+    void markBlocked() {
       isWaiting = true;
       if (end != null) {
         answerNow.run();
@@ -199,7 +199,7 @@ final class MultiShardRead {
         end(End.CLIENT_GONE);
       } else {
         isSeenToWait = true;
-        world.waits();
+        world.markBlocked();
       }
     }
   }

@@ -83,7 +83,7 @@ final class ReadRequester extends VirtualClient implements MultiShardRead.World 
 
   @Override
   public void onBlocked(PendingCommand wait, WaitLocation at) {
-    asked.get(wait.waitId).waits();
+    asked.get(wait.waitId).markBlocked();
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class CrossShardScripts {
   private static final int CARRIED = 4;
 
   private final long[] names = new long[REMEMBERED];
-  private final byte[] timeout = new byte[REMEMBERED];
+  private final byte[] callsLeft = new byte[REMEMBERED];
 
   /** Whether the script that a command calls is one of them. */
   public boolean has(CommandBatch batch, int command) {
@@ -44,8 +44,8 @@ public final class CrossShardScripts {
         int place = place(name);
         if (roamed) {
           names[place] = name;
-          timeout[place] = MAX_LOCAL_CALLS;
-        } else if (names[place] == name && --timeout[place] == 0) {
+          callsLeft[place] = MAX_LOCAL_CALLS;
+        } else if (names[place] == name && --callsLeft[place] == 0) {
           names[place] = 0;
         }
       }

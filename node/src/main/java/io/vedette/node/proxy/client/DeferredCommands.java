@@ -94,7 +94,8 @@ final class DeferredCommands {
    * Begins EXEC. The client's next commands wait for its reply.
    *
    * @param blockCommands number of commands in the block
-   * @return the request for the block, to give to an upstream connection or to {@link CrossShardExecutor#run}
+   * @return the request for the block, to give to an upstream connection or to {@link
+   *     CrossShardExecutor#run}
    */
   PendingCommand beginBlock(Kind kind, int blockCommands) {
     begin(State.AWAITING_BLOCK);
@@ -154,7 +155,10 @@ final class DeferredCommands {
     }
   }
 
-  /** Replies also arrive while an upstream connection closes or the topology changes: no command may start then. */
+  /**
+   * Replies also arrive while an upstream connection closes or the topology changes: no command may
+   * start then.
+   */
   private void continueLater() {
     state = State.READY;
     session.continueLater(this::runSteps);

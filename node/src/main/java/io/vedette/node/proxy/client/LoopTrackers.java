@@ -110,7 +110,10 @@ public final class LoopTrackers {
     return CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNTRACK, id);
   }
 
-  /** The client's commands take other upstream connections from now on, since it speaks another version. */
+  /**
+   * The client's commands take other upstream connections from now on, since it speaks another
+   * version.
+   */
   public void onUpstreamsChanged(ProxySession session, int oldProtocol) {
     for (int i = 0; i < core.routing().shards(); i++) {
       removeUpstream(session, core.shard(i).upstream(oldProtocol, session.policyAt(core.shard(i))));
@@ -137,7 +140,10 @@ public final class LoopTrackers {
     }
   }
 
-  /** The client's reads go over this upstream connection no more; what it read there is still remembered. */
+  /**
+   * The client's reads go over this upstream connection no more; what it read there is still
+   * remembered.
+   */
   void removeUpstream(ProxySession session, UpstreamConnection upstream) {
     ClientTracking tracking = session.info().tracking;
     if (tracking != null && tracking.mode == Mode.BCAST) {
@@ -222,7 +228,8 @@ public final class LoopTrackers {
    *
    * @param forAnother whether it hears for another client; then a subscriber of RESP2 is told, too
    */
-  private static void sendInvalidation(ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
+  private static void sendInvalidation(
+      ProxySession client, byte[] keys, int from, int to, boolean forAnother) {
     ReplyBuffer frame = new ReplyBuffer();
     frame.protocol(client.protocol());
     if (client.protocol() == 3) {

@@ -35,7 +35,8 @@ final class MisroutedCommandRouter {
     CommandBatch request = misrouted.commands();
     int home = shardResolver.shardOf(request);
     if (home >= 0 && shardResolver.isMessage(request)) {
-      core.publishOrder().afterSubscriptionsConfirmed(home, () -> sendMessage(upstream, misrouted, home));
+      core.publishOrder()
+          .afterSubscriptionsConfirmed(home, () -> sendMessage(upstream, misrouted, home));
     } else if (home >= 0) {
       pass(upstream, misrouted, home);
     } else if (home == SlotRouting.ANY_SHARD) {

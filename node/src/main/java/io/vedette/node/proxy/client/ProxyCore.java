@@ -236,7 +236,10 @@ public final class ProxyCore implements UpstreamContext {
     return ++lastWaitId;
   }
 
-  /** A newer topology: upstream connections to masters that changed are redirected, and what waits for keys. */
+  /**
+   * A newer topology: upstream connections to masters that changed are redirected, and what waits
+   * for keys.
+   */
   public void onTopology(Topology topology) {
     if (!topology.version().isNewerThan(routing().topology().version())) {
       return;
@@ -303,7 +306,9 @@ public final class ProxyCore implements UpstreamContext {
     shell.scheduleFlush();
   }
 
-  /** Ends a loop iteration: paused sessions go on, and every upstream connection sends what it got. */
+  /**
+   * Ends a loop iteration: paused sessions go on, and every upstream connection sends what it got.
+   */
   public void flush() {
     if (!paused.isEmpty()) {
       List<ProxySession> resuming = paused;
@@ -390,7 +395,9 @@ public final class ProxyCore implements UpstreamContext {
     return policies > 0;
   }
 
-  /** Another number than before: some users' commands may have to take other upstream connections. */
+  /**
+   * Another number than before: some users' commands may have to take other upstream connections.
+   */
   int policies() {
     return policies;
   }

@@ -99,7 +99,10 @@ public final class ProxyTransaction {
     return watches.have(upstream);
   }
 
-  /** The upstream connection for a command of this client: its own one if it watches keys of that shard. */
+  /**
+   * The upstream connection for a command of this client: its own one if it watches keys of that
+   * shard.
+   */
   public UpstreamConnection upstreamFor(ShardState to) {
     UpstreamConnection own = watches.to(to);
     return own != null ? own : session.sharedUpstream(to);
@@ -399,7 +402,10 @@ public final class ProxyTransaction {
     watches.breakAll();
   }
 
-  /** The same if what is to confirm its writes now is not what its upstream connection has them confirmed by. */
+  /**
+   * The same if what is to confirm its writes now is not what its upstream connection has them
+   * confirmed by.
+   */
   void breakWatchOnPolicyChange() {
     watches.breakOnPolicyChange();
   }

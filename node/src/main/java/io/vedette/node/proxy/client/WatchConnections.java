@@ -218,7 +218,10 @@ public final class WatchConnections {
     }
   }
 
-  /** The same if what is to confirm its writes now is not what an upstream connection has them confirmed by. */
+  /**
+   * The same if what is to confirm its writes now is not what an upstream connection has them
+   * confirmed by.
+   */
   void breakOnPolicyChange() {
     if (upstreams.values().stream()
         .anyMatch(upstream -> upstream.policy() != session.policyAt(upstream.shard()))) {

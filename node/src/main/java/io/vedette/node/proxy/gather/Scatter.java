@@ -58,8 +58,8 @@ public final class Scatter {
   }
 
   /**
-   * The same of one that waited at an upstream connection, or of a part of one: it had all of its keys at one
-   * shard, and has not any more.
+   * The same of one that waited at an upstream connection, or of a part of one: it had all of its
+   * keys at one shard, and has not any more.
    *
    * @param preface what each shard must hear right before; null for nothing
    */

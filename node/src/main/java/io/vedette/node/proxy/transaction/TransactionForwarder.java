@@ -37,7 +37,8 @@ public final class TransactionForwarder implements CrossShardExecutor {
   }
 
   @Override
-  public boolean takeOver(PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
+  public boolean takeOver(
+      PendingCommand stray, CrossShardCommands commands, UpstreamConnection from) {
     boolean isWhole = stray.gather == null || stray.whole != null;
     if (!isWhole || !(stray.client instanceof ProxySession session)) {
       return false;

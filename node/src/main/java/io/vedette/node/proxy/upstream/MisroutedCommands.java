@@ -24,7 +24,10 @@ final class MisroutedCommands {
   private boolean expected;
   private boolean left;
 
-  /** Whether commands were refused for their keys, so that the upstream connection can go on at once. */
+  /**
+   * Whether commands were refused for their keys, so that the upstream connection can go on at
+   * once.
+   */
   private boolean isMasterHealthy;
 
   MisroutedCommands(UpstreamContext core, UpstreamConnection upstream) {
@@ -70,8 +73,8 @@ final class MisroutedCommands {
   }
 
   /**
-   * Takes all of an upstream connection's commands, none of which is in flight, if there may be strays among them;
-   * {@link #send} follows.
+   * Takes all of an upstream connection's commands, none of which is in flight, if there may be
+   * strays among them; {@link #send} follows.
    *
    * @return those that the upstream connection has left
    */
@@ -96,9 +99,10 @@ final class MisroutedCommands {
   }
 
   /**
-   * Sends the strays on, and gives the others back to the upstream connection. All go in their order, since a
-   * command that is cut may leave a part here. Keys that are watched where they are no more make
-   * their transaction void, and what clients keep of such keys would not be told of any more.
+   * Sends the strays on, and gives the others back to the upstream connection. All go in their
+   * order, since a command that is cut may leave a part here. Keys that are watched where they are
+   * no more make their transaction void, and what clients keep of such keys would not be told of
+   * any more.
    */
   void send() {
     if (left) {
@@ -127,7 +131,8 @@ final class MisroutedCommands {
         behind.put(pending.client, later);
         pending.behind = () -> send(later);
         lacking.add(pending);
-      } else if (pending.isOwn() || !isVoid && core.isRoutedCorrectly(upstream, pending.commands())) {
+      } else if (pending.isOwn()
+          || !isVoid && core.isRoutedCorrectly(upstream, pending.commands())) {
         upstream.requeue(pending);
       } else if (pending.kind == Kind.WAIT) {
         upstream.release(pending);

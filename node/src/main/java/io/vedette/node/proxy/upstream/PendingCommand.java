@@ -97,7 +97,10 @@ public final class PendingCommand {
   /** The locked keys for which the shard refused it, empty for all keys; else null. */
   List<byte[]> lockedKeys;
 
-  /** What its client sent behind it to the same upstream connection, which then waits for it; else null. */
+  /**
+   * What its client sent behind it to the same upstream connection, which then waits for it; else
+   * null.
+   */
   public Runnable behind;
 
   /** The command of which this is the only part; null: it is one itself, or one part of many. */
@@ -125,7 +128,10 @@ public final class PendingCommand {
     return (long) length + longBytes;
   }
 
-  /** The commands of a request that waits at an upstream connection; a long value counts as an empty one. */
+  /**
+   * The commands of a request that waits at an upstream connection; a long value counts as an empty
+   * one.
+   */
   public CommandBatch commands() {
     int gap = pages == null ? -1 : offset + pagesAt;
     return BufferedRequest.parse(chunk.bytes, offset, offset + length, gap);

@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 
 /** One event loop's state for one shard: the current master and the upstream connections to it. */
 public final class ShardState {
-  /** Most upstream connections that clients with watched keys may hold at a time, per shard and event loop. */
+  /**
+   * Most upstream connections that clients with watched keys may hold at a time, per shard and
+   * event loop.
+   */
   static final int MAX_WATCH_CONNECTIONS = 256;
 
   static final int MAX_IDLE_WATCH_LANES = 16;
@@ -113,14 +116,17 @@ public final class ShardState {
     }
   }
 
-  /** The upstream connection that all clients of a RESP version share, except for those with policies. */
+  /**
+   * The upstream connection that all clients of a RESP version share, except for those with
+   * policies.
+   */
   public UpstreamConnection upstream(int protocol) {
     return usual[protocol - 2];
   }
 
   /**
-   * The upstream connection that clients of a RESP version and a policy share: replies that wait for more than
-   * others hold up only each other there.
+   * The upstream connection that clients of a RESP version and a policy share: replies that wait
+   * for more than others hold up only each other there.
    *
    * @param policy null for clients without one of their own
    */
@@ -182,7 +188,10 @@ public final class ShardState {
     return upstream;
   }
 
-  /** The client watches nothing any more and all of its commands on this upstream connection are answered. */
+  /**
+   * The client watches nothing any more and all of its commands on this upstream connection are
+   * answered.
+   */
   public void returnWatchUpstream(UpstreamConnection upstream) {
     boolean isClean = !upstream.watchBroken();
     upstream.resetWatch();

@@ -259,7 +259,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * outcome also trigger a reconnect, because their errors are held until a master is known.
    */
   public void flush() {
-    if (queue.size() == sentCount && (state != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
+    if (queue.size() == sentCount
+        && (state != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
       return;
     }
     if (state.needsHandshake() && sentCount == 0) {
@@ -686,7 +687,9 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   boolean needsTick() {
-    return queue.size() > sentCount || !inFlightCommands.isEmpty() || state == UpstreamState.DRAINING;
+    return queue.size() > sentCount
+        || !inFlightCommands.isEmpty()
+        || state == UpstreamState.DRAINING;
   }
 
   private void fail(PendingCommand pending, String error) {

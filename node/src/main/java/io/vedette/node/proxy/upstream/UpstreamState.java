@@ -1,8 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
 /**
- * The lifecycle of an {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in every
- * other state they are parked.
+ * The lifecycle of an {@link UpstreamConnection}. Commands are sent only in {@link #READY}; in
+ * every other state they are parked.
  *
  * <pre>
  * from           to             when

@@ -103,7 +103,8 @@ public final class UpstreamWaits {
     movable.forEach(
         (id, wait) -> {
           byte[] request = wait.request;
-          if (!core.isRoutedCorrectly(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+          if (!core.isRoutedCorrectly(
+              upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
             wait.leaves();
             upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
           }
@@ -130,7 +131,8 @@ public final class UpstreamWaits {
       wait.client.onUnblocked(wait);
     }
     if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to)) {
-      upstream.retryBlockedCommand(wait, forKeys.remainingRequest(core.nowMs()), forKeys.blockReplies);
+      upstream.retryBlockedCommand(
+          wait, forKeys.remainingRequest(core.nowMs()), forKeys.blockReplies);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;

@@ -8,6 +8,8 @@ public interface WaitLocation {
   /** The same of one whose client sends nothing more, when it is not known yet whether it waits. */
   void endWait(long id);
 
-  /** Its client is gone. Upstream connections hear of that by {@link ShardState#cancelClientWaits}. */
+  /**
+   * Its client is gone. Upstream connections hear of that by {@link ShardState#cancelClientWaits}.
+   */
   default void onClientDisconnected() {}
 }

@@ -20,8 +20,8 @@ public interface AofDisk {
   boolean submitAndAwait(long chain, AofTask task, long maxNs);
 
   /**
-   * Has {@link AppendOnlyFile#onWakeUp} called once after about this time; 0: when the commands that
-   * are there already have been executed.
+   * Has {@link AppendOnlyFile#onWakeUp} called once after about this time; 0: when the commands
+   * that are there already have been executed.
    */
   void wakeAfter(long delayNs);
 }

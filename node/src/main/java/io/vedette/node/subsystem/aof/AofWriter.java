@@ -32,7 +32,8 @@ final class AofWriter {
   private long fsyncs;
   private long fsyncNs;
 
-  AofWriter(AofSettings settings, ReplicationLog log, AofContext context, AofErrorState errorState) {
+  AofWriter(
+      AofSettings settings, ReplicationLog log, AofContext context, AofErrorState errorState) {
     this.settings = settings;
     this.log = log;
     this.context = context;
@@ -132,7 +133,9 @@ final class AofWriter {
 
   /** When {@link #next} may say something else though nothing happens. */
   long nextTimeNs(boolean timed) {
-    return failed != null ? errorState.retryAtNs() : fsyncScheduler.nextTimeNs(settings.policy, timed);
+    return failed != null
+        ? errorState.retryAtNs()
+        : fsyncScheduler.nextTimeNs(settings.policy, timed);
   }
 
   private long timestamp() {

@@ -142,7 +142,8 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     long nowNs = context.nowNs();
-    if (!writer.fsyncScheduler().isWanted() && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
+    if (!writer.fsyncScheduler().isWanted()
+        && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
       wake(nowNs, groupCommitWindow.againAfterNs(nowNs));
       return;
     }

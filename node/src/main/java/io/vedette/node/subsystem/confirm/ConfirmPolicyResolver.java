@@ -52,7 +52,9 @@ final class ConfirmPolicyResolver {
 
   /** Whether anybody wants this policy. */
   boolean isWanted(ConfirmPolicy policy) {
-    return policy == defaultPolicy || choosing[policy.ordinal()] > 0 || ofUsers.containsValue(policy);
+    return policy == defaultPolicy
+        || choosing[policy.ordinal()] > 0
+        || ofUsers.containsValue(policy);
   }
 
   /** What is wanted for most, whatever can be had. */

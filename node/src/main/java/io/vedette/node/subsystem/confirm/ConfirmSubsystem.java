@@ -297,12 +297,15 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
 
   @Override
   public ConfirmPolicy pushPolicy() {
-    return guardsReads && replication.isMaster() ? policyResolver.writePolicy(null) : ConfirmPolicy.NO;
+    return guardsReads && replication.isMaster()
+        ? policyResolver.writePolicy(null)
+        : ConfirmPolicy.NO;
   }
 
   @Override
   public long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command) {
-    long shown = changes == null ? Durability.NOTHING : changes.offsetExposedBy(spec, batch, command);
+    long shown =
+        changes == null ? Durability.NOTHING : changes.offsetExposedBy(spec, batch, command);
     return shown > 0 ? shown : Durability.NOTHING;
   }
 

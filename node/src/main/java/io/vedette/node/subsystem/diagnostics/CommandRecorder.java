@@ -148,7 +148,8 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   @Override
-  public void feedMonitors(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+  public void feedMonitors(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
     monitors.feed(spec, by, batch, command, nowMicros);
   }
 

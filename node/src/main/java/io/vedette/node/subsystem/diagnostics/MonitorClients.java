@@ -40,7 +40,8 @@ public final class MonitorClients {
     }
   }
 
-  void feedUnfiltered(CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
+  void feedUnfiltered(
+      CommandSpec spec, Session by, CommandBatch batch, int command, long nowMicros) {
     byte[] line = MonitorLine.of(spec, by.db(), by.remoteAddress(), batch, command, nowMicros);
     for (Session session : watching) {
       server.push(session, line, 0, line.length);

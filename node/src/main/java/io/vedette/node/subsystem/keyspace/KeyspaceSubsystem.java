@@ -32,7 +32,8 @@ public final class KeyspaceSubsystem implements Subsystem {
     this.keyspace = copy.keyspace();
     Types.register(copy.commands());
     copy.commands().registerLazily(CommandCategory.KEYSPACE, KeyCommands::register);
-    copy.settings().subscribe(KEEP_EXPIRED_UNTIL, seconds -> keyspace.suspendExpiryUntil(seconds * 1000));
+    copy.settings()
+        .subscribe(KEEP_EXPIRED_UNTIL, seconds -> keyspace.suspendExpiryUntil(seconds * 1000));
     copy.settings()
         .subscribe(
             ValueDirectives.LIMITS,

@@ -116,7 +116,8 @@ public final class LostWritesSubsystem implements Subsystem {
         copy.ports(),
         new LostWritesActor.Loss(
             head, DivergedLogTail.of(log, timeline, from, maxBytes), aof.place()),
-        new LostWritesDirectory(descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
+        new LostWritesDirectory(
+            descriptor.directory().resolve(LostWritesHeader.DIRECTORY), maxBytes),
         this::kept,
         reason -> failed(head, reason));
   }

@@ -39,7 +39,11 @@ public final class MemoryInfo {
   private MemoryInfo() {}
 
   static void report(
-      StatsSink out, MemoryStats now, MemoryLimit memory, Keyspace keyspace, ProcessInfo process) {
+      StatsSink out,
+      MemoryStats now,
+      MaxMemoryEnforcer memory,
+      Keyspace keyspace,
+      ProcessInfo process) {
     long used = memory.usedBytes();
     out.size("used_memory", used)
         .size("used_memory_rss", now.resident())
@@ -94,7 +98,8 @@ public final class MemoryInfo {
   }
 
   /** Keys that ran out or had to go, and those that were found, for the section Stats. */
-  static void reportKeyStats(StatsSink out, KeyspaceStats keys, long expiryMs, MemoryLimit memory) {
+  static void reportKeyStats(
+      StatsSink out, KeyspaceStats keys, long expiryMs, MaxMemoryEnforcer memory) {
     out.count("expired_keys", keys.expiredKeys())
         .measure("expired_stale_perc", keys.stalePercent(), 2)
         .count("expired_time_cap_reached_count", keys.expiryTimeouts())

@@ -79,7 +79,7 @@ public final class MemorySubsystem implements Subsystem {
   private final Durability disk;
   private final BooleanSupplier scriptPaused;
   private final MemorySettings own = new MemorySettings();
-  private final MemoryLimit limit;
+  private final MaxMemoryEnforcer limit;
 
   /**
    * Creates the subsystem.
@@ -99,7 +99,7 @@ public final class MemorySubsystem implements Subsystem {
     this.stream = stream;
     this.disk = disk;
     this.scriptPaused = scriptPaused;
-    this.limit = new MemoryLimit(own, share, copy, stream);
+    this.limit = new MaxMemoryEnforcer(own, share, copy, stream);
     share.joined();
     copy.commands()
         .registerLazily(
@@ -107,7 +107,7 @@ public final class MemorySubsystem implements Subsystem {
     follow(copy.settings());
   }
 
-  public MemoryLimit limit() {
+  public MaxMemoryEnforcer limit() {
     return limit;
   }
 

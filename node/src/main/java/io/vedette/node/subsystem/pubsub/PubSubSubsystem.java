@@ -24,7 +24,8 @@ public final class PubSubSubsystem implements Subsystem {
 
   public PubSubSubsystem(ShardCopyContext copy) {
     this.pubSub = new PubSub(copy.server());
-    copy.commands().registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
+    copy.commands()
+        .registerLazily(CommandCategory.PUBSUB, all -> PubSubCommands.register(all, pubSub));
     copy.clients().onLeave(pubSub::unsubscribeAll);
     copy.events().publisher(pubSub);
   }

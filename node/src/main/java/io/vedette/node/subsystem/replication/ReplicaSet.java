@@ -31,7 +31,7 @@ public final class ReplicaSet {
   private final ReplicationHistory history;
   private final ReplicationPort port;
   private final Map<Long, ConnectedReplica> members = new LinkedHashMap<>();
-  private final AofCatchUps catchUps;
+  private final AofCatchUpStarter catchUps;
   private final FullResyncs fullResyncs;
   private long lastKeepAliveMs;
   private long logOffsetSeen;
@@ -49,7 +49,7 @@ public final class ReplicaSet {
     this.log = log;
     this.history = history;
     this.port = port;
-    this.catchUps = new AofCatchUps(log, port);
+    this.catchUps = new AofCatchUpStarter(log, port);
     this.fullResyncs = new FullResyncs(settings, log, history, port, snapshots, random, members);
   }
 
@@ -96,7 +96,8 @@ public final class ReplicaSet {
         member.progress.startPartialResync(log.read(c.fromOffset()), nowMs);
         member.startFeeding(port, ascii(PsyncReply.continueLine(id)));
         port.requestTick(0);
-        port.logInfo("Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
+        port.logInfo(
+            "Partial resynchronization of " + member.describe() + " from " + c.fromOffset());
       }
       case PsyncDecision.FromFiles f -> fromFiles(member, f, nowMs);
       case PsyncDecision.Full f -> {
@@ -113,7 +114,8 @@ public final class ReplicaSet {
     String runId = member.progress.runId();
     for (ConnectedReplica other : List.copyOf(members.values())) {
       if (other != member && !runId.isEmpty() && other.progress.runId().equals(runId)) {
-        port.logInfo("Replica " + other.describe() + " reconnected; closing its previous connection");
+        port.logInfo(
+            "Replica " + other.describe() + " reconnected; closing its previous connection");
         other.output.close();
       }
     }

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.RecoveredState;
-import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.log.ReplicationLog;
@@ -84,7 +84,7 @@ public final class Replication implements WriteStream {
       ReplicationSettings settings,
       Keyspace keyspace,
       SnapshotSource snapshots,
-      ReplicatedCommands executor,
+      ReplicatedCommandExecutor executor,
       ReplicationPort port,
       RandomGenerator random) {
     this.runId = runId;

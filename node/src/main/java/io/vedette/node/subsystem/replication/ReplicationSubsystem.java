@@ -70,7 +70,8 @@ public final class ReplicationSubsystem implements Subsystem {
             port.orElseGet(() -> adapter(sockets)),
             copy.random());
     replication.onInput(copy.stats().traffic()::recordFromMaster);
-    replication.onMasterChange(master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
+    replication.onMasterChange(
+        master -> copy.subsystems().forEach(part -> part.onMasterChanged(master)));
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
     copy.clients().onWritable(session -> replication.writable(session.id()));
     copy.settings()

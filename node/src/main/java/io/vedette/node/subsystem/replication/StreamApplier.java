@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
@@ -29,7 +29,7 @@ public final class StreamApplier {
   static final long NO_SAVE = -1;
 
   private final ReplicationLog log;
-  private final ReplicatedCommands executor;
+  private final ReplicatedCommandExecutor executor;
   private final RequestParser parser = new RequestParser();
   private CommandBatch held = new CommandBatch();
   private int database;
@@ -68,7 +68,7 @@ public final class StreamApplier {
   private long milestone = NO_MILESTONE;
   private Runnable atMilestone = () -> {};
 
-  public StreamApplier(ReplicationLog log, ReplicatedCommands executor) {
+  public StreamApplier(ReplicationLog log, ReplicatedCommandExecutor executor) {
     this.log = log;
     this.executor = executor;
   }

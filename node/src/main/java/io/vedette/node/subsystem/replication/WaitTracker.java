@@ -87,7 +87,9 @@ final class WaitTracker {
         && replication.replicas().isFollowed()
         && waiters.takeAckRequest(replication.offset())) {
       long nowMs = replication.tickedAtMs();
-      if (!untilApplied || nowMs - askedMs >= STEADY_MS || !replication.replicas().allAckEachBatch()) {
+      if (!untilApplied
+          || nowMs - askedMs >= STEADY_MS
+          || !replication.replicas().allAckEachBatch()) {
         ask();
       } else if (nowMs - askedForEachMs >= ASK_FOR_EACH_MS) {
         askedForEachMs = nowMs;

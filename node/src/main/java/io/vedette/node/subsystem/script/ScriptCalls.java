@@ -9,7 +9,7 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.CommandPreconditions;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.NullSocket;
-import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -32,7 +32,7 @@ final class ScriptCalls {
   private final CopyState copy;
   private final AccessGuard access;
   private final ScriptPort port;
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private final ScriptRun run;
   private final Execution execution;
   private final ReplyBuffer reply;
@@ -48,7 +48,7 @@ final class ScriptCalls {
       CopyState copy,
       AccessGuard access,
       ScriptPort port,
-      Speculation speculation,
+      SpeculativeExecution speculation,
       ScriptRun run,
       Execution execution) {
     this.commands = commands;

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.script;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.RunningScripts;
-import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -49,7 +49,7 @@ public final class ScriptEngine implements RunningScripts {
       CopyState copy,
       AccessGuard access,
       ScriptPort port,
-      Speculation speculation,
+      SpeculativeExecution speculation,
       Execution execution,
       LongSupplier monotonicMs) {
     ScriptRun run = new ScriptRun();

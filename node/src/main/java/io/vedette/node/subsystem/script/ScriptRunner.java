@@ -6,7 +6,7 @@ import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaString;
 import io.vedette.node.engine.CommandPreconditions;
 import io.vedette.node.engine.CopyState;
-import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -32,7 +32,7 @@ final class ScriptRunner {
 
   private final CopyState copy;
   private final ScriptPort port;
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private final ScriptRun run;
   private final ScriptCalls calls;
   private final ScriptWatchdog watch;
@@ -41,7 +41,7 @@ final class ScriptRunner {
   ScriptRunner(
       CopyState copy,
       ScriptPort port,
-      Speculation speculation,
+      SpeculativeExecution speculation,
       ScriptRun run,
       ScriptCalls calls,
       ScriptWatchdog watch) {

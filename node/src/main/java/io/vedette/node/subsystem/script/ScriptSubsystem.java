@@ -45,7 +45,8 @@ public final class ScriptSubsystem implements Subsystem {
             copy.commands(),
             copy.state(),
             access,
-            new ScriptTransaction(copy, stream, invoker, isolation.speculation(), isolation.guard()),
+            new ScriptTransaction(
+                copy, stream, invoker, isolation.speculation(), isolation.guard()),
             isolation.speculation(),
             execution,
             clock::monotonicMs);

@@ -7,7 +7,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.node.subsystem.transaction.KeyAccessGuard;
-import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.CommandError;
@@ -25,17 +25,17 @@ public final class ScriptTransaction implements ScriptPort {
   private final CopyStats stats;
   private final CopyState copy;
 
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private final KeyAccessGuard guard;
 
   /** Where the present script began. */
-  private Speculation.Mark before;
+  private SpeculativeExecution.Mark before;
 
   public ScriptTransaction(
       ShardCopyContext of,
       WriteStream stream,
       CommandInvoker calls,
-      Speculation speculation,
+      SpeculativeExecution speculation,
       KeyAccessGuard guard) {
     this.speculation = speculation;
     this.guard = guard;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.node.subsystem.transaction.Speculation;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -18,7 +18,7 @@ final class ScriptWatchdog implements LuaHost {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final ScriptRun run;
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private final LongSupplier monotonicMs;
   private Runnable onInterval = () -> {};
   private long busyAfterMs = 5000;
@@ -26,7 +26,7 @@ final class ScriptWatchdog implements LuaHost {
   private long loadingEndsMs = NEVER;
   private boolean warned;
 
-  ScriptWatchdog(ScriptRun run, Speculation speculation, LongSupplier monotonicMs) {
+  ScriptWatchdog(ScriptRun run, SpeculativeExecution speculation, LongSupplier monotonicMs) {
     this.run = run;
     this.speculation = speculation;
     this.monotonicMs = monotonicMs;

@@ -4,10 +4,10 @@ import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.SlotBands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
-import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
-import io.vedette.store.keyspace.SlotBytes;
+import io.vedette.store.keyspace.SlotMemoryEstimator;
 
 /**
  * Estimates the memory use and command rate of each slot for rebalancing, with a small amount of
@@ -21,16 +21,16 @@ final class SlotWeightSampler {
 
   private final ShardCopyContext copy;
   private final CommandRecorder recorder;
-  private final MemoryLimit memory;
-  private final SlotBytes bytes;
+  private final MaxMemoryEnforcer memory;
+  private final SlotMemoryEstimator bytes;
   private final SlotLoad load;
   private long walksAtMs;
 
-  SlotWeightSampler(ShardCopyContext copy, CommandRecorder recorder, MemoryLimit memory) {
+  SlotWeightSampler(ShardCopyContext copy, CommandRecorder recorder, MaxMemoryEnforcer memory) {
     this.copy = copy;
     this.recorder = recorder;
     this.memory = memory;
-    this.bytes = new SlotBytes(copy.keyspace());
+    this.bytes = new SlotMemoryEstimator(copy.keyspace());
     this.load = new SlotLoad(copy.clock().monotonicMs());
   }
 

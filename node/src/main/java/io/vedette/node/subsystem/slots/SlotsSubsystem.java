@@ -15,7 +15,7 @@ import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.control.SlotMigrationControl;
 import io.vedette.node.subsystem.diagnostics.CommandRecorder;
-import io.vedette.node.subsystem.memory.MemoryLimit;
+import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.replication.MasterConnector;
 import io.vedette.node.subsystem.replication.MasterLink;
@@ -93,7 +93,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       ControlSubsystem control,
       PubSub pubSub,
       CommandRecorder recorder,
-      MemoryLimit memory,
+      MaxMemoryEnforcer memory,
       MasterLink.Sockets sockets,
       Optional<MasterConnector> connector,
       CommandPath commandPath) {
@@ -128,7 +128,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    * state depends on this subsystem, and redirections depend on the state.
    */
   public void connect() {
-    ClusterRedirection redirection = new ClusterRedirection(copy, control.control(), migrationState);
+    ClusterRedirection redirection =
+        new ClusterRedirection(copy, control.control(), migrationState);
     copy.settings()
         .subscribe(
             CLUSTER_CLIENTS,
@@ -304,7 +305,8 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   private boolean areReplicasNear() {
     int others = migrationState.shard().map(shard -> shard.copies().size() / 2).orElse(0);
     return others == 0
-        || replication.offset() - replication.replicas().offsetHeldBy(others, false) <= MAX_BEHIND_BYTES;
+        || replication.offset() - replication.replicas().offsetHeldBy(others, false)
+            <= MAX_BEHIND_BYTES;
   }
 
   @Override

@@ -24,7 +24,8 @@ public final class TrackingSubsystem implements Subsystem {
     this.tracking =
         new CacheInvalidation(copy.keyspace(), copy.server(), copy.ports().shard()::execute);
     copy.commands()
-        .registerLazily(CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
+        .registerLazily(
+            CommandCategory.CONNECTION, all -> TrackingCommands.register(all, tracking));
     copy.clients().onLeave(tracking::stopTracking);
     copy.settings().subscribe(TRACKING_TABLE_MAX_KEYS, tracking::maxKeys);
     if (place.isMember()) {

@@ -24,8 +24,8 @@ import java.util.List;
  * locks it, or the key was shipped here for the running transaction.
  *
  * <p>A plain command was routed by its slots and {@linkplain LockAdmission admitted} by the keys it
- * names, so only locks are checked again. A command in a {@link Speculation} is checked in full.
- * Confined to the shard's thread.
+ * names, so only locks are checked again. A command in a {@link SpeculativeExecution} is checked in
+ * full. Confined to the shard's thread.
  */
 public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   private static final CommandError FOREIGN = new CommandError("ERR " + ProxyCommands.FOREIGN_KEY);
@@ -38,10 +38,10 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   private final LockTable locks;
   private final CopyState state;
   private final WriteStream stream;
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private Session caller;
 
-  KeyAccessGuard(ShardCopyContext copy, WriteStream stream, Speculation speculation) {
+  KeyAccessGuard(ShardCopyContext copy, WriteStream stream, SpeculativeExecution speculation) {
     this.keyspace = copy.keyspace();
     this.locks = keyspace.locks();
     this.state = copy.state();

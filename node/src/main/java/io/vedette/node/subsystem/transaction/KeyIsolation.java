@@ -11,14 +11,14 @@ import io.vedette.store.transaction.LockQueue;
  * access checks and rollback. Every shard copy has them; outside a cluster no key is ever locked.
  */
 public final class KeyIsolation {
-  private final Speculation speculation;
+  private final SpeculativeExecution speculation;
   private final KeyAccessGuard guard;
   private final LockQueue queue;
   private final LockAdmission admission;
 
   /** The copy's state must be bound. */
   public KeyIsolation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
-    this.speculation = new Speculation(copy, stream, messages);
+    this.speculation = new SpeculativeExecution(copy, stream, messages);
     this.guard = new KeyAccessGuard(copy, stream, speculation);
     this.queue = new LockQueue(copy.keyspace().locks());
     this.admission = new LockAdmission(copy, stream, queue);
@@ -29,7 +29,7 @@ public final class KeyIsolation {
     return new TransactionHooks(admission, guard, speculation);
   }
 
-  public Speculation speculation() {
+  public SpeculativeExecution speculation() {
     return speculation;
   }
 

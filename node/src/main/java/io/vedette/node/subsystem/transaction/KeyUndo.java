@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the state of keys before their first write, so that a {@link Speculation} can be rolled
- * back. A large value is kept as a view that shares its content. Confined to the shard's thread.
+ * Keeps the state of keys before their first write, so that a {@link SpeculativeExecution} can be
+ * rolled back. A large value is kept as a view that shares its content. Confined to the shard's
+ * thread.
  */
 final class KeyUndo {
   /** Whose key is written. */

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param writtenKeys the coordinator's keys that an incomplete run wrote before it was rolled back
  */
 record LocalExecution(
-    Speculation.Result result,
+    SpeculativeExecution.Result result,
     byte[][] replies,
     Map<String, List<Operation>> operations,
     List<DatabaseKey> writtenKeys) {
@@ -31,7 +31,7 @@ record LocalExecution(
       TransactionPlan plan,
       Map<DatabaseKey, KeyValue> shipped,
       Set<String> fullShards) {
-    Speculation speculation = context.speculation;
+    SpeculativeExecution speculation = context.speculation;
     EffectRouter router = new EffectRouter(context, steps, shipped.keySet(), fullShards);
     speculation.beginCoordinated(shipped.isEmpty() ? null : router);
     shipped.values().forEach(value -> install(context, speculation, value));
@@ -56,7 +56,8 @@ record LocalExecution(
     return new LocalExecution(speculation.end(), replies, router.operations(), written);
   }
 
-  private static void install(TransactionContext context, Speculation speculation, KeyValue value) {
+  private static void install(
+      TransactionContext context, SpeculativeExecution speculation, KeyValue value) {
     int database = value.key().database();
     speculation.install(
         context.copy.keyspace().database(database),

@@ -29,7 +29,7 @@ final class TransactionContext {
   final WriteStream stream;
   final LockTable locks;
   final LockQueue queue;
-  final Speculation speculation;
+  final SpeculativeExecution speculation;
   final InternalCommands commands;
   final DurabilityWaits durability;
   final WatchTokens watches = new WatchTokens();

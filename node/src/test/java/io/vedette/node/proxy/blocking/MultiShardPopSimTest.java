@@ -282,7 +282,7 @@ class MultiShardPopSimTest {
     }
 
     @Override
-    public void waits() {
+    public void markBlocked() {
       isSeenToWait = true;
       if (isGone) {
         pop.end(End.CLIENT_GONE);

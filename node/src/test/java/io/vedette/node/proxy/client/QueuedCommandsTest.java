@@ -315,7 +315,8 @@ class QueuedCommandsTest {
     }
 
     @Override
-    public boolean takeOver(PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
+    public boolean takeOver(
+        PendingCommand stray, CrossShardCommands joint, UpstreamConnection from) {
       from.release(stray);
       run((ProxySession) stray.client, stray, joint);
       return true;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
@@ -163,7 +163,7 @@ class AofCatchUpTest {
     }
   }
 
-  private static final class Nothing implements ReplicatedCommands {
+  private static final class Nothing implements ReplicatedCommandExecutor {
     @Override
     public boolean supports(CommandBatch batch, int command) {
       return true;

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
@@ -24,7 +24,7 @@ import java.util.Random;
  * A copy in a {@link ReplicationSimulation}: the real replication, key space and log behind
  * simulated sockets.
  */
-final class SimCopy implements ReplicationPort, ReplicatedCommands {
+final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   final Endpoint endpoint;
   final Replication replication;
   final Keyspace keyspace;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.ReplicatedCommands;
+import io.vedette.node.engine.ReplicatedCommandExecutor;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.offheap.PagedBytes;
@@ -25,7 +25,7 @@ class StreamApplierTest {
   private StreamApplier applierOf(ReplicationLog into) {
     return new StreamApplier(
         into,
-        new ReplicatedCommands() {
+        new ReplicatedCommandExecutor() {
           @Override
           public boolean supports(CommandBatch batch, int command) {
             return !word(batch, command, 0).equals("XADD");

@@ -196,6 +196,7 @@ public abstract class ClientState {
    */
   public final boolean isForbidden() {
     Account now = account;
-    return now != null && (now.isDeleted() || !now.user().isUnlimited() && hasForbiddenSubscription(now.user()));
+    return now != null
+        && (now.isDeleted() || !now.user().isUnlimited() && hasForbiddenSubscription(now.user()));
   }
 }

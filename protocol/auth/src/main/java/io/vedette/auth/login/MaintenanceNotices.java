@@ -130,7 +130,9 @@ public final class MaintenanceNotices<C extends ClientState> {
   private void notifyEnd() {
     if (!notified.isEmpty()) {
       byte[] frame = frame(cause.end, ++sequence);
-      notified.stream().filter(MaintenanceNotices::listens).forEach(client -> port.push(client, frame));
+      notified.stream()
+          .filter(MaintenanceNotices::listens)
+          .forEach(client -> port.push(client, frame));
       notified.clear();
     }
   }

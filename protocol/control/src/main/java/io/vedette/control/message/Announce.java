@@ -21,8 +21,8 @@ import io.vedette.protocol.topology.TopologyVersion;
  * @param movesSlots whether it supports slot migration; earlier releases do not
  * @param dropsCopies whether the node removes a copy that the topology no longer lists; earlier
  *     releases keep running it
- * @param capacityBytes the total capacity for the node's copies, limited by its heap and its machine; 0
- *     if not reported
+ * @param capacityBytes the total capacity for the node's copies, limited by its heap and its
+ *     machine; 0 if not reported
  */
 public record Announce(
     Endpoint from,

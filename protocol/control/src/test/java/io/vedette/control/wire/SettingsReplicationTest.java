@@ -108,7 +108,9 @@ class SettingsReplicationTest {
     Random random = new Random(7);
     for (int round = 0; round < 50; round++) {
       for (int i = 0; i < 4; i++) {
-        processes.get(random.nextInt(PROCESSES)).publish("u" + random.nextInt(3), "on >" + round + i);
+        processes
+            .get(random.nextInt(PROCESSES))
+            .publish("u" + random.nextInt(3), "on >" + round + i);
       }
       if (random.nextBoolean()) {
         network.clear();

@@ -26,7 +26,8 @@ public final class Systemd {
    * @param threads that serve clients: as long as all of them get on, or are at long work, a
    *     watchdog hears so
    */
-  public static void notifyReady(Map<String, String> environment, List<? extends Executor> threads) {
+  public static void notifyReady(
+      Map<String, String> environment, List<? extends Executor> threads) {
     String socket = environment.get(SOCKET);
     if (socket == null) {
       return;

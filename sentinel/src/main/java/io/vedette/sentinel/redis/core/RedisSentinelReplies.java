@@ -151,11 +151,13 @@ final class RedisSentinelReplies {
             .findFirst()
             .orElse(null);
     String candidate = args.get(5);
-    boolean isVote = masterMonitor != null && !candidate.equals("*") && !sentinelCore.context.isUnsaved;
+    boolean isVote =
+        masterMonitor != null && !candidate.equals("*") && !sentinelCore.context.isUnsaved;
     if (isVote) {
       masterMonitor.vote(epoch, candidate);
     }
-    boolean isDown = masterMonitor != null && masterMonitor.considersMasterDown(sentinelCore.isTilted());
+    boolean isDown =
+        masterMonitor != null && masterMonitor.considersMasterDown(sentinelCore.isTilted());
     if (isDown && !isVote) {
       masterMonitor.askDoubters();
     }

@@ -144,7 +144,8 @@ final class ReplicaReconfiguration {
       replica.astraySinceMs = -1;
       return;
     }
-    boolean isRecentlyReconfigured = replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
+    boolean isRecentlyReconfigured =
+        replica.rewiredMs > 0 && context.nowMs - replica.rewiredMs < TOLD_MS;
     if (isRecentlyReconfigured || !replica.hasInfoSince(replica.rewiredMs)) {
       return;
     }

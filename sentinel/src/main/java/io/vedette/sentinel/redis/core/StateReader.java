@@ -130,7 +130,8 @@ final class StateReader {
     }
     drafts.put(
         name,
-        new Draft(address(line.get(2), line.get(3)), new MasterSettings(quorum, sentinelCore.context)));
+        new Draft(
+            address(line.get(2), line.get(3)), new MasterSettings(quorum, sentinelCore.context)));
   }
 
   private void ofMaster(String option, Draft draft, List<String> values) {

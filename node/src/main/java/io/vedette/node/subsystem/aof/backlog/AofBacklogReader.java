@@ -148,7 +148,8 @@ public final class AofBacklogReader implements AutoCloseable {
   /** Keeps what is in the range and was not handed out yet. */
   private final class Collector implements AofVisitor {
     @Override
-    public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
+    public void onCommands(
+        byte[] bytes, int offset, int length, long filePosition, long streamOffset)
         throws AofException {
       if (position == range.to()) {
         return;

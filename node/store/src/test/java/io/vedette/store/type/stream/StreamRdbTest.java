@@ -207,7 +207,8 @@ class StreamRdbTest {
                     + id
                     + "406440640101700101690101"
                     + "0100");
-    StreamValue stream = load(OneValueRdb.of(27, out -> out.writeRaw(value, 0, value.length)), step);
+    StreamValue stream =
+        load(OneValueRdb.of(27, out -> out.writeRaw(value, 0, value.length)), step);
     assertThat(stream.length()).isEqualTo(1);
     StreamGroup group = stream.groups().get(bytes("g"), 0, 1);
     PendingCursor pending = group.pending.from(StreamId.MIN);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What clients, replicas and subscribers see of a copy whose memory is limited. */
-class MemoryLimitTest {
+class MaxMemoryEnforcerTest {
   private static final String OOM = "-OOM command not allowed when used memory > 'maxmemory'.";
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);

@@ -1,7 +1,7 @@
 package io.vedette.cli.lostwrites;
 
 /** How the current data relates to a lost write. Determines whether the write is replayed. */
-public enum CurrentState {
+public enum LostWriteStatus {
   /** Nothing: the write can be put back and replaces nothing. */
   GONE("gone"),
   /** A value from before: nobody has written there since. */
@@ -29,7 +29,7 @@ public enum CurrentState {
 
   private final String word;
 
-  CurrentState(String word) {
+  LostWriteStatus(String word) {
     this.word = word;
   }
 

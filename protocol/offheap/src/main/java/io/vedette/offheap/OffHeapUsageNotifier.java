@@ -7,10 +7,10 @@ import java.util.function.LongConsumer;
  * memory together stay within the original heap limit. There is no such listener when the server is
  * embedded in an application.
  */
-public final class HeapLimit {
+public final class OffHeapUsageNotifier {
   private static volatile LongConsumer owner = bytes -> {};
 
-  HeapLimit() {}
+  OffHeapUsageNotifier() {}
 
   /** Has the heap's owner told, on a thread of its own, how much memory is behind the pages. */
   public static void setListener(LongConsumer listener) {

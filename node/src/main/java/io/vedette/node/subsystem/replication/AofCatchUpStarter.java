@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * Starts an {@link AofCatchUp} for a replica if the append-only file is usable for a partial
  * resync. Confined to the shard's thread.
  */
-final class AofCatchUps {
+final class AofCatchUpStarter {
   private static final long REST_MS = 60_000;
 
   private final ReplicationLog log;
@@ -21,7 +21,7 @@ final class AofCatchUps {
   /** After a failure in the middle, replicas get snapshots for a while. */
   private long restUntilMs = Long.MIN_VALUE;
 
-  AofCatchUps(ReplicationLog log, ReplicationPort port) {
+  AofCatchUpStarter(ReplicationLog log, ReplicationPort port) {
     this.log = log;
     this.port = port;
   }

@@ -4,7 +4,7 @@ package io.vedette.protocol.aof;
  * The start of an unfinished transaction in an AOF file. Commands after this point are held back,
  * and the file is truncated here if the transaction never completes.
  */
-final class HoldPoint {
+final class OpenTransactionStart {
   private final long position;
   private final long streamOffset;
   private int part;
@@ -15,7 +15,7 @@ final class HoldPoint {
    * @param position in the file
    * @param part how many scanned parts come before
    */
-  HoldPoint(long position, long streamOffset, int part) {
+  OpenTransactionStart(long position, long streamOffset, int part) {
     this.position = position;
     this.streamOffset = streamOffset;
     this.part = part;

@@ -1,8 +1,8 @@
 package io.vedette.cluster;
 
 /** Sleeps between two polls of other processes. */
-public final class PollInterval {
-  private PollInterval() {}
+public final class PollSleep {
+  private PollSleep() {}
 
   public static void ms(int ms) {
     try {

@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  * needs memory, for as long as the eviction tenacity allows, and continues between later commands.
  * Confined to the shard's thread.
  */
-public final class MemoryLimit implements Evictor {
+public final class MaxMemoryEnforcer implements Evictor {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
@@ -68,7 +68,7 @@ public final class MemoryLimit implements Evictor {
   private long overSinceMs;
   private long totalOverMs;
 
-  MemoryLimit(
+  MaxMemoryEnforcer(
       MemorySettings settings, MemoryShare share, ShardCopyContext copy, WriteStream stream) {
     this.settings = settings;
     this.share = share;
@@ -212,7 +212,7 @@ public final class MemoryLimit implements Evictor {
     }
     return settings.maxClientBytes > 0 && bytes > settings.maxClientBytes
         ? clients.closeLargest(
-            MemoryLimit::isEvictable, Session::memoryBytes, bytes, settings.maxClientBytes)
+            MaxMemoryEnforcer::isEvictable, Session::memoryBytes, bytes, settings.maxClientBytes)
         : bytes;
   }
 

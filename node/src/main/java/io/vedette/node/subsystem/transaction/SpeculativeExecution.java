@@ -30,7 +30,7 @@ import java.util.SequencedSet;
  * script of a directly connected client fails at the first such key. Confined to the shard's
  * thread.
  */
-public final class Speculation implements TransactionHooks.Rollback {
+public final class SpeculativeExecution implements TransactionHooks.Rollback {
   /** The most missing keys that one run looks for. */
   private static final int MAX_MISSING_KEYS = 1_000;
 
@@ -73,7 +73,7 @@ public final class Speculation implements TransactionHooks.Rollback {
   /** Null unless a coordinator runs commands on shipped keys. */
   private ShippedKeys shipped;
 
-  Speculation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
+  SpeculativeExecution(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
     this.state = copy.state();
     this.locks = copy.keyspace().locks();
     this.stream = stream;

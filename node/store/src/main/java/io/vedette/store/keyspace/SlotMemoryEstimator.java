@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * hash order, which is independent of slots, so a partial scan is an unbiased sample. The results
  * of earlier scans decay.
  */
-public final class SlotBytes {
+public final class SlotMemoryEstimator {
   /** Of what earlier walks saw, a fourth is left at each new one. */
   private static final int FADES_BITS = 2;
 
@@ -18,7 +18,7 @@ public final class SlotBytes {
   private int database;
   private long prefix;
 
-  public SlotBytes(Keyspace keyspace) {
+  public SlotMemoryEstimator(Keyspace keyspace) {
     this.keyspace = keyspace;
   }
 

@@ -13,8 +13,8 @@ import java.util.List;
  * Infers which local variables always hold numbers, so that they need no boxing. Arithmetic on two
  * numbers yields a number; on other operands, a metamethod can return anything.
  */
-public final class Numbers {
-  private Numbers() {}
+public final class NumericInference {
+  private NumericInference() {}
 
   /** Takes all for numeric at first, and then what gets another value out until nothing changes. */
   static void infer(List<Local> locals) {
@@ -29,7 +29,7 @@ public final class Numbers {
     do {
       changed = false;
       for (Local local : candidates) {
-        if (local.numeric && !local.values.stream().allMatch(Numbers::isNumber)) {
+        if (local.numeric && !local.values.stream().allMatch(NumericInference::isNumber)) {
           local.numeric = false;
           changed = true;
         }

@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
  * Enforces the memory limit of a script. It uses the JVM's per-thread allocation counter, and
  * measures the live heap only after the script has allocated more than it may hold.
  */
-public final class Memory {
+public final class ScriptMemoryLimit {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int LARGE_BYTES = 1 << 10;
   private static final int UNCHECKED_BYTES = 1 << 20;
@@ -20,7 +20,7 @@ public final class Memory {
   private long allowance;
   private long unchecked;
 
-  Memory(long limitBytes) {
+  ScriptMemoryLimit(long limitBytes) {
     this.limitBytes = limitBytes;
   }
 

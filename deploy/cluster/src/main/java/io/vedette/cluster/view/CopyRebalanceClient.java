@@ -1,6 +1,6 @@
 package io.vedette.cluster.view;
 
-import io.vedette.cluster.PollInterval;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.client.Address;
 import io.vedette.cluster.client.RespClient;
@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
  * Asks the sentinels to rebalance shard copies across nodes and tracks their progress. They move
  * one copy at a time.
  */
-public final class PlacementStatus {
+public final class CopyRebalanceClient {
   private static final int POLL_MS = 200;
   private static final int TIMEOUT_MS = 2_000;
 
   /** Where nothing has changed for so long, the sentinels have a reason to leave it so. */
   private static final long QUIET_NS = 15_000_000_000L;
 
-  private PlacementStatus() {}
+  private CopyRebalanceClient() {}
 
   /** One sentinel is enough. Those of earlier releases know no such thing, and do not do it. */
   private static void begin(ClusterInventory inventory) {
@@ -79,7 +79,7 @@ public final class PlacementStatus {
         progress.accept("rebalancing shard copies: " + now);
         told = now;
       }
-      PollInterval.ms(POLL_MS);
+      PollSleep.ms(POLL_MS);
       view = ClusterView.look(inventory);
       if (!view.nodes().equals(before)) {
         before = view.nodes();

@@ -11,8 +11,8 @@ import io.vedette.lua.syntax.FunctionBody;
 import io.vedette.lua.syntax.Local;
 
 /** Derives the name that error messages use for an expression, such as {@code local 'x'}. */
-final class ChunkNames {
-  private ChunkNames() {}
+final class ExpressionNames {
+  private ExpressionNames() {}
 
   /** For example {@code field 'x'}; null if C Lua knows no name either. */
   static String of(Expression expression, FunctionBody body) {

@@ -6,12 +6,12 @@ import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.SlotRange;
 import org.junit.jupiter.api.Test;
 
-class SlotBytesTest {
+class SlotMemoryEstimatorTest {
   private static final int KEYS = 50_000;
 
   private final Keyspace keyspace = Keys.keyspace();
   private final Database database = keyspace.database(0);
-  private final SlotBytes bytes = new SlotBytes(keyspace);
+  private final SlotMemoryEstimator bytes = new SlotMemoryEstimator(keyspace);
   private long nowNs;
 
   private long sum() {

@@ -4,7 +4,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.Session;
 
 /** Executes the commands that a replica receives in its master's replication stream. */
-public interface ReplicatedCommands {
+public interface ReplicatedCommandExecutor {
   /** Whether the command is known here. */
   boolean supports(CommandBatch batch, int command);
 

@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
 /**
  * Assertions on a cluster's monitoring endpoints: health, readiness, metrics and dashboard data.
  */
-final class WatchedCluster {
+final class MonitoringAssertions {
   private static final Path FILES = Path.of("monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(redis|vedette|jvm|process)_\\w+");
 
-  private WatchedCluster() {}
+  private MonitoringAssertions() {}
 
   /**
    * Every metric that the rules and the dashboard name must be there, and every process ready. A

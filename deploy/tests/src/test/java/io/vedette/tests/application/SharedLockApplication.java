@@ -16,7 +16,7 @@ import org.redisson.client.RedisException;
  * A test application in which threads of two Redisson clients share a resource under a Redisson
  * lock. It checks that only one thread holds the lock at a time.
  */
-final class SharedCounter implements Application {
+final class SharedLockApplication implements Application {
   private static final int CLERKS_EACH = 2;
 
   /** After this the lock of a clerk whom nobody hears of is free: longer than a failover. */
@@ -34,13 +34,13 @@ final class SharedCounter implements Application {
   private final AtomicLong turns = new AtomicLong();
   private final AtomicLong errors = new AtomicLong();
 
-  private SharedCounter(ApplicationDatabase database) {
+  private SharedLockApplication(ApplicationDatabase database) {
     shops = List.of(RedissonObjects.connect(database.at()), RedissonObjects.connect(database.at()));
     name = database.prefix() + "till";
   }
 
-  static SharedCounter start(ApplicationDatabase database) {
-    SharedCounter till = new SharedCounter(database);
+  static SharedLockApplication start(ApplicationDatabase database) {
+    SharedLockApplication till = new SharedLockApplication(database);
     for (int shop = 0; shop < till.shops.size(); shop++) {
       RLock lock = till.shops.get(shop).getLock(till.name);
       for (int clerk = 0; clerk < CLERKS_EACH; clerk++) {
