@@ -10,7 +10,7 @@ import java.net.ServerSocket;
 
 /** Binds a server to its configured port, or to a free port if none is configured. */
 final class EphemeralPortBinder {
-  /** Somebody else may take a port between the question and its use. */
+  /** Another process may take a free port between the check and the bind. */
   private static final int ATTEMPTS = 20;
 
   private EphemeralPortBinder() {}

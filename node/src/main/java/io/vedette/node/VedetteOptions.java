@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class VedetteOptions {
   private static final String LOOPBACK = "127.0.0.1";
 
-  /** They concern the process, which belongs to somebody else. */
+  /** Directives that affect the whole process, which belongs to the embedding application. */
   private static final List<Directive<?>> OF_THE_PROCESS =
       Stream.concat(
               TlsDirectives.all().stream(),

@@ -31,11 +31,11 @@ public final class DatabaseSettings {
           "replica-priority",
           "requirepass");
 
-  /** What nodes have no part in. */
+  /** Settings that only sentinels use; nodes ignore them. */
   private static final Set<String> OF_SENTINELS =
       Set.of(DatabaseSize.REPLICAS, LeavingNodes.SETTING);
 
-  /** Loaded when somebody asks. */
+  /** Lazy holder: loaded on first use. */
   private static final class Known {
     static final Directives DIRECTIVES =
         CopyDirectives.with(List.of(SlotsSubsystem.CLUSTER_CLIENTS));

@@ -24,14 +24,17 @@ import io.vedette.store.command.Session;
  * and the sentinels' decisions. Resumes waiting clients when a restriction ends.
  */
 public final class ServingState implements CopyState, Subsystem {
-  /** Sentinels give a handover up sooner; where none is left, clients are to hear of it. */
+  /**
+   * How long writes wait for a handover. Sentinels abort one sooner; this timeout gives clients an
+   * error if no sentinel is left.
+   */
   static final int SUCCESSOR_MS = 10_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Replication replication;
 
-  /** Null where no sentinels decide the copy's role. */
+  /** Null if no sentinels decide the copy's role. */
   private final CopyRoleController control;
 
   private final SlotGuard slots;
@@ -47,7 +50,7 @@ public final class ServingState implements CopyState, Subsystem {
   private final Runnable resumeAll;
   private boolean hasHeld;
 
-  /** Until when writes wait for the end of a handover; NEVER: there is none. */
+  /** The time until which writes wait for a handover to finish; NEVER if there is no handover. */
   private long successorDueMs = NEVER;
 
   ServingState(
@@ -109,7 +112,7 @@ public final class ServingState implements CopyState, Subsystem {
     return loading.isInProgress();
   }
 
-  /** Whether sentinels will say what it is, and of how many copies its shard consists. */
+  /** Whether the copy is still waiting for sentinels to tell it its role and its shard's size. */
   private boolean awaitsRole() {
     return control != null && control.role() == CopyRole.NONE;
   }
@@ -150,7 +153,7 @@ public final class ServingState implements CopyState, Subsystem {
       return "READONLY You can't write against a read only replica.";
     }
     if (awaitsRole() && isLoading()) {
-      // Roles are given after that: the copy is then refused as one that loads.
+      // Roles are assigned after loading, so the write is refused with LOADING instead.
       return null;
     }
     return control == null ? null : control.refusal(clock.lastLeaseMs());

@@ -253,7 +253,7 @@ public final class BlockedClientHandler {
     answer(client, false, Durability.NOTHING);
   }
 
-  /** There is one timer for all: it is set anew only when somebody must end earlier. */
+  /** All blocked clients share one timer. It is rescheduled only for an earlier deadline. */
   private void arm() {
     long next = blocked.nextDeadlineMs();
     if (next < armedForMs) {

@@ -29,7 +29,7 @@ public final class ChildrenAdapter {
   private ActorContext<?> parent;
 
   /**
-   * @param wanted called when somebody has to wait because the copy is no actor yet
+   * @param wanted called when a child has to wait because the copy's actor has not started yet
    */
   public ChildrenAdapter(Runnable wanted) {
     this.wanted = wanted;
@@ -63,7 +63,8 @@ public final class ChildrenAdapter {
   }
 
   /**
-   * Its messages are few: whoever works for a copy gets the next task when it has done the last.
+   * Buffers messages until the actor starts. There are few, because a child gets its next task only
+   * after it finishes the previous one.
    */
   private static final class EarlyChild<M> implements Child<M> {
     private final List<M> pendingMessages = new ArrayList<>();

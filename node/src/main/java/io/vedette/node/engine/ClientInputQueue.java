@@ -76,8 +76,8 @@ public final class ClientInputQueue {
   }
 
   /**
-   * Whether nothing is left to execute of what it sent. Behind a command that waits for an event
-   * nothing is, once the client has left: as in Redis, nobody waits for the sake of somebody gone.
+   * Whether none of the client's input is left to execute. As in Redis, once the client has
+   * disconnected, the commands behind a blocked command are not executed.
    */
   boolean isDone() {
     return batches.isEmpty() || session.isBlocked() || session.closeAfterReply();

@@ -288,8 +288,8 @@ public final class Clients {
   }
 
   /**
-   * The copy stays master, but was appointed anew, perhaps with other slots: proxies must say that
-   * they know it before anything else of theirs is executed.
+   * Called when the copy is reappointed as master, possibly with other slots. Proxies must repeat
+   * their handshake before any more of their commands are executed.
    */
   public void onReappointed() {
     for (ClientInputQueue client : byId.values()) {

@@ -20,7 +20,7 @@ import io.vedette.store.keyspace.ReplicaExpiry;
  * thread.
  */
 public final class CommandInvoker {
-  /** Behind a command that is seen to take so long the clock is read again. */
+  /** The clock is read again after a timed command that takes at least this long. */
   private static final long SLOW_NS = 1_000_000;
 
   private final Keyspace keyspace;
@@ -36,12 +36,12 @@ public final class CommandInvoker {
   private final TransactionHooks.Guard guard;
   private final TransactionHooks.Rollback speculation;
 
-  /** Whether the command that runs is a write. */
+  /** Whether the running command is a write. */
   private boolean writing;
 
   private boolean wrote;
 
-  /** Up to where in the stream replies show changes that are not confirmed. */
+  /** The stream offset up to which replies expose unconfirmed changes. */
   private long shown = Durability.NOTHING;
 
   CommandInvoker(
@@ -64,12 +64,12 @@ public final class CommandInvoker {
     this.speculation = transactions.rollback();
   }
 
-  /** Says which slots another shard's master copies, reading the stream; empty: none. */
+  /** Sets the slots that another shard's master is importing from the stream; empty for none. */
   public void leaving(SlotSet slots) {
     leaving.setMigratingSlots(slots);
   }
 
-  /** Whether data changed since the last call of this. */
+  /** Returns whether data has changed since the previous call, and clears the flag. */
   boolean takeWrote() {
     boolean taken = wrote;
     wrote = false;
@@ -77,8 +77,8 @@ public final class CommandInvoker {
   }
 
   /**
-   * Up to where in the stream replies since the last call of this show changes that are not
-   * confirmed; {@link Durability#NOTHING}: they show none.
+   * Returns and resets the stream offset up to which the replies since the previous call expose
+   * unconfirmed changes; {@link Durability#NOTHING} if they expose none.
    */
   long takeExposedOffset() {
     long taken = shown;
@@ -100,9 +100,9 @@ public final class CommandInvoker {
   }
 
   /**
-   * Executes a command and tells those who observe commands.
+   * Executes a command and updates client tracking, statistics and monitors.
    *
-   * @param replicates whether replicas and files are to hear of what it changes
+   * @param replicates whether its changes are propagated to replicas and the AOF
    */
   public void call(
       Execution x,
@@ -124,7 +124,7 @@ public final class CommandInvoker {
       long tookNs = clock.monotonicNs() - startedNs;
       observer.recordDuration(spec, session, batch, command, nowMs, tookNs);
       if (tookNs >= SLOW_NS && x.mayBlock()) {
-        // Deadlines of the commands behind it count from now; in a transaction time stands still.
+        // Deadlines of later commands count from now. Inside a transaction, time is frozen.
         keyspace.advanceTo(clock.wallMs());
       }
     }
@@ -144,7 +144,7 @@ public final class CommandInvoker {
     }
   }
 
-  /** A command that had to wait is answered; its time is counted from when its client asked. */
+  /** Records the completion of a blocked command. Its duration counts from the client's request. */
   void recordUnblocked(Session session, CommandBatch batch, CommandSpec spec, long tookNs) {
     stats.recordBlockedCall(spec, tookNs);
     if (observer.shouldTime(spec)) {
@@ -152,14 +152,14 @@ public final class CommandInvoker {
     }
   }
 
-  /** Shows the command that called a script, which comes before those that the script calls. */
+  /** Shows a script's calling command to monitors, ahead of the commands that the script runs. */
   public void monitorCaller(Execution x) {
     if (observer.isMonitored()) {
       observer.feedMonitorsWithCaller(x, clock.wallMs() * 1000);
     }
   }
 
-  /** Executes a command; there is one reply more then, which may be its failure. */
+  /** Runs a command's handler and appends its reply, which may be an error. */
   void execute(
       Execution x, Session session, CommandBatch batch, int command, CommandSpec spec, long nowMs) {
     x.begin(batch, command, spec, session, nowMs);
@@ -180,13 +180,15 @@ public final class CommandInvoker {
     if (isGuarded) {
       guard.exit();
     }
-    // The reply to what changed data waits as a write's anyway.
+    // A command that changed data needs no check: its reply is held as a write anyway.
     if (confirmation.isOn() && spec.touchesData() && x.changes() == 0) {
       shown = Math.max(shown, confirmation.offsetExposedBy(spec, batch, command));
     }
   }
 
-  /** Answers an error in place of what was written since the buffer had the given size. */
+  /**
+   * Replaces everything written to the reply buffer after position {@code before} with an error.
+   */
   void fail(Execution x, int before, String error) {
     ReplyBuffer reply = x.reply();
     reply.truncate(before);
@@ -195,7 +197,7 @@ public final class CommandInvoker {
   }
 
   /**
-   * Counts what the executed command changed, and has replicas hear of it.
+   * Counts the changes of the executed command and propagates them to replicas.
    *
    * @return whether it changed data
    */
@@ -231,7 +233,7 @@ public final class CommandInvoker {
     return true;
   }
 
-  /** What clients of a replica wrote, and nobody but this copy will delete. */
+  /** Returns the expiry of keys that clients wrote to this replica, which no master will delete. */
   ReplicaExpiry replicaExpiry() {
     return replicaExpiry;
   }

@@ -20,7 +20,7 @@ public interface CommandObserver {
   /** A round of deleting expired keys took so long. */
   void recordExpiryCycle(long atMs, long tookNs);
 
-  /** Whether somebody watches every command. */
+  /** Whether any client is running MONITOR. */
   boolean isMonitored();
 
   /** Whether it is the turn of a command to be {@link #recordSample}; to be asked once for each. */

@@ -23,7 +23,7 @@ public final class CommandPreconditions {
   private static final int SHOWN_BYTES = 128;
   private static final String NOAUTH = "NOAUTH Authentication required.";
 
-  /** What a command that may need memory hears where there is none. */
+  /** The error for a command that may allocate memory when {@code maxmemory} is exceeded. */
   public static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
 
   private static final String NO_MULTI = "ERR Command not allowed inside a transaction";
@@ -32,7 +32,7 @@ public final class CommandPreconditions {
           + " call. This command is no longer allowed for the following reason: ";
   private static final String LOADING = "LOADING Redis is loading the dataset in memory";
 
-  /** Whoever watches over a copy shall hear of a disk that fails. */
+  /** PING is refused after a disk error too, so that monitoring notices the failure. */
   private static final String PING = "ping";
 
   private static final String PROTECTED =
@@ -46,7 +46,7 @@ public final class CommandPreconditions {
   private final AccessGuard access;
   private final SlotGuard slots;
 
-  /** Checks commands for one copy. */
+  /** Creates the checks for one copy. */
   public CommandPreconditions(
       Commands commands,
       CopyState copy,
@@ -60,7 +60,7 @@ public final class CommandPreconditions {
     this.slots = slots;
   }
 
-  /** Whether a command may now add to the replication log. */
+  /** Whether the command may append to the replication log if it is executed now. */
   static boolean mayReplicate(Session session, CommandSpec spec) {
     Transaction transaction = session.transaction();
     if (spec == null || transaction == null) {
@@ -69,7 +69,7 @@ public final class CommandPreconditions {
     return spec.name().equals(Transaction.EXEC) && transaction.mayReplicate();
   }
 
-  /** The error, code word first, that refuses the command, or null if it may run. */
+  /** Returns the error that refuses the command, including its prefix, or null if it may run. */
   public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     int arguments = batch.argumentCount(command);
     if (spec == null) {
@@ -104,7 +104,7 @@ public final class CommandPreconditions {
     if (session.kind() == ClientKind.MASTER) {
       return null;
     }
-    // Proxies know whose keys are whose, or else are refused for their old epoch.
+    // A proxy either knows the current slot owners or is refused because of its stale epoch.
     String moved =
         slots.isOn() && session.proxy() == null
             ? slots.refusal(spec, session, batch, command)
@@ -112,7 +112,9 @@ public final class CommandPreconditions {
     return moved == null ? refusalByCopy(spec, session, transaction) : moved;
   }
 
-  /** The error for a queued command that its user may not run any more; null if it may. */
+  /**
+   * Returns the error for a queued command that its user is no longer permitted to run, or null.
+   */
   String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
     Denial denial = access.denial(session, spec, batch, command);
     if (denial == null) {
@@ -131,13 +133,14 @@ public final class CommandPreconditions {
   }
 
   private String refusalByCopy(CommandSpec spec, Session session, Transaction transaction) {
-    // EXEC does what was queued.
+    // EXEC is checked against the commands that it will execute.
     Transaction executed =
         transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
     if (copy.lacksMemory() && needsMemory(spec, transaction, executed)) {
       return OOM;
     }
-    // A proxy sends on what was refused as a whole: a script must not begin and find out then.
+    // A proxy resends a request only if it was refused as a whole, so a script that may write must
+    // be refused before it starts.
     boolean scriptMayWrite =
         session.proxy() != null
             && (executed != null ? executed.runsScript() : spec.runsScript())
@@ -180,7 +183,7 @@ public final class CommandPreconditions {
     return allowed ? null : LOADING;
   }
 
-  /** What is queued takes memory whatever it does. */
+  /** Whether the command may allocate memory. Queuing any command in a transaction does. */
   private static boolean needsMemory(
       CommandSpec spec, Transaction transaction, Transaction executed) {
     return spec.has(CommandFlag.DENYOOM)

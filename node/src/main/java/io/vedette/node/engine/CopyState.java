@@ -60,8 +60,8 @@ public interface CopyState {
   }
 
   /**
-   * Whether writes wait for the end of a handover, which says who takes them. Proxies need not:
-   * they ask whoever it is by themselves.
+   * Whether writes wait for a handover to finish, so that clients can be redirected to the new
+   * master. Proxies do not need this, because they find the new master themselves.
    */
   default boolean awaitsSuccessor() {
     return false;
@@ -91,8 +91,8 @@ public interface CopyState {
   }
 
   /**
-   * Whether what was written may be acknowledged at this very moment. False where a lease ran out
-   * since: somebody else may be master by now.
+   * Whether writes may be acknowledged right now. False if the lease has expired since they were
+   * executed, because another copy may be the master by now.
    */
   default boolean mayAcknowledge() {
     return true;

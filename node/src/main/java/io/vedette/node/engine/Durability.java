@@ -77,7 +77,7 @@ public interface Durability {
   /** Bytes of the stream that wait to be written. */
   long unwrittenBytes();
 
-  /** Somebody waits until everything up to the offset is durable. */
+  /** Requests an fsync, because a caller waits for the log to be durable up to the offset. */
   void requestSync(long offset);
 
   /** The stream belongs to another history, or epoch, from the log's present end on. */

@@ -17,7 +17,7 @@ final class ExpiryPropagation implements ExpiryListener {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DELETE_FIELDS = "HDEL".getBytes(StandardCharsets.US_ASCII);
 
-  /** Longer commands would hold up whoever executes them. */
+  /** A longer command would stall the replica that executes it. */
   private static final int FIELDS_PER_COMMAND = 1000;
 
   private final Keyspace keyspace;

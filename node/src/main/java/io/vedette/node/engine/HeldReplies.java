@@ -26,19 +26,19 @@ public final class HeldReplies {
   private WriteConfirmation confirmation = WriteConfirmation.NONE;
   private long durableOffset = Durability.NOTHING;
 
-  /** The time that has passed, as it was said: no clock is read for a reply. */
+  /** The time accumulated by {@link #advanceTime}, so that holding a reply reads no clock. */
   private long nowMs;
 
   /**
-   * @param mayAcknowledge whether a write may be acknowledged at this very moment
-   * @param resume goes on with a client whose commands may have waited
+   * @param mayAcknowledge whether a write may be acknowledged right now
+   * @param resume resumes a client whose commands may have been waiting
    */
   public HeldReplies(BooleanSupplier mayAcknowledge, Consumer<ClientInputQueue> resume) {
     this.mayAcknowledge = mayAcknowledge;
     this.resume = resume;
   }
 
-  /** Says who confirms what is written. */
+  /** Sets the source of write confirmations. */
   public void setConfirmation(WriteConfirmation now) {
     confirmation = now;
   }
@@ -47,19 +47,20 @@ public final class HeldReplies {
     return queues[policy.ordinal()];
   }
 
-  // ---- ask
+  // ---- queries
 
-  /** Whether anybody's replies may have to wait for a confirmation. */
+  /** Whether any client's replies may have to wait for a confirmation. */
   boolean isConfirming() {
     return confirmation.isOn();
   }
 
   /**
-   * What must be confirmed before a reply may leave; {@link ConfirmPolicy#NO}: nothing.
+   * Returns the policy that must be satisfied before a reply is sent; {@link ConfirmPolicy#NO} if
+   * it need not wait.
    *
-   * @param wrote whether its commands changed data
-   * @param shown up to where it shows others' changes
-   * @param writtenOffset where the last write ends
+   * @param wrote whether the client's commands changed data
+   * @param shown the offset up to which the reply exposes other clients' changes
+   * @param writtenOffset the end offset of the last write
    */
   ConfirmPolicy requiredPolicy(Session client, boolean wrote, long shown, long writtenOffset) {
     if (!confirmation.isOn()) {
@@ -75,24 +76,29 @@ public final class HeldReplies {
     return of(ofWrites).isConfirmed(writtenOffset) ? ConfirmPolicy.NO : ofWrites;
   }
 
-  /** Up to where the stream must be safe for that; the parameters are the same. */
+  /**
+   * Returns the offset that a reply must wait for. The parameters are those of
+   * {@link #requiredPolicy}.
+   */
   static long offset(boolean wrote, long shown, long writtenOffset) {
     return wrote ? writtenOffset : Math.min(shown, writtenOffset);
   }
 
-  /** Whether everything up to the offset is on this copy's disk. */
+  /** Whether the log is fsynced on this copy up to the offset. */
   boolean isDurable(long offset) {
     return durableOffset >= offset;
   }
 
-  /** Whether clients hear of others' writes only when these are confirmed. */
+  /**
+   * Whether push messages about other clients' writes are held until those writes are confirmed.
+   */
   boolean holdsPushes() {
     return confirmation.pushPolicy() != ConfirmPolicy.NO;
   }
 
   // ---- hold
 
-  /** Keeps what was written until everything up to the offset is safe. */
+  /** Holds the buffered replies until the log is safe up to the offset. */
   void hold(
       ClientInputQueue client,
       ReplyBuffer reply,
@@ -103,7 +109,7 @@ public final class HeldReplies {
     hold(client, all, (int) reply.totalBytes(), offset, untilDurable, policy);
   }
 
-  /** Keeps a reply until everything up to the offset is safe. */
+  /** Holds a reply until the log is safe up to the offset. */
   void hold(
       ClientInputQueue client,
       byte[] reply,
@@ -116,14 +122,16 @@ public final class HeldReplies {
       OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
       queue.add(new Held(client, part, offset, untilDurable, nowMs));
     } catch (OutOfMemoryError e) {
-      // As where its socket finds no memory: this client goes, not the process.
+      // As when its socket runs out of memory: disconnect this client, do not stop the process.
       client.session().socket().abort();
       return;
     }
     request(queue);
   }
 
-  /** Keeps what a client is told of the command that runs, until what that writes is confirmed. */
+  /**
+   * Holds a push message caused by the running command until that command's writes are confirmed.
+   */
   void holdPush(ClientInputQueue client, byte[] bytes, int offset, int length) {
     byte[] push = new byte[length];
     System.arraycopy(bytes, offset, push, 0, length);
@@ -131,9 +139,9 @@ public final class HeldReplies {
   }
 
   /**
-   * What has run so far is in the log.
+   * Assigns an offset to the held push messages, now that the commands run so far are in the log.
    *
-   * @param writtenOffset where its last write ends
+   * @param writtenOffset the end offset of the last write
    */
   public void settle(long writtenOffset) {
     for (HeldReplyQueue queue : queues) {
@@ -152,7 +160,7 @@ public final class HeldReplies {
 
   // ---- release
 
-  /** Everything up to the offset is on this copy's disk. */
+  /** Called when the log is fsynced on this copy up to the offset. */
   public void onDurable(long offset) {
     durableOffset = offset;
     for (HeldReplyQueue queue : queues) {
@@ -160,13 +168,13 @@ public final class HeldReplies {
     }
   }
 
-  /** Everything up to the offset is confirmed as the policy asks. */
+  /** Called when the log is confirmed up to the offset under this policy. */
   public void onConfirmed(ConfirmPolicy policy, long offset) {
     of(policy).confirmed(offset);
     release(of(policy));
   }
 
-  /** Whether somebody waits for a confirmation by this policy. */
+  /** Whether any reply awaits confirmation under this policy. */
   public boolean isAwaited(ConfirmPolicy policy) {
     return of(policy).isAwaited();
   }
@@ -178,7 +186,7 @@ public final class HeldReplies {
     boolean may = mayAcknowledge.getAsBoolean();
     while (queue.hasSafe(durableOffset)) {
       Held next = queue.poll();
-      // Also of one that sends nothing more: it may still take its replies.
+      // This includes a client that has ended its input, because it may still read replies.
       if (may) {
         next.client.session().replies().release(next.reply);
       } else {
@@ -195,9 +203,9 @@ public final class HeldReplies {
   }
 
   /**
-   * Has replies wait for another policy from now on.
+   * Moves held replies to another policy.
    *
-   * @param whose the clients that it concerns
+   * @param whose selects the clients whose replies are moved
    */
   public void move(ConfirmPolicy from, ConfirmPolicy to, Predicate<Session> whose) {
     of(from).move(of(to), whose, nowMs);
@@ -208,7 +216,7 @@ public final class HeldReplies {
 
   // ---- failure
 
-  /** What waits may never become durable: these clients are left without a reply. */
+  /** Disconnects, without a reply, the clients that wait for an fsync that may never succeed. */
   public void drop() {
     durableOffset = Durability.NOTHING;
     for (HeldReplyQueue queue : queues) {
@@ -216,20 +224,20 @@ public final class HeldReplies {
     }
   }
 
-  /** Lets time pass, where somebody looks at how long replies wait. */
+  /** Advances the clock that measures how long replies have been held. */
   public void advanceTime(long ms) {
     nowMs += ms;
   }
 
-  /** Whether somebody has waited for so long for a confirmation by this policy. */
+  /** Whether a reply has awaited confirmation under this policy for at least {@code longestMs}. */
   public boolean isLate(ConfirmPolicy policy, long longestMs) {
     return of(policy).hasWaitedSince(nowMs - longestMs);
   }
 
   /**
-   * Who has waited too long for a confirmation gets an error instead of each reply.
+   * Replaces the replies that have awaited confirmation for too long with an error.
    *
-   * @return how many that were
+   * @return the number of held entries that timed out
    */
   public int refuseLate(ConfirmPolicy policy, long longestMs, String error) {
     int late = 0;
@@ -240,7 +248,10 @@ public final class HeldReplies {
     return late;
   }
 
-  /** Nobody will confirm anything any more: all who wait for it get an error for each reply. */
+  /**
+   * Replaces every reply that awaits confirmation with an error, because no more confirmations will
+   * arrive.
+   */
   public void refuseAll(String error) {
     List<Held> all =
         Stream.of(queues)
@@ -260,7 +271,7 @@ public final class HeldReplies {
     goOn(held.client);
   }
 
-  /** Replies that wait. */
+  /** Returns the number of held replies. */
   public int size() {
     int size = 0;
     for (HeldReplyQueue queue : queues) {
@@ -269,7 +280,7 @@ public final class HeldReplies {
     return size;
   }
 
-  /** Those of them that wait for a confirmation. */
+  /** Returns the number of held replies that await confirmation. */
   public int unconfirmed() {
     return size() - of(ConfirmPolicy.NO).size();
   }

@@ -45,7 +45,7 @@ final class HeldReplyQueue {
   private final ArrayDeque<Held> waiting = new ArrayDeque<>(0);
   private long confirmedOffset;
 
-  /** Up to where somebody waits for a confirmation. */
+  /** The highest offset for which a held reply awaits confirmation. */
   private long wantedOffset = Durability.NOTHING;
 
   /** Entries whose offset is {@link #OPEN}; they are the last ones. */
@@ -64,7 +64,7 @@ final class HeldReplyQueue {
     return offset <= confirmedOffset;
   }
 
-  /** Whether somebody waits for a confirmation. */
+  /** Whether any held reply awaits confirmation. */
   boolean isAwaited() {
     return wantedOffset > confirmedOffset;
   }
@@ -78,7 +78,10 @@ final class HeldReplyQueue {
     }
   }
 
-  /** What has run so far is in the log; answers whether somebody waited for that. */
+  /**
+   * Assigns the offset to all open entries, whose writes are now in the log; returns whether there
+   * were any.
+   */
   boolean settle(long writtenOffset) {
     if (open == 0) {
       return false;

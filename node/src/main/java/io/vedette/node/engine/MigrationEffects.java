@@ -40,7 +40,7 @@ final class MigrationEffects {
     slots = leaving.isEmpty() ? null : new SlotStreamFilter(leaving);
   }
 
-  /** Whether somebody reads the stream who needs explanations. */
+  /** Whether an importing shard reads the stream and needs these additional records. */
   boolean hasImporter() {
     return slots != null && stream.isMaster();
   }

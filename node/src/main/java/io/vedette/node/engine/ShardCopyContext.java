@@ -36,10 +36,10 @@ public final class ShardCopyContext {
   /**
    * Creates a context without subsystems.
    *
-   * @param random for what others must not foresee
-   * @param ports to whoever runs the copy
-   * @param keyspace that it serves
-   * @param authenticator knows who may connect
+   * @param random the source of values that must be unpredictable
+   * @param ports the interfaces to the runtime that hosts the copy
+   * @param keyspace the data that the copy serves
+   * @param authenticator checks the credentials of clients
    */
   public ShardCopyContext(
       CopySettings settings,
@@ -86,9 +86,9 @@ public final class ShardCopyContext {
     this.state = state;
   }
 
-  // ---- what all share
+  // ---- shared state
 
-  /** The configuration, as far as it may change. */
+  /** Returns the settings that can change at run time. */
   public CopySettings settings() {
     return settings;
   }
@@ -97,12 +97,12 @@ public final class ShardCopyContext {
     return clock;
   }
 
-  /** For what others must not foresee. */
+  /** Returns the source of values that must be unpredictable. */
   public RandomGenerator random() {
     return random;
   }
 
-  /** The way to whoever runs the copy. */
+  /** Returns the interfaces to the runtime that hosts the copy. */
   public ShardPorts ports() {
     return ports;
   }
@@ -111,42 +111,42 @@ public final class ShardCopyContext {
     return keyspace;
   }
 
-  /** The commands; each subsystem registers its own. */
+  /** Returns the command registry, in which each subsystem registers its own commands. */
   public Commands commands() {
     return commands;
   }
 
-  /** What the copy has done. */
+  /** Returns the copy's statistics. */
   public CopyStats stats() {
     return stats;
   }
 
-  /** Events of keys, for who wants to hear of them. */
+  /** Returns the publisher of keyspace notifications. */
   public KeyspaceEvents events() {
     return events;
   }
 
-  /** What an operator may set about clients. */
+  /** Returns the configurable rules for clients. */
   public ClientPolicy policy() {
     return policy;
   }
 
-  /** Who is connected. */
+  /** Returns the connected clients. */
   public Clients clients() {
     return clients;
   }
 
-  /** What clients are sent without having asked. */
+  /** Returns the sender of push messages, which clients receive without a request. */
   public PushMessages pushes() {
     return pushes;
   }
 
-  /** The copy as commands see it. */
+  /** Returns the view of the copy that command handlers use. */
   public ServerContext server() {
     return server;
   }
 
-  /** Replies that wait until what they tell of is safe. */
+  /** Returns the replies that are held until their writes are durable or confirmed. */
   public HeldReplies held() {
     return held;
   }

@@ -29,13 +29,15 @@ import io.vedette.store.keyspace.Keyspace;
  * {@link #run} resumes them.
  */
 public final class ShardCore {
-  /** Replies that are kept before the connection gets them, and an eighth with long values. */
+  /**
+   * Buffered replies are flushed at this size, or at eight times this size including large values.
+   */
   private static final int FLUSH_BYTES = 64 * 1024;
 
-  /** Longest that one tick may spend on deleting expired keys. */
+  /** The maximum time that one tick may spend on deleting expired keys. */
   private static final long EXPIRY_BUDGET_NS = 1_000_000;
 
-  /** What a client is told whose reply got lost for its size. */
+  /** The error that replaces a reply that is too large. */
   static final String TOO_LARGE =
       "ERR the command was executed, but its reply exceeds "
           + ReplyBuffer.MAX_REPLY_BYTES
@@ -63,10 +65,12 @@ public final class ShardCore {
   private final PostponePolicy postponePolicy;
   private final ProxiedUsers proxiedUsers;
 
-  /** What the running client's commands use; a client whose script is paused keeps its own. */
+  /**
+   * The context of the running client's commands. A client whose script is paused keeps its own.
+   */
   private ExecutionContext execContext;
 
-  /** Bytes of replies that the running client was sent since its commands go on. */
+  /** The reply bytes produced for the running client in the current call of {@link #run}. */
   private long sentInRun;
 
   private final ActiveExpiry activeExpiry;
@@ -114,7 +118,7 @@ public final class ShardCore {
     return before;
   }
 
-  /** Executes the client's input as far as it goes and sends the replies. */
+  /** Executes as much of the client's input as possible and sends the replies. */
   public void run(ClientInputQueue client) {
     if (client.isGone() || scriptScheduler.isRunningFor(client)) {
       return;
@@ -140,23 +144,23 @@ public final class ShardCore {
     }
   }
 
-  /** The commands that follow are this client's. */
+  /** Makes this session the running client. */
   void enter(Session session) {
     pushes.running(session);
     keyspace.notesAccess(session.touchesKeys());
   }
 
-  /** Nobody's commands are executed. */
+  /** Records that no client is running. */
   void leave() {
     pushes.running(null);
     keyspace.notesAccess(true);
   }
 
   /**
-   * Executes commands as far as they go.
+   * Executes commands until the input is exhausted or the client has to wait.
    *
-   * @param inTurn whether they may pause in their midst, which scripts must be able to
-   * @return false if the next command must, and is still to be executed
+   * @param inTurn whether a command may pause midway, which scripts require
+   * @return false if the next command must be able to pause and has not been executed
    */
   private boolean execute(ClientInputQueue client, boolean inTurn) {
     Session session = client.session();
@@ -183,7 +187,7 @@ public final class ShardCore {
           && spec.changesClient()
           && held.isConfirming()
           && !execContext.reply().isEmpty()) {
-        // What it was told so far may have to wait for others than what comes behind this.
+        // The replies so far may need a different confirmation policy than the later ones.
         flush(client);
         continue;
       }
@@ -216,7 +220,7 @@ public final class ShardCore {
     }
   }
 
-  /** Does what time asks for; to be called about ten times a second. */
+  /** Does periodic work, such as active expiry. Call it about ten times a second. */
   public void tick() {
     if (!scriptScheduler.isPaused()) {
       keyspace.advanceTo(clock.wallMs());
@@ -237,14 +241,18 @@ public final class ShardCore {
   }
 
   /**
-   * While writes wait the data must not change, or a reload would bring back what is gone. A write
-   * that was let in must not meet that midway: replicas would execute it with the key in place.
+   * Whether expired keys are hidden instead of deleted. While writes are held, the data must not
+   * change, or a reload would restore deleted keys. This does not apply during a write that was
+   * already admitted, because replicas would execute it with the key still present.
    */
   private boolean keepsExpired() {
     return !invoker.isWriting() && (copy.keepsExpired() || pause.holdsWrites());
   }
 
-  /** Flushes when much has gathered; says whether the client must first take what it got. */
+  /**
+   * Flushes the replies if many are buffered. Returns whether the client must read its replies
+   * before more commands run (backpressure).
+   */
   private boolean mustWait(ClientInputQueue client) {
     ReplyBuffer reply = execContext.reply();
     if (reply.size() >= FLUSH_BYTES || reply.totalBytes() >= 8 * FLUSH_BYTES) {
@@ -266,12 +274,12 @@ public final class ShardCore {
     boolean unconfirmed = awaited != ConfirmPolicy.NO;
     sentInRun += reply.size();
     if (pushes.isOverLimit(session, sentInRun)) {
-      // As in Redis, which sends nothing before the commands are done that came in one piece.
+      // As in Redis, which sends nothing until all commands from one read have been executed.
       session.closeAfterReply(true);
       session.socket().abort();
     } else if (reply.isOverfull() || (wrote || unconfirmed) && !copy.mayAcknowledge()) {
-      // No memory even for an error; or the process stood still between execution and reply, and
-      // nobody may hear of these writes.
+      // Either there is no memory even for an error, or the process was paused between execution
+      // and reply, and these writes must not be acknowledged.
       session.closeAfterReply(true);
     } else if (unconfirmed || wrote && copy.holdsReplies() && !held.isDurable(written)) {
       // A write that was rolled back adds nothing to the log, so no fsync would release it.
@@ -311,7 +319,7 @@ public final class ShardCore {
       refusal = locks.refusal(session, spec, batch, command);
     }
     if (refusal != null) {
-      // A container that lacks the subcommand was not meant.
+      // An unknown subcommand is not counted against its container command.
       boolean isMeant = spec == null || !spec.isContainer() || batch.argumentCount(command) == 1;
       stats.rejected(isMeant ? spec : null, refusal);
       if (session.proxy() != null) {
@@ -341,7 +349,10 @@ public final class ShardCore {
     }
   }
 
-  /** A proxy's clients wait beside its connection, any other client blocks its own. */
+  /**
+   * Blocks a command. A proxy's client waits without blocking the shared connection; any other
+   * client blocks its own connection.
+   */
   private void await(
       Session session, CommandBatch batch, int command, CommandSpec spec, KeyWait wait) {
     long id = session.proxy() == null ? -1 : session.proxy().takeWaitId();
@@ -353,14 +364,17 @@ public final class ShardCore {
     }
   }
 
-  /** Serves the clients that wait for what the running client wrote. */
+  /** Serves the clients that are blocked on keys that the running client wrote. */
   private void serveBlocked() {
     if (blocking.hasWork() && !pause.holdsWrites() && !scriptScheduler.isPaused()) {
       blocking.serve();
     }
   }
 
-  /** Serves the clients that wait for what others than clients wrote, or for a pause's end. */
+  /**
+   * Serves the blocked clients that were woken by a write that came from no client, or by the end
+   * of a pause.
+   */
   public void serveWoken() {
     if (blocking.hasWork() && !pause.holdsWrites() && !scriptScheduler.isPaused()) {
       keyspace.advanceTo(clock.wallMs());
@@ -396,7 +410,7 @@ public final class ShardCore {
     }
   }
 
-  /** EXEC: what was queued, with nothing between. */
+  /** Executes the queued commands of a transaction atomically, for EXEC. */
   private void runQueued(Transaction transaction) {
     Execution execution = execContext.execution();
     CommandBatch outerBatch = execution.batch();
@@ -434,7 +448,7 @@ public final class ShardCore {
       execution.mayBlock(true);
       stream.endTransaction();
     } catch (RuntimeException | VirtualMachineError e) {
-      // Handlers' failures are answers: this is one of the replication log.
+      // Handler failures become error replies, so this failure comes from the replication log.
       throw PartialWriteError.of(Transaction.EXEC, e);
     }
     if (stream.offset() != offsetBefore) {

@@ -7,44 +7,44 @@ public sealed interface ShardMessage {
   /** A client has input to execute. */
   record Input(ClientInputQueue client) implements ShardMessage {}
 
-  /** A client's connection has room for replies again. */
+  /** A client's connection can accept replies again. */
   record Writable(ClientInputQueue client) implements ShardMessage {}
 
   /** A client has connected. */
   record Connected(ClientInputQueue client) implements ShardMessage {}
 
-  /** A client sends nothing more; what it sent before stands in front of this. */
+  /** A client has ended its input. Everything that it sent is ahead of this message. */
   record Ended(ClientInputQueue client) implements ShardMessage {}
 
   /** A client's connection is closed. */
   record Disconnected(ClientInputQueue client) implements ShardMessage {}
 
-  /** Something to do on the shard's thread, in its turn. */
+  /** A task to run on the shard's thread, in order with the other messages. */
   record Task(Runnable task) implements ShardMessage {}
 
   /**
-   * The same where it reads or changes all data: it waits while a script stands half way.
+   * A task that reads or changes the whole data set, and therefore waits while a script is paused.
    *
-   * @param streamBytes of the master's stream that it holds meanwhile
+   * @param streamBytes the bytes of the master's stream that the task holds while it waits
    */
   record DataTask(long streamBytes, Runnable task) implements ShardMessage {}
 
   /**
    * A message for the subsystem of the given class.
    *
-   * @param <P> its type
+   * @param <P> the subsystem's type
    */
   record ToSubsystem<P extends Subsystem>(Class<P> subsystem, Consumer<P> what)
       implements ShardMessage {}
 
   /**
-   * The process ends: the copy gives up its lease for good, then runs what follows, which is to
-   * close the port. In this order, since a closed port tells the sentinels that nobody can
-   * acknowledge writes here any more.
+   * The process is stopping. The copy permanently gives up its lease and then runs {@code then},
+   * which closes the port. The order matters: sentinels take a closed port as proof that this copy
+   * can no longer acknowledge writes.
    */
   record Retire(Runnable then) implements ShardMessage {}
 
-  /** A tenth of a second has passed. */
+  /** The periodic timer, sent every 100 ms. */
   enum Tick implements ShardMessage {
     INSTANCE
   }

@@ -68,7 +68,7 @@ public final class StreamExecutor implements ReplicatedCommandExecutor, AofRepla
     observation = observer;
   }
 
-  /** Has somebody told who the master is; null: there is no link. */
+  /** Sets the listener that receives the master's session, or null when there is no link. */
   public void onMaster(Consumer<Session> listener) {
     masters = listener;
   }

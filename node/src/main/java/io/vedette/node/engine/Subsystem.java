@@ -16,30 +16,32 @@ import java.util.Optional;
  * {@link SubsystemDescriptor} in {@code CopySubsystems}.
  */
 public interface Subsystem {
-  /** Tells of itself in a section of INFO; metrics and pages show the same. */
+  /**
+   * Adds this subsystem's fields to a section of INFO. Metrics and the dashboard use the same data.
+   */
   default void reportStats(InfoSection section, StatsSink out) {}
 
   /**
-   * The copy begins to serve.
+   * Called when the copy starts to serve.
    *
-   * @param data what its files held, which are its data now; empty if there was nothing to load
+   * @param data the state loaded from its files; empty if there was nothing to load
    */
   default void onStart(Optional<RecoveredState> data) {}
 
-  /** The copy follows this master from now on; empty: it is a master itself. */
+  /** Called when the copy starts to follow this master; empty if it has become a master itself. */
   default void onMasterChanged(Optional<Endpoint> master) {}
 
-  /** Time passed; called about ten times a second. */
+  /** Does periodic work; called about ten times a second. */
   default void tick() {}
 
   /**
-   * What to do behind each message that the copy has handled, most of which are batches of clients;
-   * null: nothing. Asked for once, since it is done so often.
+   * Returns an action to run after each message that the copy handles (mostly batches of client
+   * commands), or null for none. Queried only once, because the action is on the hot path.
    */
   default Runnable afterMessageHook() {
     return null;
   }
 
-  /** The process ends: whatever makes the copy a master is given up now, for good. */
+  /** Called when the process is stopping. The copy permanently gives up acting as a master. */
   default void retire() {}
 }

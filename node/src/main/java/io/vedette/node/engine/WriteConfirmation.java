@@ -62,6 +62,6 @@ public interface WriteConfirmation {
    */
   long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command);
 
-  /** Somebody waits for this who did not before. */
+  /** Called when a reply starts to wait for a confirmation under this policy. */
   void request(ConfirmPolicy policy);
 }

@@ -65,8 +65,8 @@ public final class LogReader implements AutoCloseable {
   }
 
   /**
-   * Lets the log go on without this reader, but never uses the memory again that lies between here
-   * and the log's end: somebody on another thread may still be reading it.
+   * Closes this reader and prevents reuse of the memory between its position and the end of the
+   * log, because another thread may still be reading it.
    */
   public void abandon() {
     for (ReplicationLog.Chunk left = chunk; left != null; left = left.next) {

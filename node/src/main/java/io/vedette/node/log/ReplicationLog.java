@@ -19,10 +19,10 @@ import java.util.List;
  * around the writes of a transaction. Confined to the shard's thread.
  */
 public final class ReplicationLog {
-  /** {@code repl-backlog-size} when not configured. */
+  /** The default of {@code repl-backlog-size}. */
   public static final long DEFAULT_BACKLOG_BYTES = 16L * 1024 * 1024;
 
-  /** Redis refuses smaller backlogs, too. */
+  /** The smallest backlog, the same as in Redis. */
   public static final long MIN_BACKLOG_BYTES = 16L * 1024;
 
   static final int CHUNK_BYTES = 64 * 1024;
@@ -31,22 +31,22 @@ public final class ReplicationLog {
   private static final byte[] MULTI = CommandText.of("MULTI");
   private static final byte[] EXEC = CommandText.of("EXEC");
 
-  /** A piece of the log: a part of an array, or of a long value. */
+  /** A piece of the log: a range of an array or of a large value. */
   static final class Chunk {
     final byte[] bytes;
     final PagedBytes pages;
 
-    /** Where it begins in its array or value. */
+    /** The index at which the chunk starts in its array or value. */
     final int from;
 
-    /** Offset of its first byte. */
+    /** The log offset of the chunk's first byte. */
     long start;
 
     int length;
     Chunk next;
     boolean mayBeReused = true;
 
-    /** Whether a later chunk has the rest of the array. */
+    /** Whether a later chunk uses the rest of the array. */
     private boolean sharesArray;
 
     private Chunk(byte[] bytes, PagedBytes pages, int from, long start) {
@@ -74,30 +74,29 @@ public final class ReplicationLog {
   private final ArrayDeque<byte[]> spare = new ArrayDeque<>(MAX_SPARE_CHUNKS);
   private boolean keepsBacklog = true;
 
-  /** The database that the stream's reader has selected. */
+  /** The database that is currently selected in the stream. */
   private int database = NO_DATABASE;
 
-  /** What the present transaction has written: it comes into the log as a whole. */
+  /** The writes of the current transaction, which enter the log together when it ends. */
   private final BufferedEffects held = new BufferedEffects();
 
   private boolean inTransaction;
 
-  /** Where what concerned no data began and ended, the last time. */
+  /** The start and end offsets of the latest run of control commands, which change no data. */
   private long asideFrom;
 
   private long asideTo = -1;
 
   /**
-   * @param backlogBytes how many bytes are kept for replicas that come back, {@code
-   *     repl-backlog-size}
-   * @param offsetBytes the offset to begin at
+   * @param backlogBytes how many bytes are kept for partial resyncs ({@code repl-backlog-size})
+   * @param offsetBytes the initial offset
    */
   public ReplicationLog(long backlogBytes, long offsetBytes) {
     this.backlogBytes = Math.max(backlogBytes, MIN_BACKLOG_BYTES);
     begin(offsetBytes);
   }
 
-  /** A log at 0 that keeps no backlog until it is {@linkplain #keepBacklog asked to}. */
+  /** Creates a log at offset 0 that keeps no backlog until {@link #keepBacklog} is called. */
   public static ReplicationLog withoutBacklog(long backlogBytes) {
     ReplicationLog log = new ReplicationLog(backlogBytes, 0);
     log.keepsBacklog = false;
@@ -116,12 +115,12 @@ public final class ReplicationLog {
     tail = head;
   }
 
-  /** Whether the last bytes stay for replicas that come back, and not only what is being read. */
+  /** Whether recent bytes are kept for partial resyncs, even if no reader needs them. */
   public boolean keepsBacklog() {
     return keepsBacklog;
   }
 
-  /** There is, or may come, a replica that wants to continue from what is written from now on. */
+  /** Starts to keep a backlog, because a replica may later resume from the current offset. */
   public void keepBacklog() {
     keepsBacklog = true;
     if (tail.bytes == NO_ROOM) {
@@ -129,17 +128,17 @@ public final class ReplicationLog {
     }
   }
 
-  /** Bytes written since the history began. */
+  /** Returns the number of bytes written since the history began. */
   public long offset() {
     return tail.start + tail.length;
   }
 
-  /** Where the last write ends. What stands behind it concerns no data. */
+  /** Returns the end offset of the last write. Only control commands follow it. */
   public long writtenOffset() {
     return asideTo == offset() ? asideFrom : offset();
   }
 
-  /** The offset from which bytes are still there. */
+  /** Returns the offset of the oldest byte that is still in memory. */
   public long firstOffset() {
     return head.start;
   }
@@ -148,12 +147,12 @@ public final class ReplicationLog {
     return backlogBytes;
   }
 
-  /** Changes {@code repl-backlog-size}; bytes beyond a smaller one go as the log grows. */
+  /** Changes {@code repl-backlog-size}. Excess bytes are dropped as the log grows. */
   public void resizeBacklog(long bytes) {
     backlogBytes = Math.max(bytes, MIN_BACKLOG_BYTES);
   }
 
-  /** Appends a write to a database, given as the RESP bytes that repeat it. */
+  /** Appends a write to a database, given as the RESP bytes that replay it. */
   public void append(int inDatabase, byte[] bytes, int from, int length) {
     if (inTransaction) {
       held.begin(inDatabase);
@@ -175,7 +174,7 @@ public final class ReplicationLog {
     }
   }
 
-  /** The same of a long value, which is shared and not copied. */
+  /** Appends a large value to the write that {@link #append} began. It is shared, not copied. */
   public void appendMore(PagedBytes pages) {
     if (inTransaction) {
       held.add(pages);
@@ -190,7 +189,7 @@ public final class ReplicationLog {
     append(inDatabase, command, 0, command.length);
   }
 
-  /** What follows belongs to this database. */
+  /** Appends SELECT, unless the database is already selected. */
   void select(int inDatabase) {
     if (inDatabase != database) {
       database = inDatabase;
@@ -200,17 +199,17 @@ public final class ReplicationLog {
   }
 
   /**
-   * What follows belongs together, until {@link #endTransaction}. Till then it is not in the log,
-   * to which others may write meanwhile what concerns no data.
+   * Begins a transaction. Its writes are buffered until {@link #endTransaction}; control commands
+   * may still be appended to the log in the meantime.
    */
   public void beginTransaction() {
     inTransaction = true;
   }
 
   /**
-   * The next write consists of several commands that belong together.
+   * Declares that the next write consists of several commands that must be applied atomically.
    *
-   * @return whether a transaction begins for it, which the caller is to end
+   * @return whether this began a transaction, which the caller must end
    */
   public boolean beginMultiCommand() {
     boolean begins = !inTransaction;
@@ -219,17 +218,19 @@ public final class ReplicationLog {
     return begins;
   }
 
-  /** A place in the present transaction. */
+  /** Returns a savepoint in the current transaction. */
   public BufferedEffects.Mark mark() {
     return held.mark();
   }
 
-  /** Forgets what the transaction has written since. */
+  /** Discards what the transaction has written since the savepoint. */
   public void rollBackTo(BufferedEffects.Mark mark) {
     held.rollBackTo(mark);
   }
 
-  /** Ends a transaction: one write stands by itself, more stand between MULTI and EXEC. */
+  /**
+   * Ends a transaction. A single write is appended as is; several are wrapped in MULTI and EXEC.
+   */
   public void endTransaction() {
     inTransaction = false;
     if (held.commands() > 1) {
@@ -241,14 +242,20 @@ public final class ReplicationLog {
     }
   }
 
-  /** Appends what concerns no data: a question to replicas, or a sign of life. */
+  /**
+   * Appends a control command that changes no data, such as an acknowledgment request or a
+   * heartbeat.
+   */
   public void appendControl(byte[] bytes) {
     asideFrom = writtenOffset();
     appendRaw(bytes, 0, bytes.length);
     asideTo = offset();
   }
 
-  /** Appends bytes of the stream as they are: what a replica got, or what concerns no database. */
+  /**
+   * Appends bytes unchanged: the stream that a replica received, or a command that belongs to no
+   * database.
+   */
   public void appendRaw(byte[] bytes, int from, int length) {
     Chunk last = tail;
     if (length <= last.room()) {
@@ -275,7 +282,7 @@ public final class ReplicationLog {
     }
   }
 
-  /** Appends a long value as a part of the stream. */
+  /** Appends a large value to the stream without copying it. */
   public void appendRaw(PagedBytes pages) {
     Chunk last = tail;
     if (last.bytes == NO_ROOM) {
@@ -286,7 +293,7 @@ public final class ReplicationLog {
     Chunk value = new Chunk(null, pages.retain(), 0, last.end());
     value.length = pages.length();
     add(value);
-    // What follows goes on in the array of what came before.
+    // Later bytes continue in the array of the chunk before the value.
     last.sharesArray = true;
     add(new Chunk(last.bytes, null, last.from + last.length, value.end()));
     tail.mayBeReused = last.mayBeReused;
@@ -324,25 +331,25 @@ public final class ReplicationLog {
     }
   }
 
-  /** The next write says its database again, whatever was selected before. */
+  /** Forces a SELECT before the next write. */
   public void forgetDatabase() {
     database = NO_DATABASE;
   }
 
-  /** The database that the stream's reader has selected, or -1 when the next write will say. */
+  /** Returns the database selected in the stream, or -1 if the next write will select one. */
   public int selectedDatabase() {
     return database;
   }
 
-  /** Tells which database the stream has selected, where its bytes came from a master. */
+  /** Records the database selected in a stream that was received from a master. */
   public void setSelectedDatabase(int index) {
     database = index;
   }
 
   /**
-   * Forgets all bytes and goes on at another offset, as a replica does that loads a snapshot.
+   * Discards all bytes and continues at another offset, as when a replica loads a snapshot.
    *
-   * @throws IllegalStateException if somebody is still reading
+   * @throws IllegalStateException if a reader is still open
    */
   public void restart(long offsetBytes) {
     if (!readers.isEmpty()) {
@@ -356,7 +363,7 @@ public final class ReplicationLog {
     held.clear();
   }
 
-  /** Bytes of memory in use; long values count where they are kept. */
+  /** Returns the memory in use, in bytes. Large values are accounted for elsewhere. */
   public long memoryBytes() {
     long chunks = spare.size();
     for (Chunk chunk = head; chunk != null; chunk = chunk.next) {
@@ -366,9 +373,10 @@ public final class ReplicationLog {
   }
 
   /**
-   * Reads from an offset on.
+   * Opens a reader at an offset.
    *
-   * @throws IllegalArgumentException if the bytes there are gone, or not written yet
+   * @throws IllegalArgumentException if the bytes at that offset were dropped or are not written
+   *     yet
    */
   public LogReader read(long fromOffset) {
     if (fromOffset < firstOffset() || fromOffset > offset()) {

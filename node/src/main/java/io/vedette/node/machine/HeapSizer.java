@@ -31,8 +31,8 @@ public final class HeapSizer {
   private static final long MIN_BYTES = 64L << 20;
 
   /**
-   * Smaller heaps have no goal: to follow the collector takes 50 ms of processor time to begin
-   * with.
+   * Smaller heaps get no target size, because monitoring the collector costs 50 ms of CPU time at
+   * startup.
    */
   private static final long FROM_BYTES = 192L << 20;
 
@@ -114,7 +114,7 @@ public final class HeapSizer {
         .allMatch(collector -> collector.getName().startsWith(ZGC));
   }
 
-  /** Pages count as well: those that nobody gave back are found by a collection. */
+  /** Includes off-heap pages, because a collection also finds those that were never released. */
   private synchronized long usedBytes() {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + pageBytes;
   }

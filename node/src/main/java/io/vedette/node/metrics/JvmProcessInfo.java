@@ -81,7 +81,7 @@ public final class JvmProcessInfo implements ProcessInfo {
     return HeapReport.now();
   }
 
-  /** Collections wait for the whole heap; whoever asks during one is served by it. */
+  /** A collection covers the whole heap, so a request made during one does not start another. */
   @Override
   public void collect() {
     if (collecting.compareAndSet(false, true)) {
@@ -120,10 +120,10 @@ public final class JvmProcessInfo implements ProcessInfo {
   }
 
   /**
-   * A figure of the kernel's that it tells in kilobytes; others are in pages, whose size differs
-   * between machines.
+   * Returns, in bytes, a kernel statistic that is reported in kilobytes. Other statistics are in
+   * memory pages, whose size differs between machines.
    *
-   * @return 0 if it is not there
+   * @return 0 if the statistic is missing
    */
   static long bytes(String stats, String name) {
     return stats

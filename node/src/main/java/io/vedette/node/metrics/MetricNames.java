@@ -7,10 +7,10 @@ final class MetricNames {
   private static final String COUNTER = "_total";
 
   /**
-   * One number.
+   * One metric.
    *
-   * @param figure its name in INFO
-   * @param scale by which it is multiplied
+   * @param figure the name of its INFO field
+   * @param scale the factor by which the field's value is multiplied
    */
   record Entry(String figure, String name, double scale, String help) {
     boolean isCounter() {

@@ -92,7 +92,7 @@ public final class NodeStatsJson {
     return Json.write(commands);
   }
 
-  /** As somebody would type it. */
+  /** Formats a command as a user would type it. */
   private static String words(byte[][] arguments) {
     return Arrays.stream(arguments)
         .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))

@@ -19,7 +19,7 @@ final class CopyPort implements HostedCopy.Port {
     this.number = number;
   }
 
-  /** Fails where somebody else listens, while there is nothing yet that had to be undone. */
+  /** Fails if another process listens on the port, before anything has to be undone. */
   void check() throws IOException {
     BindAddress.openAll(BindAddress.parse(host.config().get(NodeDirectives.BIND)), this::probe);
   }

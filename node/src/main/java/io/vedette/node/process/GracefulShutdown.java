@@ -154,7 +154,7 @@ public final class GracefulShutdown {
     }
   }
 
-  /** Whether the process is about to end, unless a copy cannot or somebody cancels it. */
+  /** Whether a shutdown is in progress. It may still fail in a copy or be aborted. */
   synchronized boolean isInProgress() {
     return inProgress;
   }

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
 
-  /** Until a topology is known, somebody may be waiting for this node to place the shards. */
+  /** Short, because until a topology is known, shard placement may be waiting for this node. */
   private static final Duration ANNOUNCE_EVERY_AT_START = Duration.ofMillis(200);
 
   private static final Duration ASK_TO_LEAVE_EVERY = Duration.ofMillis(100);

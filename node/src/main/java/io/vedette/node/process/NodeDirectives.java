@@ -63,7 +63,7 @@ public final class NodeDirectives {
         ProxyDirectives.ATOMIC);
   }
 
-  /** Who else may take part in the control plane. */
+  /** Returns the rules for authenticating control plane peers. */
   static PeerAuthentication peerAuthentication(ConfigSet config) throws ConfigException {
     return PeerAuthentication.of(
         config.get(ControlDirectives.SECRET_FILE),

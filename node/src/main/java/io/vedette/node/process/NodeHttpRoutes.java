@@ -111,7 +111,7 @@ public final class NodeHttpRoutes {
         .toList();
   }
 
-  /** Takes part in the page that shows the whole database. */
+  /** Serves the database's dashboard and answers its queries about this node. */
   void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries peerQueries) {
     peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
     peerQueries.answer(

@@ -44,7 +44,8 @@ public final class ServerProcess {
    *     operator
    */
   public static void start(List<String> arguments) throws Exception {
-    // The directives' classes have loggers: whoever is there when the first is made serves all.
+    // Must come first: the directives' classes have loggers, and the backend that is installed when
+    // the first logger is created serves all of them.
     ServerLog.install();
     CommandLine line = CommandLine.parse(arguments);
     byte[] input = line.standardInput() ? System.in.readAllBytes() : new byte[0];

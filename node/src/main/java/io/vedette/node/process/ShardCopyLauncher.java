@@ -100,7 +100,7 @@ public final class ShardCopyLauncher {
     this.users = AccessDirectives.users(host.config());
   }
 
-  /** The folder of the copy's files, without what a crash left in it. */
+  /** Returns the copy's data directory, after removing temporary files left by a crash. */
   private static Path directory(ConfigSet config, Optional<CopyMembership> membership)
       throws IOException {
     Path directory =
@@ -113,15 +113,16 @@ public final class ShardCopyLauncher {
   }
 
   /**
-   * Starts a copy; it serves before it is an actor, see {@link io.vedette.node.engine.ShardActor}.
+   * Starts a copy. It serves clients before its actor starts; see
+   * {@link io.vedette.node.engine.ShardActor}.
    *
-   * @param loop index of its event loop
-   * @param port that it listens on, as it tells masters
-   * @param membership present where sentinels decide its role
-   * @param onServing told when the copy has loaded what its files hold; on its thread
-   * @param actorWanted called when something begins that waits for the copy to be an actor
-   * @throws IOException if the port cannot be bound, the folder of its files cannot be made, or
-   *     {@code aclfile} is no such file
+   * @param loop the index of its event loop
+   * @param port the port that it listens on and announces to masters
+   * @param membership present if sentinels decide its role
+   * @param serves called on the copy's thread when it has loaded its data files
+   * @param actorWanted called when an operation has to wait for the copy's actor to start
+   * @throws IOException if the port cannot be bound, the data directory cannot be created, or
+   *     {@code aclfile} is not a valid ACL file
    */
   public static ShardRunner start(
       Host host,

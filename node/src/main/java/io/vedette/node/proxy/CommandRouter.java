@@ -31,7 +31,7 @@ import java.util.List;
 final class CommandRouter implements CommandDispatch {
   private static final int WEB_WORD_BYTES = 6;
 
-  /** The keys of a reader of streams follow. */
+  /** The argument of XREAD and XREADGROUP that precedes the keys. */
   private static final String STREAMS = "STREAMS";
 
   private final ProxyCore core;
@@ -181,7 +181,10 @@ final class CommandRouter implements CommandDispatch {
     return true;
   }
 
-  /** A browser that a web page made talk to us is hung up on, before its body can do harm. */
+  /**
+   * Detects an HTTP request from a browser (cross-protocol scripting), so that the connection is
+   * closed before the request's body is executed.
+   */
   private static boolean isWebRequest(CommandBatch batch, int command) {
     String name = CommandErrors.text(batch, command, 0, WEB_WORD_BYTES);
     return name.equalsIgnoreCase("post") || name.equalsIgnoreCase("host:");
@@ -204,7 +207,7 @@ final class CommandRouter implements CommandDispatch {
     return true;
   }
 
-  /** Has one of the keys' shards coordinate the command. */
+  /** Runs the command as a cross-shard transaction, coordinated by one of its keys' shards. */
   private boolean across(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     boolean hasUndeclaredKeys =
         spec.runsScript()
@@ -223,7 +226,10 @@ final class CommandRouter implements CommandDispatch {
     return isBegun;
   }
 
-  /** Only the shard sees what the command touches, and must know the rights of a limited user. */
+  /**
+   * Sends the command with the permissions of a restricted user attached, because only the shard
+   * sees which keys it accesses.
+   */
   private void sendJudged(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     CommandBatch judged = ProxyUsers.wrapForAclCheck(session.info(), batch, command);
@@ -250,7 +256,7 @@ final class CommandRouter implements CommandDispatch {
     return true;
   }
 
-  /** Whether a reader of streams wants to wait. */
+  /** Whether an XREAD or XREADGROUP has the BLOCK option. */
   private static boolean isToBlock(CommandBatch batch, int command) {
     for (int i = 1; i < batch.argumentCount(command); i++) {
       String word = CommandErrors.text(batch, command, i, STREAMS.length() + 1);
@@ -264,7 +270,10 @@ final class CommandRouter implements CommandDispatch {
     return false;
   }
 
-  /** What may wait for keys does so beside the connection; the client's next commands wait too. */
+  /**
+   * Routes a blocking command. It waits without blocking the shared upstream connection, but the
+   * client's later commands wait for it.
+   */
   private boolean await(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
     if (shard == SlotRouting.CROSS) {

@@ -87,7 +87,7 @@ final class KeyShardResolver implements ShardResolver {
     return keys;
   }
 
-  /** It goes by its channel, unless it is part of a transaction. */
+  /** A published message is routed by its channel, unless it is in a transaction. */
   @Override
   public boolean isMessage(CommandBatch request) {
     CommandSpec last = specOf(request, request.size() - 1);

@@ -45,41 +45,43 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final int INITIAL_OUT_BYTES = 512;
 
-  /** A client that has asked for nothing for so long is between two uses of its connection. */
+  /** A client that has sent nothing for this long is considered idle. */
   private static final int QUIET_MS = 100;
 
-  /** After which nothing that the kernel was asked for before is still on its way. */
+  /**
+   * How long after reading stops until no read that was already submitted can still deliver data.
+   */
   private static final int STILL_MS = 10;
 
   private final ProxyLoop loop;
 
-  /** What the client brings from another process; null for one that has just connected. */
+  /** The session state handed over by another process; null for a newly connected client. */
   private final SessionSnapshot handoffSnapshot;
 
   private final OutputBackpressure.Share untaken = OutputBackpressure.ofProcess().share();
   private Channel channel;
   private ProxySession session;
 
-  /** Input that is no whole command yet, or that the paused session has not run. */
+  /** Input that is not a complete command yet, or that the paused session has not run. */
   private CommandBatch batch;
 
   private ByteBuf out;
   private boolean closeAfterOutput;
   private boolean violated;
 
-  /** Whether input that only an authenticated client may send waits for the commands before it. */
+  /** Whether input that requires authentication is waiting for the commands before it to finish. */
   private boolean awaitsLogin;
 
-  /** Whether the client sends nothing more. */
+  /** Whether the client has ended its input. */
   private boolean ended;
 
-  /** Whether the proxy ends, and the connection with it as soon as nothing is left to answer. */
+  /** Whether the proxy is stopping, so that the connection closes once all replies are sent. */
   private boolean leaving;
 
-  /** Whether the client has left, so that its replies go nowhere. */
+  /** Whether the client no longer accepts output, so that its replies are discarded. */
   private boolean takesNothing;
 
-  /** Since when nothing is read, because the connection is about to move; 0: it is not. */
+  /** When reading was stopped in preparation for a handoff; 0 if it is not stopped. */
   private long stoppedMs;
 
   ProxyConnection(ProxyLoop loop, SessionSnapshot handoffSnapshot) {
@@ -156,7 +158,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     take(input);
   }
 
-  /** The long value of which more bytes are to come, or null. */
+  /** Returns the large value that is still being received, or null. */
   PagedBytes incomplete() {
     return batch == null ? null : batch.incomplete();
   }
@@ -169,7 +171,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
       loop.parser().parse(input, session.limits());
     } catch (ProtocolException e) {
       violation = e.getMessage();
-      // What follows an AUTH in one read is judged by what the AUTH achieves.
+      // Input after an AUTH in the same read is parsed with the limits that apply after the AUTH.
       awaitsLogin = e.needsLogin() && input.size() > 0;
       violated = !awaitsLogin;
     }
@@ -196,7 +198,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     }
   }
 
-  /** All commands have run: only an incomplete one needs to stay. */
+  /** Keeps only the incomplete command, if any, after all complete commands have run. */
   private void keepPartial(CommandBatch input) {
     if (violated || !input.hasPartial()) {
       batch = null;
@@ -234,7 +236,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event == ChannelOutputShutdownEvent.INSTANCE) {
-      // What the client sent may still be in the socket.
+      // Keep reading: the client's input may still be in the socket.
       endOutput();
       if (session != null) {
         session.onWritable();
@@ -283,8 +285,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // A reset or a broken pipe is the end of a connection, not an event worth a stack trace. It
-    // ends the half that it concerns, which is told as an event.
+    // A reset or broken pipe is a normal disconnect and needs no stack trace. It closes only the
+    // affected direction, which is reported as a separate event.
     if (!(cause instanceof IOException)) {
       LOG.warn(
           "Closing the connection to client {} after an error",
@@ -304,12 +306,12 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   }
 
   /**
-   * The proxy ends. A client that asks one thing after the other is closed right behind a reply,
-   * when it has nothing under way; one that waits for keys stops waiting. To be called again until
-   * the connection is gone.
+   * Closes the connection gracefully because the proxy is stopping. An active client is
+   * disconnected right after a reply, when it has no command in flight; a blocked client stops
+   * waiting. Call this repeatedly until the connection is closed.
    *
-   * @param nowIfIdle whether to close it now if it asks nothing
-   * @return whether that was done
+   * @param nowIfIdle whether to close the connection now if the client is idle
+   * @return whether the connection is being closed as idle
    */
   boolean closeForShutdown(boolean nowIfIdle) {
     leaving = true;
@@ -324,12 +326,12 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     return true;
   }
 
-  /** Its client; null before the connection stands. */
+  /** Returns the client's session; null until the connection is active. */
   ProxySession session() {
     return session;
   }
 
-  /** Whether another process can go on in this one's place. */
+  /** Whether the connection can be handed off to another process. */
   boolean isMovable() {
     return !violated
         && !ended
@@ -341,8 +343,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
   }
 
   /**
-   * Gives the connection to another process as soon as nothing is under way on it; to be called
-   * again until it is gone. What the client sends meanwhile waits in the kernel.
+   * Hands the connection off to another process once nothing is in flight on it. Call this
+   * repeatedly until the connection is gone. Input that arrives in the meantime waits in the
+   * kernel.
    */
   void move(SocketHandoffChannel way) throws IOException {
     loop.core().maintenance().close();
@@ -400,7 +403,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     out = channel.alloc().directBuffer(INITIAL_OUT_BYTES);
   }
 
-  /** Sends what was appended in this iteration. */
+  /** Sends the output that was appended in this loop iteration. */
   void flushOutput() {
     if (leaving) {
       closeIfAnswered();

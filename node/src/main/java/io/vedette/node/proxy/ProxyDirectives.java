@@ -163,7 +163,7 @@ public final class ProxyDirectives {
     }
   }
 
-  /** Who else may take part in the control plane. */
+  /** Returns the rules for authenticating control plane peers. */
   static PeerAuthentication peerAuthentication(ConfigSet values) throws ConfigException {
     return PeerAuthentication.of(
         values.get(ControlDirectives.SECRET_FILE),

@@ -49,10 +49,13 @@ public final class ProxyPort implements AutoCloseable {
   /** ... and at which it reads. */
   static final int OUTPUT_LOW = 256 * 1024;
 
-  /** How long clients have for the answers to what they have sent when the proxy ends ... */
+  /** How long clients have to receive their outstanding replies when the proxy stops. */
   private static final long LAST_ANSWERS_MS = 1_500;
 
-  /** ... and when another one serves already whoever comes. */
+  /**
+   * How long clients have to receive their outstanding replies when the proxy stops and a successor
+   * already accepts new connections.
+   */
   static final long FAREWELL_MS = 10_000;
 
   /** Then idle clients are closed one after the other, since many come back at once. */
@@ -266,7 +269,7 @@ public final class ProxyPort implements AutoCloseable {
     return topology.isNone() ? List.of("the proxy has not received the topology yet") : List.of();
   }
 
-  /** Adds the proxy's figures, and completes when that is done. From any thread. */
+  /** Adds the proxy's metrics and completes when done. May be called from any thread. */
   public CompletableFuture<MetricSet> reportStats(MetricSet out) {
     LongAdder parked = new LongAdder();
     FamilyLatencies times = new FamilyLatencies();

@@ -11,7 +11,7 @@ enum Route {
   /** The shard of its keys, if what it reads besides is surely there as well. */
   SORT,
 
-  /** The shards of its keys, each its part: MGET, DEL and their like. */
+  /** Split by key, so that each shard gets its own keys: MGET, DEL and similar commands. */
   MANY_KEYS,
 
   /** Every shard. */

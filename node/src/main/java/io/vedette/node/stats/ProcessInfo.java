@@ -32,10 +32,10 @@ public interface ProcessInfo {
   /** Bytes of memory of the machine. */
   long systemMemoryBytes();
 
-  /** Processor time in user mode, in seconds. */
+  /** CPU time in user mode, in seconds. */
   double userCpuSeconds();
 
-  /** Processor time in the kernel, in seconds. */
+  /** CPU time in kernel mode, in seconds. */
   double systemCpuSeconds();
 
   /** The same of the thread that asks, in user mode. */

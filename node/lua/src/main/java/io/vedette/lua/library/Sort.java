@@ -58,7 +58,7 @@ final class Sort {
       swap(middle, to - 1);
       int border = partition(from, to, pivot);
       swap(to - 1, border);
-      // The smaller part by recursion, the larger one by the next turn.
+      // Recurse into the smaller partition; the next iteration sorts the larger one.
       if (border - from < to - border) {
         sort(from, border - 1);
         from = border + 1;

@@ -258,8 +258,8 @@ public final class LuaTable extends TableNodes {
   }
 
   /**
-   * Divides all keys anew between array and nodes: the array gets the largest power of two of which
-   * more than half is in use.
+   * Rehashes all keys into the array and the hash nodes. The array's size becomes the largest power
+   * of two for which more than half of it is in use.
    */
   private void layOutFor(Object newKey) {
     if (array.length == 0 && !(newKey instanceof Double) && hasNoNumberKeys()) {

@@ -119,9 +119,9 @@ abstract class TableNodes {
   }
 
   /**
-   * Puts in a key that is not there yet.
+   * Inserts a key that is not in the table yet.
    *
-   * @return false if no node is free: the table must be laid out anew
+   * @return false if no node is free, so that the table must be rehashed
    */
   final boolean insert(Object key, Object value) {
     int main = mainPosition(key);

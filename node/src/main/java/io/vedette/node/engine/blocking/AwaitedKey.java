@@ -31,7 +31,7 @@ final class AwaitedKey implements Watcher {
     }
   }
 
-  /** It is being looked at; the next change counts anew. */
+  /** Clears the ready flag while the key is being served, so that the next change sets it again. */
   void clearReady() {
     ready = false;
   }
@@ -62,7 +62,7 @@ final class AwaitedKey implements Watcher {
     return entry != null || wantGone > 0;
   }
 
-  /** Whether somebody is to be told that the key is gone. */
+  /** Whether a blocked client must be notified when the key is deleted. */
   boolean isAwaitedGone() {
     return wantGone > 0;
   }

@@ -211,7 +211,7 @@ public final class BlockedClients {
     return awaited.size();
   }
 
-  /** How many keys are waited for by somebody who is to hear that they are gone. */
+  /** Returns the number of keys with a blocked client that must be notified of their deletion. */
   public long keysAwaitedGone() {
     return awaited.values().stream().filter(AwaitedKey::isAwaitedGone).count();
   }

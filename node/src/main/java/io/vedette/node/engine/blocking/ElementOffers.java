@@ -80,7 +80,10 @@ public final class ElementOffers {
     counts.merge(place, 1, Integer::sum);
   }
 
-  /** The proxy has taken the element, or will not: whoever waits for the key may be next. */
+  /**
+   * Ends an offer that the proxy has accepted or declined, so that the next client blocked on the
+   * key can be served.
+   */
   public void end(Session connection, long id) {
     if (silent.remove(connection)) {
       blocked.signalAllKeys();

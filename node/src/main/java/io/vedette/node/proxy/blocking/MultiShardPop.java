@@ -88,7 +88,7 @@ final class MultiShardPop {
     DONE
   }
 
-  /** One shard's part of the looking. */
+  /** The search for an element on one shard. */
   final class Look {
     private final int shard;
     private final int[] keys;

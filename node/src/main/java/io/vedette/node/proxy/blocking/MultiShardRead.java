@@ -32,9 +32,10 @@ final class MultiShardRead {
     int shardOf(int stream);
 
     /**
-     * Has a shard read some streams, or wait for them. What comes of it goes to the part.
+     * Reads some of the streams on one shard, or blocks on them. The result is passed to
+     * {@code part}.
      *
-     * @return what has it answer if it waits
+     * @return an action that makes the shard reply if it is blocked
      */
     Runnable read(int shard, int[] streams, Part part);
 
@@ -45,10 +46,10 @@ final class MultiShardRead {
     void markBlocked();
 
     /**
-     * The end.
+     * Called when the read ends.
      *
-     * @param why it waits no more
-     * @param parts that have something: entries, or else an error
+     * @param why the reason that it stopped waiting
+     * @param parts the per-shard reads that returned entries or an error
      */
     void end(End why, List<Part> parts);
 
@@ -64,7 +65,7 @@ final class MultiShardRead {
     CLIENT_GONE
   }
 
-  /** One shard's part of the reading. */
+  /** The read of the streams on one shard. */
   final class Part {
     final int[] streams;
 
@@ -136,7 +137,7 @@ final class MultiShardRead {
   private final World world;
   private final List<Part> parts = new ArrayList<>();
 
-  /** Parts that will be read again. */
+  /** The number of per-shard reads that will be retried. */
   private int lost;
 
   private long pauseMs = FIRST_PAUSE_MS;

@@ -57,10 +57,11 @@ public final class MultiShardWaits {
   }
 
   /**
-   * Goes on with a command that waited at one shard, which has not all of its keys any more.
+   * Takes over a command that was blocked on a shard that no longer owns all of its keys.
    *
-   * @param misrouted has the command's place; the upstream connection keeps it no more then
-   * @return false if it is only a part of one
+   * @param misrouted holds the command's position in the reply order; the upstream connection
+   *     releases it
+   * @return false if it is only a subrequest of a client's command
    */
   public boolean takeOver(
       PendingCommand misrouted,

@@ -13,7 +13,10 @@ final class ClientWait {
 
   private final Executor loop;
 
-  /** The wait's id in its place. Whoever ends it early takes it, so that this happens once. */
+  /**
+   * The wait's ID at its location. A thread that ends the wait early takes the ID atomically, so
+   * that the wait ends only once.
+   */
   private final AtomicLong id = new AtomicLong(NONE);
 
   private WaitLocation location;

@@ -12,7 +12,10 @@ public interface CrossShardExecutor {
    */
   boolean start(ProxySession session, CrossShardCommands commands);
 
-  /** Starts commands that are the only part of a client's command, which already has its place. */
+  /**
+   * Starts commands as the only subrequest of a client's command that already has its position in
+   * the reply order.
+   */
   void run(ProxySession session, PendingCommand part, CrossShardCommands commands);
 
   /**

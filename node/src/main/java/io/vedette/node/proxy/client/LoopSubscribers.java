@@ -134,7 +134,10 @@ public final class LoopSubscribers {
     return drops;
   }
 
-  /** Whoever publishes learns how many clients hear it, not how many event loops. */
+  /**
+   * Reports the counts so that a publisher gets the number of subscribed clients, not of event
+   * loops.
+   */
   private void reportSubscriberCounts(ChannelKind kind, ChannelName name) {
     int count = Math.max(1, index.subscribers(kind, name));
     upstreams(kind, name).forEach(upstream -> upstream.hearers(kind, name, count));

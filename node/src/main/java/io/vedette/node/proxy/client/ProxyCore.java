@@ -27,33 +27,33 @@ import java.util.Optional;
  * sends the commands of each upstream connection in one write and resumes paused sessions.
  */
 public final class ProxyCore implements UpstreamContext {
-  /** What the core asks of the event loop around it. */
+  /** The services that the core needs from its event loop. */
   public interface Shell extends SiblingLoop {
     /** Opens a socket to the owner's target and reports the outcome to the owner. */
     UpstreamSocket connect(SocketOwner upstream);
 
-    /** Wants {@link ProxyCore#flush} called at the end of this loop iteration. */
+    /** Schedules a call of {@link ProxyCore#flush} at the end of this loop iteration. */
     void scheduleFlush();
 
-    /** Wants {@link ProxyCore#tick} called in a few milliseconds. */
+    /** Schedules a call of {@link ProxyCore#tick} in a few milliseconds. */
     void scheduleTick();
 
-    /** Does something after so many milliseconds; returns what calls that off. */
+    /** Runs a task after a delay; returns an action that cancels it. */
     Runnable after(long delayMs, Runnable task);
 
-    /** The clients of this loop. */
+    /** Returns the client sessions of this loop. */
     Iterable<ProxySession> sessions();
 
-    /** The other event loops that have clients. */
+    /** Returns the other event loops that serve clients. */
     List<? extends SiblingLoop> siblingLoops();
 
-    /** Has this loop do something soon. From any thread. */
+    /** Queues a task on this loop. May be called from any thread. */
     void execute(Runnable task);
 
-    /** Wall clock, microseconds since 1970. */
+    /** Returns the wall clock time in Unix microseconds. */
     long wallMicros();
 
-    /** A random number from 0 below the bound. */
+    /** Returns a random number from 0 (inclusive) to the bound (exclusive). */
     int randomBelow(int bound);
   }
 
@@ -87,7 +87,7 @@ public final class ProxyCore implements UpstreamContext {
   private long nowMs;
   private long lastWaitId;
 
-  /** Counts how often policies of users have changed. */
+  /** Counts the changes to users' confirmation policies. */
   private int policies;
 
   public ProxyCore(FailoverBufferLimit parking, Shell shell) {
@@ -107,17 +107,19 @@ public final class ProxyCore implements UpstreamContext {
     return pool;
   }
 
-  /** For one reply at a time; cleared by whoever takes it. */
+  /** Returns a shared buffer for one reply at a time. The caller must clear it first. */
   public ReplyBuffer scratch() {
     return scratch;
   }
 
-  /** For one request to a shard at a time; cleared by whoever takes it. */
+  /**
+   * Returns a shared buffer for one request to a shard at a time. The caller must clear it first.
+   */
   public ReplyBuffer request() {
     return request;
   }
 
-  /** The subscribers among the clients. */
+  /** Returns this loop's Pub/Sub subscribers. */
   public LoopSubscribers subscribers() {
     return subscribers;
   }
@@ -126,12 +128,12 @@ public final class ProxyCore implements UpstreamContext {
     return maintenance;
   }
 
-  /** When clients may publish. */
+  /** Returns the component that decides when a client may publish. */
   public PublishOrder publishOrder() {
     return publishOrder;
   }
 
-  /** Does something once a shard knows all subscriptions so far, or cannot be reached. */
+  /** Runs a task once the shard has confirmed all current subscriptions or is unreachable. */
   void onceSubscribed(int shard, Runnable task) {
     if (shard < shards.size()) {
       shards.get(shard).subscriptions().onceSettled(task);
@@ -140,12 +142,12 @@ public final class ProxyCore implements UpstreamContext {
     }
   }
 
-  /** The clients that keep what they read. */
+  /** Returns this loop's clients that use client-side caching. */
   public LoopTrackers trackers() {
     return trackers;
   }
 
-  /** The request buffer with a command in it, which may have come inline, as RESP. */
+  /** Encodes a command, which may have arrived inline, as RESP in the shared request buffer. */
   public ReplyBuffer request(CommandBatch batch, int command) {
     request.clear();
     append(request, batch, command);
@@ -161,7 +163,7 @@ public final class ProxyCore implements UpstreamContext {
     }
   }
 
-  /** Says who knows where commands belong that were accepted before. */
+  /** Sets the resolver that finds the shard of commands that were already accepted. */
   public void shardResolver(ShardResolver who) {
     shardResolver = who;
   }
@@ -170,12 +172,12 @@ public final class ProxyCore implements UpstreamContext {
     return shardResolver;
   }
 
-  /** All keys that commands name, as often as they do. */
+  /** Returns all keys that the commands name, including duplicates. */
   public List<byte[]> keysOf(CommandBatch commands) {
     return shardResolver.keysOf(commands);
   }
 
-  /** Says who sees to commands whose keys belong to several shards. */
+  /** Sets the executor for commands whose keys belong to several shards. */
   public void across(CrossShardExecutor who) {
     across = who;
   }
@@ -184,12 +186,12 @@ public final class ProxyCore implements UpstreamContext {
     return across;
   }
 
-  /** The scripts that need more keys than they declare. */
+  /** Returns the scripts that are known to access more keys than they declare. */
   public CrossShardScripts crossShardScripts() {
     return crossShardScripts;
   }
 
-  /** Another number than before: keys may be elsewhere since then. */
+  /** Returns a counter that changes whenever keys may have moved to another shard. */
   public int handovers() {
     return shards.handovers();
   }
@@ -206,7 +208,7 @@ public final class ProxyCore implements UpstreamContext {
     return shards;
   }
 
-  /** The shard of that name; empty if the topology has none. */
+  /** Returns the shard with that name; empty if the topology has none. */
   public Optional<ShardState> shardNamed(String name) {
     return shards.named(name);
   }
@@ -216,7 +218,7 @@ public final class ProxyCore implements UpstreamContext {
     return nowMs;
   }
 
-  /** Says what time it is; before anything else in a loop iteration. */
+  /** Sets the current time. Call it before anything else in a loop iteration. */
   public void updateClock(long monotonicNs) {
     nowNs = monotonicNs;
     nowMs = monotonicNs / NS_PER_MS;
@@ -226,7 +228,7 @@ public final class ProxyCore implements UpstreamContext {
     return nowNs;
   }
 
-  /** How long clients wait. */
+  /** Returns the reply latency statistics. */
   public ReplyLatencies replyLatencies() {
     return replyLatencies;
   }
@@ -237,8 +239,8 @@ public final class ProxyCore implements UpstreamContext {
   }
 
   /**
-   * A newer topology: upstream connections to masters that changed are redirected, and what waits
-   * for keys.
+   * Applies a topology if it is newer. Upstream connections and blocked commands are redirected to
+   * the new masters.
    */
   public void onTopology(Topology topology) {
     if (!topology.version().isNewerThan(routing().topology().version())) {
@@ -266,7 +268,7 @@ public final class ProxyCore implements UpstreamContext {
     return shell.connect(upstream);
   }
 
-  /** Does something after so many milliseconds; returns what calls that off. */
+  /** Runs a task after a delay; returns an action that cancels it. */
   public Runnable after(long delayMs, Runnable task) {
     return shell.after(delayMs, task);
   }
@@ -275,7 +277,7 @@ public final class ProxyCore implements UpstreamContext {
     return shell.randomBelow(bound);
   }
 
-  /** Wall clock, microseconds since 1970. */
+  /** Returns the wall clock time in Unix microseconds. */
   public long wallMicros() {
     return shell.wallMicros();
   }
@@ -300,14 +302,15 @@ public final class ProxyCore implements UpstreamContext {
     }
   }
 
-  /** The session may go on with commands that it had to leave. */
+  /** Resumes a paused session at the end of this loop iteration. */
   void resumeLater(ProxySession session) {
     paused.add(session);
     shell.scheduleFlush();
   }
 
   /**
-   * Ends a loop iteration: paused sessions go on, and every upstream connection sends what it got.
+   * Ends a loop iteration: resumes paused sessions and sends each upstream connection's queued
+   * commands.
    */
   public void flush() {
     if (!paused.isEmpty()) {
@@ -333,24 +336,26 @@ public final class ProxyCore implements UpstreamContext {
     publishOrder.flush();
   }
 
-  /** Connects to all masters before anybody asks for it; answers whether all connections stand. */
+  /** Connects to all masters ahead of the first command; returns whether all connections are up. */
   public boolean connect() {
     return shards.connect();
   }
 
-  /** Asks the masters behind idle connections for a sign of life; returns when to call again. */
+  /** Sends heartbeats on idle upstream connections; returns the delay until the next call. */
   public long probe() {
     return shards.probe();
   }
 
-  /** Time passed: upstream connections connect, and give up what waited too long. */
+  /**
+   * Does periodic work: upstream connections reconnect and time out commands that waited too long.
+   */
   public void tick() {
     if (subscribers.tick() | maintenance.tick() | shards.tick()) {
       shell.scheduleTick();
     }
   }
 
-  /** A client is gone. */
+  /** Cancels the blocked commands of a client that has disconnected. */
   void cancelClientWaits(ProxySession gone) {
     gone.info().wait.onClientDisconnected();
     shards.cancelClientWaits(gone);
@@ -390,13 +395,14 @@ public final class ProxyCore implements UpstreamContext {
     policies++;
   }
 
-  /** Whether some users' commands take other upstream connections, or did. */
+  /** Whether any user's confirmation policy has ever required separate upstream connections. */
   public boolean knowsPolicies() {
     return policies > 0;
   }
 
   /**
-   * Another number than before: some users' commands may have to take other upstream connections.
+   * Returns a counter that changes whenever some users' commands may need other upstream
+   * connections.
    */
   int policies() {
     return policies;

@@ -124,7 +124,7 @@ public final class ProxyTransaction {
     session.error(error);
   }
 
-  /** Finds the shard anew if slots have changed hands since the last command. */
+  /** Resolves the shard again if slots have moved since the last command. */
   private void followKeys() {
     if (handovers != core.handovers()) {
       handovers = core.handovers();

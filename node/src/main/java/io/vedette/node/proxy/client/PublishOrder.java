@@ -41,7 +41,7 @@ public final class PublishOrder {
     return false;
   }
 
-  /** Does something when whoever has subscribed by now would hear a message of that shard. */
+  /** Runs the task once all current subscribers would receive a message from that shard. */
   void afterSubscriptionsConfirmed(int shard, Runnable task) {
     roundOf(shard).tasks.add(task);
     shell.scheduleFlush();

@@ -24,8 +24,8 @@ abstract class Gather implements ReplyCollector {
   private int handovers;
 
   /**
-   * @param place the command's place in its client's order
-   * @param parts number of replies to come
+   * @param place the command's position in its client's reply order
+   * @param parts the number of replies to expect
    */
   Gather(ProxyCore core, PendingCommand place, int parts) {
     this.core = core;
@@ -50,7 +50,7 @@ abstract class Gather implements ReplyCollector {
     return core;
   }
 
-  /** A part of the command, to be given to an upstream connection. */
+  /** Creates a subrequest of the command, to be added to an upstream connection. */
   final PendingCommand part(int index, PendingCommand.Kind kind, int db) {
     PendingCommand part = core.pool().take(place.client, kind);
     part.gather = this;

@@ -85,7 +85,7 @@ final class Gathers {
     private final byte[][] replies;
 
     /**
-     * @param partOfKey for each key the index of the part that holds its element
+     * @param partOfKey for each key, the index of the subrequest whose reply holds its element
      */
     Interleaving(ProxyCore core, PendingCommand place, int parts, int[] partOfKey) {
       super(core, place, parts);
@@ -126,7 +126,7 @@ final class Gathers {
     private byte[] chosen;
 
     /**
-     * @param preferred the part to take unless its shard is empty
+     * @param preferred the subrequest whose reply is used, unless its shard is empty
      */
     Choice(ProxyCore core, PendingCommand place, int parts, int preferred) {
       super(core, place, parts);
@@ -158,8 +158,8 @@ final class Gathers {
     private long minimum = Long.MAX_VALUE;
 
     /**
-     * @param wanted number of replicas the client asked for
-     * @param asked the shard of each part
+     * @param wanted the number of replicas that the client asked for
+     * @param asked the shard of each subrequest
      */
     Least(ProxyCore core, PendingCommand place, long wanted, ShardState[] asked) {
       super(core, place, asked.length);
@@ -191,9 +191,9 @@ final class Gathers {
     private long minReplicas = Long.MAX_VALUE;
 
     /**
-     * @param wantedLocally whether the masters' disks count, 0 or 1
-     * @param wantedReplicas number of replicas the client asked for
-     * @param asked the shard of each part
+     * @param wantedLocally 1 if the masters must have fsynced, otherwise 0
+     * @param wantedReplicas the number of replicas that the client asked for
+     * @param asked the shard of each subrequest
      */
     LeastDurable(
         ProxyCore core,

@@ -58,10 +58,10 @@ public final class Scatter {
   }
 
   /**
-   * The same of one that waited at an upstream connection, or of a part of one: it had all of its
-   * keys at one shard, and has not any more.
+   * Splits a command or subrequest that was queued on an upstream connection, after its keys have
+   * ceased to be on one shard.
    *
-   * @param preface what each shard must hear right before; null for nothing
+   * @param preface sent to each shard immediately before the command; null for nothing
    */
   public void spread(
       PendingCommand place,

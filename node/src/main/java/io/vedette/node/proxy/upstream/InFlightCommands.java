@@ -29,25 +29,25 @@ final class InFlightCommands {
     this.log = log;
   }
 
-  /** The shard answered that it may not execute the command now: it was surely not executed. */
+  /** Records a command that the shard refused for now, and therefore certainly did not execute. */
   void refused(PendingCommand pending) {
     refused.add(pending);
   }
 
-  /** Has the clients of what was refused wait for its answers before they go on. */
+  /** Pauses the clients of refused commands until those commands are answered. */
   void holdClients() {
     refused.forEach(MisroutedCommands::holdClient);
   }
 
-  /** Whether a command waits here for anything. */
+  /** Whether there are no refused commands and no writes with an unknown outcome. */
   boolean isEmpty() {
     return refused.isEmpty() && unknown.isEmpty();
   }
 
   /**
-   * Orders the commands of a connection that stays, none of them in flight.
+   * Orders the commands for a retry on the same connection. None of them may be in flight.
    *
-   * @return what was refused, before what was never sent
+   * @return the refused commands, followed by the unsent ones
    */
   PendingQueue takeForRetry(PendingQueue queue) {
     PendingQueue rest = takeRefused(true);
@@ -71,10 +71,10 @@ final class InFlightCommands {
   }
 
   /**
-   * Decides the fate of every command; the connection is gone.
+   * Decides what happens to each command after the connection is lost.
    *
-   * @param sent how many of the queue were sent
-   * @return the commands for the next connection, in their order
+   * @param sent how many commands of the queue were sent
+   * @return the commands to send on the next connection, in order
    */
   PendingQueue decide(PendingQueue queue, int sent) {
     PendingQueue rest = takeRefused(false);
@@ -96,9 +96,10 @@ final class InFlightCommands {
   }
 
   /**
-   * Puts a command that was surely not executed, or may be asked twice, into the new order.
+   * Requeues a command that was certainly not executed or is safe to retry, unless it depended on
+   * the lost connection.
    *
-   * @param confirmable whether what a WAIT waits for can still be confirmed
+   * @param confirmable whether the writes that a WAIT waits for can still be confirmed
    */
   private void keep(PendingCommand pending, PendingQueue rest, boolean confirmable) {
     if (pending.isOwn() && pending.kind != Kind.SCRIPT) {
@@ -120,7 +121,7 @@ final class InFlightCommands {
     rest.addLast(pending);
   }
 
-  /** Answers the transactions and waits that ended with what they relied on. */
+  /** Answers the watched transactions and WAITs that cannot continue on a new connection. */
   void answerEnded() {
     while (!ended.isEmpty()) {
       PendingCommand pending = ended.removeFirst();
@@ -129,14 +130,14 @@ final class InFlightCommands {
     }
   }
 
-  /** A master is known: writes of unknown fate get their error. */
+  /** Fails the writes with an unknown outcome. Called once a master is known again. */
   void resolveUnknown() {
     while (!unknown.isEmpty()) {
       core.fail(unknown.removeFirst(), UpstreamErrors.unknownFate(upstream.shard().name()));
     }
   }
 
-  /** Time passed: writes of unknown fate do not wait longer than this for a master. */
+  /** Fails the writes with an unknown outcome if they have waited this long for a master. */
   void expireUnknown(long timeoutMs) {
     if (!unknown.isEmpty() && core.nowMs() - unknownSinceMs >= timeoutMs) {
       resolveUnknown();

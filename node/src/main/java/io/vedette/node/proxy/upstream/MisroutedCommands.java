@@ -99,10 +99,10 @@ final class MisroutedCommands {
   }
 
   /**
-   * Sends the strays on, and gives the others back to the upstream connection. All go in their
-   * order, since a command that is cut may leave a part here. Keys that are watched where they are
-   * no more make their transaction void, and what clients keep of such keys would not be told of
-   * any more.
+   * Reroutes the misrouted commands and returns the others to the upstream connection. All are
+   * handled in order, because a command that is split may leave a subrequest on this connection. If
+   * watched keys have moved, their transaction is aborted. Client-side caches are invalidated,
+   * because this shard no longer reports changes to moved keys.
    */
   void send() {
     if (left) {

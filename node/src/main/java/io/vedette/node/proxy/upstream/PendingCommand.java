@@ -56,7 +56,7 @@ public final class PendingCommand {
 
   public byte[] reply;
 
-  /** What this is a part of, or null. */
+  /** The collector of this subrequest's reply, or null if this is not a subrequest. */
   public ReplyCollector gather;
 
   public int part;
@@ -103,7 +103,10 @@ public final class PendingCommand {
    */
   public Runnable behind;
 
-  /** The command of which this is the only part; null: it is one itself, or one part of many. */
+  /**
+   * The command of which this is the only subrequest; null if this is a whole command or one of
+   * several subrequests.
+   */
   public PendingCommand whole;
 
   /** When it was accepted. */

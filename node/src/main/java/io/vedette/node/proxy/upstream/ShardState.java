@@ -257,7 +257,7 @@ public final class ShardState {
     return all;
   }
 
-  /** Asks idle connections for a sign of life; returns after how long to call again. */
+  /** Sends heartbeats on idle connections; returns the delay until the next call. */
   public long probe() {
     long pauseMs = Long.MAX_VALUE;
     for (UpstreamConnection upstream : shared) {

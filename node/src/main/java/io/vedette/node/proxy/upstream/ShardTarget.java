@@ -11,7 +11,7 @@ import io.vedette.protocol.topology.Endpoint;
  * @param incarnation of the process that was appointed
  */
 public record ShardTarget(String shard, Endpoint endpoint, long epoch, long incarnation) {
-  /** Whether it is the same process, be it appointed anew. */
+  /** Whether both targets are the same process, even if it was reappointed. */
   boolean isProcessOf(ShardTarget other) {
     return other != null && endpoint.equals(other.endpoint) && incarnation == other.incarnation;
   }

@@ -63,7 +63,10 @@ public final class SubscriptionConnection implements SocketOwner {
   private UpstreamSocket socket;
   private long connectingSinceMs;
 
-  /** Whether the master has taken this connection before, and whether it is to do so anew. */
+  /**
+   * Whether the master has accepted this connection before, and whether the handshake must be
+   * repeated.
+   */
   private boolean isKnown;
 
   private boolean mustGreet;
@@ -243,7 +246,7 @@ public final class SubscriptionConnection implements SocketOwner {
     return (state != State.READY || mustGreet) && !wishes.isEmpty();
   }
 
-  /** The master was appointed anew. */
+  /** Called when the same master is reappointed in a new epoch. */
   void onNewEpoch() {
     if (isKnown) {
       mustGreet = true;

@@ -62,8 +62,8 @@ public final class UpstreamHandshake {
   }
 
   /**
-   * Whether a master that knows the connection refuses it for a moment only: it is about to be
-   * appointed anew, has not heard yet that it was, or is at work on something long.
+   * Whether a refusal from a master that knows the connection is temporary: the master is about to
+   * be reappointed, has not yet learned that it was, or is busy with a long operation.
    */
   public static boolean isTransientRefusal(byte[] bytes, int from, int to) {
     return UpstreamErrors.isRefusal(bytes, from, to) || UpstreamErrors.isBusy(bytes, from, to);

@@ -98,7 +98,9 @@ public final class UpstreamWaits {
     }
   }
 
-  /** Slots have left the shard: whoever waits for keys there waits on where they are. */
+  /**
+   * Called when slots have left the shard. Commands blocked on their keys move to the new owner.
+   */
   void onSlotsLeft() {
     movable.forEach(
         (id, wait) -> {

@@ -39,10 +39,11 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   }
 
   /**
-   * The disk's end for one folder; spawn it on a dispatcher with a thread of its own.
+   * Creates the actor that does the I/O for one AOF directory. Spawn it on a dispatcher with a
+   * dedicated thread.
    *
-   * @param shard gets the answers
-   * @param wait where the shard's thread waits for some of them
+   * @param shard receives the results
+   * @param wait where the shard's thread waits for some of the results
    */
   static Behavior<Message> create(
       Path directory, String fileName, Consumer<AofTaskResult> shard, DiskWait wait) {

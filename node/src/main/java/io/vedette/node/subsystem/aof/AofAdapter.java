@@ -24,11 +24,11 @@ public final class AofAdapter implements AofDisk {
   private ChildrenAdapter.Child<AofActor.Message> disk;
 
   /**
-   * The disk's end for one folder.
+   * Creates the disk adapter for one AOF directory.
    *
-   * @param fileName what all file names begin with
-   * @param answers hears, on the shard's thread, what the disk has done
-   * @param wake hears there that time has passed
+   * @param fileName the prefix of all file names
+   * @param answers receives the results of disk tasks, on the shard's thread
+   * @param wake called on the shard's thread when a timer expires
    */
   AofAdapter(
       Path directory,

@@ -51,7 +51,7 @@ final class AofLifecycle {
   /** Counts the chains, so that answers that concern an abandoned one are known. */
   private long chainNumber;
 
-  /** Whether the folder was seen to, for the chain that is about to begin. */
+  /** Whether the directory has been prepared for the chain that is about to begin. */
   private boolean prepared;
 
   private long durableOffset = Durability.NOTHING;
@@ -263,7 +263,7 @@ final class AofLifecycle {
 
   // ---- what the disk has done
 
-  /** The folder was seen to. */
+  /** Called when the directory has been prepared. */
   void prepared(AofManifest inForce) {
     prepared = true;
     chain.skipTo(inForce);

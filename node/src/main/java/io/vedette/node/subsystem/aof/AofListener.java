@@ -8,7 +8,7 @@ public interface AofListener {
   /** What was not durable yet may be lost: nobody may hear of it. */
   void onDurabilityLost();
 
-  /** The file is switched off: whoever waits for it waits in vain. */
+  /** Called when the AOF is disabled, so that pending waits for an fsync can never succeed. */
   void onDisabled();
 
   /** Something worth a line in the log. */

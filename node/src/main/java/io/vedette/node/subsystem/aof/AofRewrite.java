@@ -27,7 +27,7 @@ final class AofRewrite {
   private long notBeforeNs;
   private boolean limited;
 
-  /** Somebody asked for a rewrite that cannot begin yet. */
+  /** Records a request for a rewrite that cannot begin yet. */
   void schedule() {
     scheduled = true;
   }

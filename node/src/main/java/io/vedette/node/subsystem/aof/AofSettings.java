@@ -34,7 +34,7 @@ public final class AofSettings {
   /** {@code aof-timestamp-enabled}. */
   public boolean timestamps;
 
-  /** Settings for files of this name in this folder. */
+  /** Creates settings for files with this name prefix in this directory. */
   public AofSettings(Path directory, String fileName) {
     this.directory = directory;
     this.fileName = fileName;

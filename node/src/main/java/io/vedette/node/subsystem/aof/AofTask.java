@@ -69,8 +69,8 @@ public sealed interface AofTask {
   record Close(long offset) implements AofTask {}
 
   /**
-   * Closes what is open without another word, creates the folder, and deletes in the background
-   * what no manifest lists. Answered by what the folder holds.
+   * Closes any open file without writing to it, creates the directory, and deletes in the
+   * background the files that no manifest lists. The result describes the directory's contents.
    */
   record Prepare() implements AofTask {}
 }

@@ -155,7 +155,7 @@ final class AofTaskScheduler {
     writer.writeFailed(write, reason);
     if (first) {
       listener.warn("Error writing to the AOF file: " + reason);
-      // Nobody knows when there will be space: whoever waits for this write is not left waiting.
+      // The disk may stay full indefinitely, so do not keep clients waiting for this write.
       listener.onDurabilityLost();
     }
   }

@@ -30,7 +30,7 @@ public final class AppendOnlyFile implements Durability {
   private long wakeAtNs = FsyncScheduler.NEVER;
   private boolean attention;
 
-  /** An append-only file that is off until {@link #start} or {@link #resume}. */
+  /** Creates an append-only file that is off until {@link #start} or {@link #resume} is called. */
   public AppendOnlyFile(
       AofSettings settings,
       ReplicationLog log,
@@ -49,11 +49,12 @@ public final class AppendOnlyFile implements Durability {
     this.writer = life.writer();
   }
 
-  // ---- begin
+  // ---- startup
 
   /**
-   * The copy's data are there, and no append-only file on disk is to be continued: from now on the
-   * setting decides. Whatever the folder holds is replaced as soon as the new file is durable.
+   * Starts after the data is loaded, when there is no existing AOF to continue. From now on
+   * {@code appendonly} decides whether one is written. The directory's contents are replaced as
+   * soon as the new file is durable.
    */
   public void start() {
     life.start();
@@ -61,13 +62,15 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /**
-   * The copy's data were read from this chain up to the log's present offset: it is continued.
+   * Continues the chain of files from which the data was loaded, up to the log's current offset.
    *
    * @param read the manifest
-   * @param validBytes where the last increment ends; what follows was torn
-   * @param baseBytes size of the base
-   * @param incrementBytes size of all increments
-   * @param checksummed whether the last increment carries our checksums; else a new one is begun
+   * @param validBytes the valid length of the last incremental file; anything beyond is a torn
+   *     write
+   * @param baseBytes the size of the base file
+   * @param incrementBytes the total size of the incremental files
+   * @param checksummed whether the last incremental file has Vedette's checksums; if not, a new one
+   *     is started
    */
   public void resume(
       AofManifest read, long validBytes, long baseBytes, long incrementBytes, boolean checksummed) {
@@ -75,9 +78,9 @@ public final class AppendOnlyFile implements Durability {
     tasks.submit(life.resume(read, validBytes, baseBytes, incrementBytes, checksummed));
   }
 
-  // ---- what happens
+  // ---- events
 
-  /** The shard has handled a message; cheap when nothing was written. */
+  /** Called after each message that the shard handles. Cheap if nothing was written. */
   public void afterBatch() {
     fsyncWaitPolicy.handled();
     if (writer.pollGrowth() && !tasks.isBusy()) {
@@ -110,14 +113,14 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
-  /** A wake-up that was asked for; also whenever the disk may have something to do. */
+  /** Called when a requested timer expires, and whenever the disk may have work to do. */
   public void onWakeUp() {
     wakeAtNs = FsyncScheduler.NEVER;
     attention |= !life.isOn();
     pump();
   }
 
-  /** Does what time asks for; to be called about ten times a second. */
+  /** Does periodic work. Call it about ten times a second. */
   public void tick() {
     long nowNs = context.nowNs();
     reconcile(nowNs);
@@ -136,7 +139,7 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
-  /** Gives the disk its next task, if it is free and there is one. */
+  /** Submits the next task, if there is one and the disk is idle. */
   private void pump() {
     if (tasks.isBusy() || !writer.isOpen()) {
       return;
@@ -168,7 +171,7 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
-  /** The disk has ended a task. */
+  /** Called when the disk has finished a task. */
   public void done(AofTaskResult done) {
     attention = true;
     int writers = context.heldReplies();
@@ -194,7 +197,7 @@ public final class AppendOnlyFile implements Durability {
     attention = true;
   }
 
-  // ---- what is asked for
+  // ---- requests
 
   @Override
   public void requestSync(long offset) {
@@ -205,7 +208,8 @@ public final class AppendOnlyFile implements Durability {
   }
 
   /**
-   * BGREWRITEAOF; it begins after the present message, or when no other snapshot is being taken.
+   * Schedules a rewrite for BGREWRITEAOF. It begins after the current message, or once no other
+   * snapshot is in progress.
    *
    * @return whether it begins at once
    */
@@ -215,18 +219,18 @@ public final class AppendOnlyFile implements Durability {
     return !bases.isBusy() && life.isOn() && !life.rewrite().isRunning();
   }
 
-  /** A setting has a new value. */
+  /** Called when a setting has changed. */
   public void settingsChanged() {
     attention = true;
   }
 
-  // ---- what others read
+  // ---- state
 
   private boolean isTimed() {
     return !(settings.restWhileSaving && context.isSaving());
   }
 
-  /** Whether the files on disk hold the log, up to what is still to be written. */
+  /** Whether the files on disk hold the log, except for the bytes that are still to be written. */
   public boolean isInForce() {
     return life.isOn();
   }
@@ -246,7 +250,7 @@ public final class AppendOnlyFile implements Durability {
     return life.canSync();
   }
 
-  /** Whether the reply to a write must wait until the write is durable, whoever the client is. */
+  /** Whether every client's reply to a write must wait until the write is durable. */
   public boolean holdsReplies() {
     return settings.policy == FsyncPolicy.ALWAYS
         && !settings.isForConfirmations
@@ -255,13 +259,13 @@ public final class AppendOnlyFile implements Durability {
         && life.holdsReplies();
   }
 
-  /** Whether the log should grow no further until the disk keeps up. */
+  /** Whether the log must stop growing until the disk catches up (backpressure). */
   @Override
   public boolean holdsWrites() {
     return writer.holdsWrites();
   }
 
-  /** Whether clients' writes wait for the disk; while it fails they are refused at once instead. */
+  /** Whether clients' writes wait for the disk. After a disk error they are refused instead. */
   public boolean holdsClients() {
     return (writer.holdsWrites() || life.holdsFirstWrites()) && writeRefusal() == null;
   }
@@ -284,7 +288,7 @@ public final class AppendOnlyFile implements Durability {
     return life.rewrite();
   }
 
-  /** Whether a rewrite will begin as soon as it can: of a file, or of the first that there is. */
+  /** Whether a rewrite, or the creation of the first base file, is waiting to begin. */
   boolean awaitsRewrite() {
     return life.rewrite().isScheduled() || life.awaitsFirstBase();
   }

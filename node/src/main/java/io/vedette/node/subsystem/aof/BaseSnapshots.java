@@ -15,16 +15,16 @@ public interface BaseSnapshots {
   }
 
   /**
-   * Begins at the present replication offset, which is that of the snapshot.
+   * Begins a snapshot at the current replication offset.
    *
-   * @param file name of the base in the folder of the chain
-   * @return false while another snapshot is being taken; then nothing was begun
+   * @param file the name of the base file in the AOF directory
+   * @return false, without beginning anything, if another snapshot is in progress
    */
   boolean begin(String file, Listener listener);
 
   /** Gives up the snapshot that was begun last; its listener is told nothing more. */
   void cancel();
 
-  /** Whether a snapshot is being taken for somebody else. */
+  /** Whether a snapshot is in progress for another purpose. */
   boolean isBusy();
 }

@@ -6,6 +6,6 @@ public enum FsyncPolicy {
   ALWAYS,
   /** About once a second. */
   EVERYSEC,
-  /** When the operating system thinks fit, or somebody waits for it. */
+  /** Fsync only when the operating system chooses to, or when a client waits for it. */
   NO
 }

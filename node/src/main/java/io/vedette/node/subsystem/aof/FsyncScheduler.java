@@ -87,12 +87,12 @@ final class FsyncScheduler {
     appended = offset;
   }
 
-  /** Somebody waits until this offset is synced. */
+  /** Requests an fsync up to this offset. */
   void requestSync(long offset) {
     wanted = Math.max(wanted, offset);
   }
 
-  /** Whether somebody waits for an fsync that has not returned. */
+  /** Whether a requested fsync has not completed yet. */
   boolean isWanted() {
     return wanted > synced;
   }

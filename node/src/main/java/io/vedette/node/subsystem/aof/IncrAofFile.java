@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
 final class IncrAofFile {
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  /** Parts in which long values are read. */
+  /** The size of the pieces in which large values are copied. */
   private static final int COPIED_BYTES = 64 * 1024;
 
   /** Most that the annotations of a block take. */
@@ -34,7 +34,7 @@ final class IncrAofFile {
   private long syncNs;
   private long wholeOffset;
 
-  /** Whether part of a block may stand at the file's end. */
+  /** Whether the file may end with an incomplete block. */
   private boolean ragged;
 
   private IncrAofFile(FileChannel channel, AofBlock block) {
@@ -244,7 +244,7 @@ final class IncrAofFile {
     try {
       channel.close();
     } catch (IOException _) {
-      // Whoever needs the bytes has synced them before.
+      // Safe to ignore: any bytes that matter were fsynced before.
     }
   }
 }

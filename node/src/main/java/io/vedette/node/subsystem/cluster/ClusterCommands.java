@@ -29,7 +29,7 @@ final class ClusterCommands {
   private final ClusterContext surroundings;
   private final SlotKeyQueries keys;
 
-  /** Of the newest topology that somebody has asked about; null before. */
+  /** Built from the newest topology that a client has queried; null before the first query. */
   private ClusterMap map;
 
   ClusterCommands(

@@ -205,7 +205,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   @Override
   public void tick() {
     long nowMs = copy.clock().monotonicMs();
-    // Whoever stood still finds answers in its queue that it has not looked at yet.
+    // Cap the elapsed time: after a pause of this process, unread acknowledgments may be queued.
     long passedMs = Math.min(nowMs - tickedAtMs, MAX_PER_TICK_MS);
     tickedAtMs = nowMs;
     if (!isWanted && held.unconfirmed() == 0) {

@@ -9,7 +9,7 @@ import java.util.List;
  * shard's thread.
  */
 public interface CopyReplication {
-  /** Stops following whoever it was, keeps the data, and starts a new history in this epoch. */
+  /** Stops following any master, keeps the data, and starts a new history in this epoch. */
   void becomeMaster(long epoch);
 
   /** Follows a master of this epoch from now on; continues its history where possible. */

@@ -38,7 +38,7 @@ import java.util.Optional;
  * to the shard's thread.
  */
 public final class CopyRoleController {
-  /** How long the writes of a new master wait for its first lease before they are refused. */
+  /** How long writes to a new master wait for its first lease before they are refused. */
   static final int FIRST_LEASE_MS = 1_000;
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -62,20 +62,20 @@ public final class CopyRoleController {
   private int priority = 100;
   private boolean announced = true;
 
-  /** Until then the first lease of this appointment may still come; NEVER once it has. */
+  /** The deadline for the first lease of this appointment; NEVER if no first lease is awaited. */
   private long firstLeaseDueMs = NEVER;
 
   private SlotSet slots;
   private int copies;
 
   /**
-   * Starts without a role.
+   * Creates a controller without a role.
    *
-   * @param control control address of the node
-   * @param incarnation of the node's process
-   * @param runId of the copy, 40 hex digits
-   * @param sentinels how many sentinels there are
-   * @param responder keeps the grants that come while the copy is busy
+   * @param control the node's control address
+   * @param incarnation the incarnation of the node's process
+   * @param runId the copy's run ID, 40 hexadecimal digits
+   * @param sentinels the number of sentinels
+   * @param responder keeps the lease grants that arrive while the copy is busy
    */
   public CopyRoleController(
       Endpoint control,
@@ -96,7 +96,7 @@ public final class CopyRoleController {
     this.responder = responder;
   }
 
-  /** Of how many copies the shard consists; 0: none is known yet. */
+  /** Returns the number of copies of the shard; 0 if it is not known yet. */
   public int copies() {
     return copies;
   }
@@ -105,7 +105,7 @@ public final class CopyRoleController {
     return shardName;
   }
 
-  /** The shard's slots; null if it is the only shard, or none is known yet. */
+  /** Returns the shard's slots; null if it is the only shard or they are not known yet. */
   public SlotSet slots() {
     return slots;
   }
@@ -114,30 +114,30 @@ public final class CopyRoleController {
     return role;
   }
 
-  /** Whether this node's copy is the master, be it that of an earlier process. */
+  /** Whether the shard's master is on this node, even if an earlier process was appointed. */
   public boolean isAppointed(Shard shard) {
     return shard.master().equals(node);
   }
 
-  /** Epoch in which this copy's master was appointed; 0 before any. */
+  /** Returns the epoch in which the shard's master was appointed; 0 before any appointment. */
   public long epoch() {
     return roleEpoch;
   }
 
-  /** Sets {@code replica-priority}; 0 is never promoted. */
+  /** Sets {@code replica-priority}. A replica with priority 0 is never promoted. */
   public void priority(int now) {
     priority = now;
   }
 
-  /** Sets {@code replica-announced}: whether sentinels tell clients of this replica. */
+  /** Sets {@code replica-announced}: whether sentinels report this replica to clients. */
   public void announced(boolean now) {
     announced = now;
   }
 
   /**
-   * Takes the role that a committed topology gives this copy.
+   * Takes the role that a committed topology assigns to this copy.
    *
-   * @return whether the role is another one than before
+   * @return whether the role changed
    */
   public boolean onTopology(Topology topology, long nowMs) {
     if (!topology.version().isNewerThan(known)) {
@@ -166,8 +166,8 @@ public final class CopyRoleController {
   }
 
   /**
-   * The shard goes on without this copy. What it promised to the leader that saw to this is over,
-   * so that it can follow the same master again if it is wanted later.
+   * Handles this copy's removal from the shard. Its promise to the leader that removed it is
+   * released, so that it can follow the same master again if it is added back later.
    */
   private boolean leaveShard(Topology topology, Shard shard) {
     if (role == CopyRole.NONE && roleEpoch == 0) {
@@ -185,7 +185,7 @@ public final class CopyRoleController {
     return true;
   }
 
-  /** Whom a topology has this copy follow. */
+  /** Returns the master that the topology tells this copy to follow, if any. */
   public Optional<Endpoint> masterIn(Topology topology) {
     return topology
         .shard(shardName)
@@ -226,27 +226,29 @@ public final class CopyRoleController {
     replication.follow(of.endpoint(), shard.epoch());
   }
 
-  /** Acknowledges no write any more: the process ends. */
+  /** Permanently stops acknowledging writes, because the process is stopping. */
   public void retire() {
     retired = true;
     lease.revoke();
   }
 
-  /** Everything is here that the master had when the link to it was made. */
+  /**
+   * Called when this replica has all the data that the master had when the link was established.
+   */
   public void onSynced() {
     intact = true;
   }
 
   /**
-   * A former process of this copy left data of this epoch on disk, which are here again. What it
-   * acknowledged but had not written is not, so the copy does not count as intact. Whoever was
-   * master in an older epoch is not followed any more, lest its data replace these.
+   * Called when data of this epoch was recovered from an earlier process's files. Writes that it
+   * acknowledged but had not persisted are missing, so the copy does not count as intact. Masters
+   * of older epochs are no longer followed, so that their data cannot replace the recovered data.
    */
   public void onRecovered(long epoch) {
     promisedEpoch = Math.max(promisedEpoch, epoch);
   }
 
-  /** Renews the lease and answers. */
+  /** Renews the lease and returns the copy's health report. */
   public HealthReport onHealthCheck(HealthCheck check, long nowMs) {
     if (!retired) {
       lease.onGrant(check.from(), check.epoch(), check.leaseEchoMs(), check.leaseMs(), nowMs);
@@ -272,7 +274,7 @@ public final class CopyRoleController {
         new HealthReport.More(announced, List.of(), Optional.empty()));
   }
 
-  /** Fences everything below the fence's epoch and answers. */
+  /** Fences all epochs below the fence's epoch and returns the acknowledgment. */
   public FenceAck onFence(Fence fence) {
     if (fence.epoch() >= promisedEpoch) {
       promisedEpoch = fence.epoch();
@@ -293,8 +295,8 @@ public final class CopyRoleController {
   }
 
   /**
-   * Whether this master has just been appointed and its first lease is on its way: its clients'
-   * writes had better wait for it than be refused.
+   * Whether this master was just appointed and still expects its first lease. Until then, writes
+   * wait instead of being refused.
    */
   public boolean awaitsFirstLease(long nowMs) {
     if (firstLeaseDueMs == NEVER) {
@@ -306,17 +308,22 @@ public final class CopyRoleController {
     return firstLeaseDueMs != NEVER;
   }
 
-  /** The same at this moment. Every command asks, so the clock is read only where it matters. */
+  /**
+   * Whether the first lease is still awaited now. Called for every command, so it reads the clock
+   * only if necessary.
+   */
   public boolean awaitsFirstLease(ShardClock clock) {
     return firstLeaseDueMs != NEVER && awaitsFirstLease(clock.leaseMs());
   }
 
-  /** Whether a master's lease holds, so that what it wrote may be acknowledged. */
+  /** Whether this copy is a master with a valid lease, so that it may acknowledge writes. */
   public boolean mayAcknowledge(long nowMs) {
     return role == CopyRole.MASTER && !retired && isLeased(nowMs);
   }
 
-  /** After a long command the grants that came meanwhile still wait in the copy's queue. */
+  /**
+   * Also checks the responder: after a long command, newer grants are still in the copy's queue.
+   */
   private boolean isLeased(long nowMs) {
     if (!lease.isHeld(nowMs)) {
       responder.renew(lease, nowMs);
@@ -324,7 +331,7 @@ public final class CopyRoleController {
     return lease.isHeld(nowMs);
   }
 
-  /** Whether this is a master that a fence stopped: another one will be appointed, or it again. */
+  /** Whether this is a fenced master. Either another copy or this one will be appointed next. */
   public boolean isHandingOver() {
     return role == CopyRole.MASTER && promisedEpoch > roleEpoch;
   }
@@ -339,7 +346,8 @@ public final class CopyRoleController {
   }
 
   /**
-   * Why a write must be refused now, its code word first; null if it may be acknowledged.
+   * Returns the error, including its prefix, with which a write must be refused now; null if the
+   * write may be acknowledged.
    *
    * @param nowMs the copy's monotonic clock
    */

@@ -71,7 +71,7 @@ final class CopyReloads implements DebugCommands.Reloads {
 
   @Override
   public void appendOnly(Consumer<Optional<String>> done) {
-    // Its folder stays what it was at the start.
+    // The AOF directory stays the one that was in use at startup.
     Optional<AofLocation> files =
         CopyRecovery.aof(place.directory(), config).map(AofLocation::inUse);
     reload.fromAppendOnly(

@@ -50,7 +50,7 @@ public final class CommandRecorder implements CommandObserver {
   /** Commands up to the next that is sampled; at 0 it is that one's turn. */
   private int untilSample = Integer.MAX_VALUE;
 
-  /** Watches by the settings, which are read anew each time. */
+  /** Creates a recorder. The settings are read on every use, so changes apply at once. */
   public CommandRecorder(
       DiagnosticsSettings settings,
       ServerContext server,
@@ -94,7 +94,7 @@ public final class CommandRecorder implements CommandObserver {
     return monitors;
   }
 
-  /** Has one in so many commands of clients shown to somebody, at random. */
+  /** Passes a random sample of client commands, one in {@code every}, to the sampler. */
   public void sample(int every, CommandSampler by) {
     if (sampler == null) {
       untilSample = 1;

@@ -13,7 +13,7 @@ final class SuspendedClocks implements FaultPoints.Clocks {
   static final SuspendedClocks OF_PROCESS =
       new SuspendedClocks(System::nanoTime, System::currentTimeMillis);
 
-  /** Whoever is awake looks at the clock more often than this. */
+  /** A running process reads the clock more often than this. */
   static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final LongSupplier machineNs;

@@ -15,7 +15,7 @@ import java.util.List;
  *     pieces
  */
 record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
-  /** A part of an array, or of a long value. */
+  /** A range of an array or of a large value. */
   record Piece(PagedBytes pages, byte[] array, int from, int length) {}
 
   /**

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * replaced, because the old files are deleted once the new ones exist.
  */
 final class LostWritesActor {
-  /** Parts in which long values are read. */
+  /** The size of the pieces in which large values are copied. */
   private static final int COPIED_BYTES = 64 * 1024;
 
   private LostWritesActor() {}

@@ -49,7 +49,7 @@ final class LostWritesDirectory {
    */
   record Kept(String file, long writes, long missingBytes) {}
 
-  /** Makes a file, unless nothing was lost but questions and signs of life. */
+  /** Writes a file, unless only acknowledgment requests and heartbeats were lost. */
   Kept keep(LostWritesHeader head, List<OffsetTimeline.Moment> moments, Content content)
       throws IOException {
     Files.createDirectories(directory);

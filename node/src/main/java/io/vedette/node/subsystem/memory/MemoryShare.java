@@ -38,7 +38,10 @@ public final class MemoryShare {
     copies.decrementAndGet();
   }
 
-  /** A copy's part of a configured limit; 0: there is none, and one copy may take all room. */
+  /**
+   * Returns one copy's share of a configured limit. With 0 (no limit), one copy may use all
+   * available memory.
+   */
   long of(long limitBytes) {
     return limitBytes == 0
         ? roomBytes

@@ -68,7 +68,7 @@ public final class MemorySubsystem implements Subsystem {
     return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), heap::dataChanged);
   }
 
-  /** The same in a process that belongs to somebody else, who looks after its heap. */
+  /** Returns the memory share for an embedded server, whose application manages the heap. */
   public static MemoryShare ofGuest() {
     return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), _ -> {});
   }

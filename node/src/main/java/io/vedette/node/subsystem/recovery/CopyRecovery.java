@@ -33,10 +33,10 @@ public final class CopyRecovery {
   private CopyRecovery() {}
 
   /**
-   * The load that a start begins with; empty if there is nothing to load.
+   * Returns what to load at startup; empty if there is nothing to load.
    *
-   * @param dir the copy's own folder
-   * @param isMember whether sentinels decide the copy's role, later
+   * @param dir the copy's data directory
+   * @param isMember whether sentinels will decide the copy's role
    */
   public static Optional<LoadRequest> files(Path dir, ConfigSet config, boolean isMember) {
     Path rdb = dir.resolve(config.get(SnapshotDirectives.DBFILENAME));

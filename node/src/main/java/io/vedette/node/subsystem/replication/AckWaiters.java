@@ -42,14 +42,15 @@ final class AckWaiters {
   private final boolean oneQuestionAtATime;
   private final List<Waiter> waiters = new ArrayList<>();
 
-  /** True when somebody came for whom the replicas have not been asked yet. */
+  /** Whether a waiter was added since the replicas were last asked to acknowledge. */
   private boolean mustAsk;
 
   private long askedAtOffset = NO_QUESTION;
   private long questionSeenMs = NOT_SEEN;
 
   /**
-   * @param oneQuestionAtATime while a question is unanswered, whoever comes waits for the next
+   * @param oneQuestionAtATime whether waiters that arrive during an unanswered acknowledgment
+   *     request wait for the next request
    */
   AckWaiters(Holders holders, boolean oneQuestionAtATime) {
     this.holders = holders;
@@ -132,7 +133,7 @@ final class AckWaiters {
     }
     List<Waiter> released = new ArrayList<>();
     waiters.removeIf(waiter -> whom.test(waiter) && released.add(waiter));
-    // Taken out first: whoever is told may wait anew at once.
+    // Notify only after the removal, because a notified client may immediately wait again.
     released.forEach(told);
   }
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * not leave the replica empty.
  */
 public final class MasterInput {
-  /** Where the parts go. */
+  /** Receives what is parsed from the master's input. */
   public interface Listener {
     /** Bytes for the master. */
     void send(byte[] bytes);

@@ -29,20 +29,20 @@ import java.util.function.Supplier;
  * <p>It runs on the shard's event loop, so events and acknowledged offsets stay in order.
  */
 public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Message> {
-  /** What the link is told. */
+  /** A message to the link. */
   public sealed interface Message {}
 
-  /** Tells the master how far the shard is, and how far its disk, unless that is negative. */
+  /** Sends the master the applied offset, and the fsynced offset unless it is negative. */
   public record Acknowledge(long appliedOffset, long fsyncedOffset) implements Message {}
 
   /** Sends an acknowledgement together with the state of this replica's persistence. */
   record Report(long appliedOffset, long fsyncedOffset, PersistenceReport persistence)
       implements Message {}
 
-  /** Goes on reading, or leaves what the master sends to the sockets. */
+  /** Resumes or pauses reading. While paused, the master's data stays in the socket buffers. */
   public record Read(boolean on) implements Message {}
 
-  /** Ends the link; also what a link that was lost waits for. */
+  /** Stops the actor. A link that has lost its connection also waits for this message. */
   public record Stop() implements Message {}
 
   private enum EverySecond implements Message {
@@ -53,23 +53,24 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     INSTANCE
   }
 
-  /** Bytes came; the array goes back to the connection afterwards. */
+  /** Bytes from the master. The array is returned to the connection after it is handled. */
   record Received(byte[] bytes, int length) implements Message {}
 
   record Closed(String reason) implements Message {}
 
   /**
-   * Where a copy's sockets run.
+   * How a copy opens its sockets.
    *
-   * @param dialer of the event loop of its port
-   * @param asksForMuxes whether that loop has so many links that they should share sockets
+   * @param dialer the dialer of the event loop that serves the copy's port
+   * @param asksForMuxes whether that loop has so many links that they should use multiplexed
+   *     connections
    */
   public record Sockets(Dialer dialer, BooleanSupplier asksForMuxes) {}
 
   /**
-   * Where a copy's links run and whom they tell.
+   * What a copy's links need from the copy, including the receiver of their events.
    *
-   * @param source answers the local address to connect from; empty: any
+   * @param source supplies the local address to connect from; empty for any
    */
   public record Environment(
       Sockets sockets,
@@ -102,7 +103,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     this.input = new MasterInput(handshake, environment.targets, this::takeBatch, new Parts());
   }
 
-  /** A link; spawn it on the shard's dispatcher. */
+  /** Creates a link. Spawn it on the shard's dispatcher. */
   public static Behavior<Message> create(Environment environment, MasterTarget target) {
     return Behaviors.setup(
         context ->
@@ -147,7 +148,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     try {
       handle(message);
     } catch (RuntimeException | Error e) {
-      // An actor that ends without a word leaves the shard waiting for it.
+      // Report the failure, or the shard would keep waiting for an actor that has stopped.
       failed(e);
     }
     return this;
@@ -179,7 +180,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
       }
       case Read read -> socket.read(read.on);
       case EverySecond _ -> {
-        // Who does not listen hears nothing.
+        // Time during which reading is paused does not count toward the timeout.
         silentSeconds = socket.isRead() ? silentSeconds + 1 : 0;
         if (!over && silentSeconds * 1000L > target.timeoutMs()) {
           lost("timeout: no data received for " + target.timeoutMs() + " ms");
@@ -251,7 +252,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     }
   }
 
-  /** Passes on what the input finds. */
+  /** Forwards what {@link MasterInput} parses to the shard. */
   private final class Parts implements MasterInput.Listener {
     @Override
     public void send(byte[] bytes) {

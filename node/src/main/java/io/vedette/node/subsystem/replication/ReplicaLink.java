@@ -19,7 +19,7 @@ public final class ReplicaLink {
     STOP
   }
 
-  /** The shard's handle of a link; remembers whether a wake-up is under way already. */
+  /** The shard's handle to a link. It skips a wake-up if one is already pending. */
   private static final class Handle implements ReplicationPort.Feed {
     private ChildrenAdapter.Child<Message> link;
     private boolean woken;
@@ -40,7 +40,7 @@ public final class ReplicaLink {
 
   private ReplicaLink() {}
 
-  /** Starts a link, on the shard's dispatcher. */
+  /** Starts a link on the shard's dispatcher. */
   public static ReplicationPort.Feed start(
       ChildrenAdapter children, ReplicaProgress progress, ReplicaOutput output, byte[] first) {
     Handle handle = new Handle();
@@ -71,7 +71,7 @@ public final class ReplicaLink {
           try {
             pump(reader, output);
           } catch (RuntimeException | Error e) {
-            // A replica whose connection stays open would wait for what never comes.
+            // Close the connection, or the replica would wait for data that never comes.
             context
                 .getLog()
                 .error("Failed to send the replication stream to a replica; disconnecting it", e);
@@ -83,7 +83,7 @@ public final class ReplicaLink {
   }
 
   private static void pump(LogReader reader, ReplicaOutput output) {
-    // When the connection takes no more, its owner wakes the link as soon as it does again.
+    // If the connection is full, its owner wakes the link when it becomes writable again.
     while (output.isWritable()) {
       int bytes = reader.readable();
       if (bytes == 0) {

@@ -7,7 +7,7 @@ public interface ReplicaOutput {
   /** Sends bytes, which may be changed once this returns. */
   void send(byte[] bytes, int offset, int length);
 
-  /** Sends a part of a long value, which is retained until it has left. */
+  /** Sends a range of a large value, which is retained until it has been sent. */
   default void send(PagedBytes pages, int from, int length) {
     byte[] copy = new byte[length];
     pages.copyTo(from, copy, 0, length);

@@ -98,7 +98,7 @@ final class ReplicaRole {
     return applier.database();
   }
 
-  /** The data here are worth continuing, whoever wrote them. */
+  /** Marks the local data as valid for a partial resync, regardless of which master wrote it. */
   void markHistoryValid() {
     hasHistory = true;
   }
@@ -315,8 +315,9 @@ final class ReplicaRole {
   }
 
   /**
-   * More is fsynced here, or nothing is known to be any more. Until all is that the master asked
-   * for, it is told of every step: on a slow disk it asks anew before the last one is done.
+   * Called when the fsynced offset advances or becomes unknown. Every step is reported until the
+   * offset that the master asked for is reached, because with a slow disk the master asks again
+   * before the previous request is satisfied.
    */
   void onDurabilityChanged(long nowMs) {
     if (fsyncAskedAt == NOT_ASKED) {

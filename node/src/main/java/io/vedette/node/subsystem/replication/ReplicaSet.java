@@ -109,7 +109,7 @@ public final class ReplicaSet {
     }
   }
 
-  /** A copy that connects anew has given its earlier connection up, whatever TCP thinks of it. */
+  /** A copy that reconnects has abandoned its earlier connection, even if TCP still has it open. */
   private void replaceEarlier(ConnectedReplica member) {
     String runId = member.progress.runId();
     for (ConnectedReplica other : List.copyOf(members.values())) {

@@ -56,13 +56,16 @@ public final class Replication implements WriteStream {
   private final ShardPersistence persistence = new ShardPersistence(this);
   private Consumer<Optional<Endpoint>> masterListener = master -> {};
 
-  /** Epoch of the present role; 0 where no sentinel gave it. */
+  /** The epoch of the current role; 0 if no sentinel assigned the role. */
   private long epoch;
 
-  /** Where the log was when this copy became the master in this epoch. */
+  /** The log offset at which this copy became the master in this epoch. */
   private long epochBeganAt;
 
-  /** The history is a former process's: as a master we must branch off before we write. */
+  /**
+   * Whether the history was restored from an earlier process. If so, this copy must start a new
+   * history before it writes as a master.
+   */
   private boolean restored;
 
   private Optional<MasterView> expected = Optional.empty();
@@ -75,9 +78,9 @@ public final class Replication implements WriteStream {
   private long lastPingMs;
 
   /**
-   * Starts as a master with a history of its own, without any epoch.
+   * Starts as a master with a new history and no epoch.
    *
-   * @param executor executes commands of a master's stream against the key space
+   * @param executor executes the commands of a master's stream against the keyspace
    */
   public Replication(
       String runId,
@@ -137,14 +140,17 @@ public final class Replication implements WriteStream {
     return log.writtenOffset();
   }
 
-  /** Ends a message's handling: replicas get what is new, and are asked if somebody waits. */
+  /**
+   * Called after each message. Sends new log bytes to the replicas, and requests acknowledgments if
+   * a client waits for them.
+   */
   public void afterBatch() {
     waits.askIfDue();
     waitAofTracker.waits().askIfDue();
     replicas.wakeFeeds();
   }
 
-  /** Does what time asks for. */
+  /** Does periodic work, such as timeouts and heartbeats to the replicas. */
   public void tick(long nowMs) {
     tickedAtMs = nowMs;
     replicas.tick(replicaRole.streamDatabase(), isMaster(), nowMs);
@@ -163,12 +169,12 @@ public final class Replication implements WriteStream {
     }
   }
 
-  /** What is fsynced, and who waits for it. */
+  /** Returns the tracker of fsynced offsets and of the clients that wait for them. */
   public WaitAofTracker waitAofTracker() {
     return waitAofTracker;
   }
 
-  /** What the shard's copies have on disk. */
+  /** Returns the persistence state of the shard's copies. */
   public ShardPersistence persistence() {
     return persistence;
   }
@@ -187,21 +193,22 @@ public final class Replication implements WriteStream {
   // ---- roles
 
   /**
-   * Tells one more listener of each later master, or that there is none because this copy is one.
+   * Adds a listener for changes of master. It receives an empty value when this copy becomes the
+   * master.
    */
   public void onMasterChange(Consumer<Optional<Endpoint>> listener) {
     masterListener = masterListener.andThen(listener);
   }
 
-  /** Has somebody count what the link to the master brings. */
+  /** Sets the listener that counts the bytes received from the master. */
   public void onInput(LongConsumer bytes) {
     inputListener = bytes;
   }
 
   /**
-   * Has somebody hear that a master's snapshot is about to replace the data: the log and the files
-   * still have what was written here. Told is up to where the master has the same, {@link
-   * ReplicationHistory#UNKNOWN} if it does not know.
+   * Sets the listener that is called just before the local data is replaced or discarded, while the
+   * log and the files still hold the local writes. It receives the offset up to which the master
+   * has the same history, or {@link ReplicationHistory#UNKNOWN}.
    */
   public void onLeavingHistory(LongConsumer sharedBytes) {
     leavingListener = sharedBytes;
@@ -216,10 +223,10 @@ public final class Replication implements WriteStream {
   }
 
   /**
-   * Becomes the master, or stays it. Replicas are let go: they come back at once and learn the id
-   * and the epoch of what they follow.
+   * Makes this copy the master, or keeps it so. If the role or epoch changes, replicas are
+   * disconnected; they reconnect at once and learn the replication ID and the epoch.
    *
-   * @param inEpoch of the decision; 0 for an operator's
+   * @param inEpoch the epoch of the decision; 0 for an operator's command
    */
   public void becomeMaster(long inEpoch) {
     boolean unchanged = isMaster() && inEpoch == epoch && !restored;
@@ -251,10 +258,11 @@ public final class Replication implements WriteStream {
   }
 
   /**
-   * Becomes a replica of that copy, or follows another one than before. Keeps data and history, and
-   * continues from there where the master can.
+   * Makes this copy a replica of the given master. It keeps its data and history, and uses a
+   * partial resync if the master can.
    *
-   * @param inEpoch of the decision; 0 for an operator's. A master of an older one is refused.
+   * @param inEpoch the epoch of the decision; 0 for an operator's command. A master with an older
+   *     epoch is refused.
    */
   public void follow(Endpoint endpoint, long inEpoch, long nowMs) {
     if (replicaRole.alreadyFollows(endpoint) && inEpoch == epoch) {
@@ -274,19 +282,22 @@ public final class Replication implements WriteStream {
     replicaRole.startFollowing(endpoint, nowMs);
   }
 
-  /** Whether nobody has said yet what becomes of restored data. */
+  /** Whether data was restored and the copy has not been given a role yet. */
   boolean awaitsRole() {
     return restored;
   }
 
-  /** Without anybody who decides: what was restored, if anything, is served as a master's. */
+  /** Serves the restored data, if any, as a master. Used when no sentinels assign the role. */
   public void resumeAsMaster() {
     if (restored) {
       becomeMaster(0);
     }
   }
 
-  /** The key space holds a former process's data; until a role is taken none may change. */
+  /**
+   * Adopts the history of data restored from an earlier process. The data must not change until the
+   * copy takes a role.
+   */
   public void restore(RecoveredState.History from, long dataEpoch) {
     replicas.closeAll();
     keyspace.expiryPolicy(ExpiryPolicy.HIDE);
@@ -300,7 +311,10 @@ public final class Replication implements WriteStream {
     }
   }
 
-  /** Says which slots may be copied from here by those who want no others; none: at any time. */
+  /**
+   * Sets the source of the slots that an importing shard may copy from here. A replica that wants
+   * all slots is always allowed.
+   */
   public void setExportedSlots(Supplier<SlotSet> leaving) {
     given = leaving;
   }
@@ -318,17 +332,20 @@ public final class Replication implements WriteStream {
     }
   }
 
-  /** Whether somebody may copy these slots, so that the stream is made plain for that. */
+  /**
+   * Whether these slots may be exported, which means that the stream is prepared for an importer.
+   * An empty set stands for an ordinary replica and is always allowed.
+   */
   boolean mayExport(SlotSet slots) {
     return slots.isEmpty() || slots.without(given.get()).isEmpty();
   }
 
   /**
-   * What this copy says to a master whose data it wants.
+   * Returns the settings for this copy's handshake with a master.
    *
-   * @param knownEpoch that the master must have heard of; 0: any will do
-   * @param slots whose keys it wants; empty: all
-   * @param historyPath the histories that its data come from; empty if it has none
+   * @param knownEpoch the epoch that the master must know; 0 accepts any
+   * @param slots the slots to replicate; empty for all
+   * @param historyPath the histories that this copy's data comes from; empty if it has none
    */
   public HandshakeSettings handshake(long knownEpoch, SlotSet slots, String historyPath) {
     String configured = settings.masterPassword;
@@ -345,8 +362,8 @@ public final class Replication implements WriteStream {
   }
 
   /**
-   * Ends the link to the master and deletes all data, with the history that they came from: whoever
-   * is followed next sends everything.
+   * Disconnects from the master and deletes all data and its history, so that the next master must
+   * do a full resync.
    */
   public void discardData() {
     notifyLeavingHistory(ReplicationHistory.UNKNOWN);
@@ -362,7 +379,9 @@ public final class Replication implements WriteStream {
     port.logInfo("This copy was removed from its shard; deleted all local data");
   }
 
-  /** Ends the link to the master, if any, and does not try again until told to follow. */
+  /**
+   * Disconnects from the master, if any, and does not reconnect until {@link #follow} is called.
+   */
   public void cutLink() {
     replicaRole.disconnect();
   }
@@ -372,12 +391,12 @@ public final class Replication implements WriteStream {
     replicaRole.hold(now);
   }
 
-  /** A message of the link to the master. */
+  /** Handles an event from the link to the master. */
   public void onLink(LinkEvent event, long nowMs) {
     replicaRole.onLink(event, nowMs);
   }
 
-  // ---- what commands must know
+  // ---- state that commands check
 
   @Override
   public boolean isMaster() {
@@ -389,24 +408,24 @@ public final class Replication implements WriteStream {
     return !isMaster() && settings.readOnly;
   }
 
-  /** Whether too few replicas follow closely for a write, {@code min-replicas-to-write}. */
+  /** Whether there are fewer good replicas than {@code min-replicas-to-write} requires. */
   public boolean lacksReplicas() {
     if (!isMaster() || goodReplicas >= settings.minReplicasToWrite) {
       return false;
     }
-    // One may have come since they were counted, or fewer be wanted.
+    // Recount: a replica may have connected, or the setting may have changed.
     goodReplicas = replicas.goodReplicaCount(tickedAtMs);
     return goodReplicas < settings.minReplicasToWrite;
   }
 
-  /** Whether commands on data are refused with MASTERDOWN. */
+  /** Whether data commands are refused with MASTERDOWN. */
   public boolean refusesStaleReads() {
     return !isMaster() && !settings.serveStaleData && !replicaRole.master().isUp();
   }
 
-  // ---- the master's end
+  // ---- master side
 
-  /** What peers ask that are, or become, replicas. */
+  /** Returns the handler for requests from current and prospective replicas. */
   public ReplicaRequests requests() {
     return requests;
   }
@@ -419,23 +438,23 @@ public final class Replication implements WriteStream {
     acknowledgementListener.run();
   }
 
-  /** Has somebody hear of each word of a replica about how far it is. */
+  /** Sets the listener that is called for each acknowledgment from a replica. */
   public void onAcknowledgement(Runnable listener) {
     acknowledgementListener = listener;
   }
 
-  /** When time was looked at last. */
+  /** Returns the time of the last tick. */
   long tickedAtMs() {
     return tickedAtMs;
   }
 
-  /** Has the replicas tell their offsets. */
+  /** Asks the replicas to acknowledge their offsets. */
   public void requestAcks() {
     waits.ask();
     replicas.wakeFeeds();
   }
 
-  /** The coordinated failover of the FAILOVER command. */
+  /** Returns the state of the FAILOVER command. */
   public ManualFailover failover() {
     return failover;
   }
@@ -444,7 +463,10 @@ public final class Replication implements WriteStream {
     return port;
   }
 
-  /** Has a client wait for replicas; it is told at once if nothing is left to wait for. */
+  /**
+   * Makes a client wait until {@code count} replicas have acknowledged the offset. It is answered
+   * at once if they already have.
+   */
   public void await(WaitRequest waiting, long offset, int count, long timeoutMs, long nowMs) {
     int acknowledged = replicas.acknowledged(offset);
     if (acknowledged >= count) {
@@ -454,24 +476,24 @@ public final class Replication implements WriteStream {
     }
   }
 
-  /** A connection is closed. */
+  /** Called when a connection is closed. */
   public void disconnected(long sessionId) {
     replicas.disconnected(sessionId);
     stopWaiting(waiting -> waiting.sessionId() == sessionId);
   }
 
-  /** These wait for replicas and disks no more, and are told nothing. */
+  /** Removes the matching WAIT and WAITAOF requests without answering them. */
   public void stopWaiting(Predicate<WaitRequest> whom) {
     waits.forget(whom);
     waitAofTracker.waits().forget(whom);
   }
 
-  /** A connection takes more bytes again. */
+  /** Called when a connection can accept output again. */
   public void writable(long sessionId) {
     replicas.writable(sessionId);
   }
 
-  /** Puts a new backlog size into force. */
+  /** Applies a changed {@code repl-backlog-size}. */
   public void backlogResized() {
     log.resizeBacklog(settings.backlogBytes);
   }
@@ -491,7 +513,7 @@ public final class Replication implements WriteStream {
     waitAofTracker.switchedOff();
   }
 
-  // ---- what others read
+  // ---- accessors
 
   public ReplicationSettings settings() {
     return settings;
@@ -511,17 +533,20 @@ public final class Replication implements WriteStream {
     return replicas;
   }
 
-  /** The view of the master; empty at a master. */
+  /** Returns the state of the master that this copy follows; empty if this copy is the master. */
   public Optional<MasterView> master() {
     return Optional.ofNullable(replicaRole.master());
   }
 
-  /** Says whom it will follow once it has loaded its data; empty: nobody, or that is over. */
+  /**
+   * Sets the master that this copy will follow after loading its data; empty if there is none or
+   * loading has finished.
+   */
   public void expectMaster(Optional<Endpoint> endpoint, long nowMs) {
     expected = endpoint.map(master -> new MasterView(master, nowMs));
   }
 
-  /** The master as everybody is told: one that is still expected counts as well. */
+  /** Returns the master to report to clients: the current one, or else the expected one. */
   Optional<MasterView> reportedMaster() {
     return master().or(() -> expected);
   }
@@ -532,18 +557,18 @@ public final class Replication implements WriteStream {
     return new SnapshotIdentity(history.id(), log.offset(), database, history.epoch());
   }
 
-  /** Epoch of the present role; 0 where no sentinel gave it. */
+  /** Returns the epoch of the current role; 0 if no sentinel assigned the role. */
   public long epoch() {
     return epoch;
   }
 
-  /** What replicas are told of the epoch. */
+  /** Returns the epoch information that is sent to replicas. */
   MasterEpoch masterEpoch() {
     MasterEpoch own = new MasterEpoch(epoch, epochBeganAt, log.offset());
     return isMaster() ? own : replicaRole.masterEpoch(epoch);
   }
 
-  /** The 40 hexadecimal digits by which this process is known. */
+  /** Returns the run ID, 40 hexadecimal digits that identify this process. */
   public String runId() {
     return runId;
   }

@@ -12,7 +12,7 @@ public interface ReplicationPort {
     /** There is something to read. */
     void wake();
 
-    /** Ends; the connection is closed by whoever calls this, or is closed already. */
+    /** Stops the feed. The caller closes the connection, unless it is closed already. */
     void stop();
   }
 
@@ -25,7 +25,7 @@ public interface ReplicationPort {
     void stop();
   }
 
-  /** Reads a part of the stream from the append-only file; the answers are events. */
+  /** Reads a range of the stream from the append-only file; the results arrive as events. */
   FileFeed readFiles(BacklogRange range);
 
   /** Starts a link to a master, in place of the present one. */

@@ -135,7 +135,10 @@ public final class ReplicationSubsystem implements Subsystem {
         });
   }
 
-  /** Has somebody hear when all is here that the master had when the link to it was made. */
+  /**
+   * Sets the listener that is called when this replica has all the data that the master had when
+   * the link was established.
+   */
   public void onSynced(Runnable listener) {
     synced = listener;
   }

@@ -80,7 +80,7 @@ final class WaitTracker {
     }
   }
 
-  /** Asks the replicas if there is somebody to ask, and for. */
+  /** Requests acknowledgments if a client is waiting and there are replicas to ask. */
   void askIfDue() {
     if (!waiters.isEmpty()
         && replication.isMaster()

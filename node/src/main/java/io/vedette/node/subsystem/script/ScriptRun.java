@@ -32,7 +32,7 @@ final class ScriptRun {
   /** Whether the clock is to be read again for the next TIME. */
   boolean timeMoved;
 
-  /** Whether somebody wants it to end. */
+  /** Whether the script has been asked to stop. */
   boolean killed;
 
   /** A script begins, which may be called so that it cannot write. */

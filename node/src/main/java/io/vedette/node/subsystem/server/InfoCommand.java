@@ -27,8 +27,8 @@ public final class InfoCommand {
   }
 
   /**
-   * Tells everything to whoever wants it in another form, and what the copy may do at present; on
-   * the shard's thread.
+   * Reports all INFO sections, and what the copy may currently serve, to a sink that formats them
+   * differently. Must be called on the shard's thread.
    */
   public static void reportAll(ShardCopyContext copy, StatsSink out) {
     for (InfoSection section : InfoSection.values()) {

@@ -59,7 +59,7 @@ final class SlotImport {
 
     void disconnect();
 
-    /** Says that we live, which a master wants to hear of whoever follows its stream. */
+    /** Sends a heartbeat, which a master expects from every reader of its stream. */
     void sendHeartbeat();
 
     /** Has {@link #slice} called soon, behind what clients want. */
@@ -121,7 +121,7 @@ final class SlotImport {
   /** The former owner was fenced in this epoch, and its leader told that all is here; 0: none. */
   private long promisedEpoch;
 
-  /** Somebody flushed databases here, and with them what was copied. */
+  /** Whether a flush on this shard has deleted imported keys. */
   private boolean isFlushed;
 
   SlotImport(
@@ -375,7 +375,7 @@ final class SlotImport {
       return true;
     }
     if (SlotStreamFilter.isWhole(spec)) {
-      // Every shard is told of functions by whoever loads them.
+      // The client that loads a function sends it to every shard.
       return spec.name().startsWith(FUNCTION);
     }
     CommandBatch ours = stream.filter(batch, command, spec);
@@ -425,8 +425,8 @@ final class SlotImport {
   // ---- what others want to know
 
   /**
-   * Whether everything up to there is here; from then on nothing begins anew before it is known
-   * what became of it.
+   * Returns whether everything up to the offset has been imported. If so, the import does not
+   * restart until the outcome of the slot handover is known.
    */
   boolean promise(String ofHistory, long offset, long epoch) {
     boolean has =

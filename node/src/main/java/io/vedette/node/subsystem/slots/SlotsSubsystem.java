@@ -141,7 +141,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
             });
   }
 
-  /** Clients of Redis Cluster know one database only: whoever uses another one is none. */
+  /** Redis Cluster clients use only database 0, so clients of other databases are disconnected. */
   private void closeOtherDatabases() {
     copy.clients().sessions().stream()
         .filter(session -> session.kind() == ClientKind.NORMAL && session.proxy() == null)

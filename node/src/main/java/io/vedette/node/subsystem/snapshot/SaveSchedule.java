@@ -111,7 +111,7 @@ public final class SaveSchedule {
     }
   }
 
-  /** Somebody gave up the save: neither good nor bad news of the disk. */
+  /** Records that the save was aborted, which says nothing about the disk's health. */
   public void aborted() {
     inProgress = false;
   }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /** The current settings for RDB saves. Confined to the shard's thread. */
 public final class SaveSettings {
-  /** The copy's own folder. */
+  /** The copy's data directory. */
   public Path directory = Path.of("");
 
   /** {@code dbfilename}. */

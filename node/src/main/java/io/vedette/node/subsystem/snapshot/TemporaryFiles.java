@@ -17,7 +17,7 @@ public final class TemporaryFiles {
 
   private TemporaryFiles() {}
 
-  /** A name that no other file of this process has, in the folder of the given one. */
+  /** Returns a temporary path, unique within this process, in the target's directory. */
   static Path nextBeside(Path target) {
     long pid = ProcessHandle.current().pid();
     return target.resolveSibling("temp-" + pid + "-" + NEXT.incrementAndGet() + ".rdb");

@@ -53,10 +53,10 @@ final class BroadcastTracking {
   }
 
   /**
-   * A key was changed.
+   * Records a change to a key.
    *
-   * @param by the client that did it, if it tracks
-   * @return whether somebody is to be told
+   * @param by the client that changed it, if that client uses tracking
+   * @return whether any client must be notified
    */
   boolean changed(byte[] bytes, int offset, int length, Tracker by) {
     HashedBytes key = null;

@@ -38,12 +38,12 @@ final class KeyUndo {
   private record Saved(DatabaseKey key, Kind kind, Before before) {}
 
   /**
-   * One key.
+   * The saved state of one key. If the three value fields are all null, the key did not exist.
    *
-   * @param packed a copy of its entry, if that is all there is
-   * @param copy of its value, with which it shares what does not change
-   * @param frozen its value, if parts of that expire: a copy would take a step for each; all null:
-   *     there was no such key
+   * @param packed a copy of its entry, if the entry is packed
+   * @param copy a copy-on-write copy of its value
+   * @param frozen its frozen value, if the value has expiring fields, because copying would take a
+   *     step for each field
    */
   private record Before(
       Database database,

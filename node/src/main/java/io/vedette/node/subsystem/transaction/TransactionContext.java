@@ -150,10 +150,10 @@ final class TransactionContext {
   }
 
   /**
-   * Returns why this shard cannot take part in a transaction now, or null. A commit is never
+   * Returns why this shard cannot participate in a transaction now, or null. A commit is never
    * subject to these checks.
    *
-   * @param isCrossShard whether other shards take part
+   * @param isCrossShard whether other shards participate
    */
   String refusal(boolean isWrite, boolean isCrossShard, ConfirmPolicy policy) {
     if (isDraining) {

@@ -153,7 +153,7 @@ final class TransactionPlan {
     return shares.values().stream().filter(Share::isWatched).count();
   }
 
-  /** Returns what a shard contributes; null if it takes no part. */
+  /** Returns what a shard contributes; null if it does not participate. */
   Share shareOf(String shard) {
     return shares.get(shard);
   }

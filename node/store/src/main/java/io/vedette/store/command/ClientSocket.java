@@ -18,7 +18,7 @@ public interface ClientSocket {
     send(all, 0, all.length);
   }
 
-  /** Sends a part of a long value, which is shared until it has left. */
+  /** Sends a range of a large value, which is shared until it has been sent. */
   default void send(PagedBytes pages, int from, int length) {
     byte[] copy = new byte[length];
     pages.copyTo(from, copy, 0, length);

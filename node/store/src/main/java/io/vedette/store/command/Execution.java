@@ -48,7 +48,7 @@ public final class Execution {
   private boolean replicated;
   private KeyWait waiting;
 
-  /** Whether a script calls the commands, for which TIME stands still. */
+  /** Whether a script calls the commands, in which case TIME is frozen. */
   private boolean scripted;
 
   private long frozenMicros;
@@ -62,12 +62,12 @@ public final class Execution {
     this.transactions = transactions;
   }
 
-  /** Has events told from now on. */
+  /** Sets the publisher of keyspace notifications. */
   public void events(KeyspaceEvents now) {
     events = now;
   }
 
-  /** Aims at a command of a batch; the previous one is forgotten. */
+  /** Prepares this context for a command of a batch, discarding the previous command's state. */
   public void begin(CommandBatch ofBatch, int index, CommandSpec as, Session by, long atMs) {
     batch = ofBatch;
     command = index;
@@ -86,7 +86,7 @@ public final class Execution {
 
   // ---- arguments
 
-  /** Number of arguments, the command's name included. */
+  /** Returns the number of arguments, including the command's name. */
   public int argumentCount() {
     return argumentCount;
   }
@@ -103,18 +103,18 @@ public final class Execution {
     return batch.length(command, argument);
   }
 
-  /** A copy of an argument. */
+  /** Returns a copy of an argument. */
   public byte[] copy(int argument) {
     int from = offset(argument);
     return Arrays.copyOfRange(batch.bytes(), from, from + length(argument));
   }
 
-  /** An argument as text; bytes that are no UTF-8 are replaced. */
+  /** Returns an argument as text. Invalid UTF-8 bytes are replaced. */
   public String text(int argument) {
     return new String(batch.bytes(), offset(argument), length(argument), StandardCharsets.UTF_8);
   }
 
-  /** Whether an argument is the given upper-case ASCII word, in whatever case. */
+  /** Whether an argument equals the given uppercase ASCII keyword, ignoring case. */
   public boolean is(int argument, String upperCaseWord) {
     int length = length(argument);
     if (length != upperCaseWord.length()) {
@@ -134,7 +134,9 @@ public final class Execution {
     return true;
   }
 
-  /** An argument as a whole number; {@link CommandError#NOT_AN_INTEGER} if it is none. */
+  /**
+   * Parses an argument as an integer; throws {@link CommandError#NOT_AN_INTEGER} if it is not one.
+   */
   public long integer(int argument) {
     int from = offset(argument);
     int length = length(argument);
@@ -144,7 +146,10 @@ public final class Execution {
     return Decimal.parse(batch.bytes(), from, length);
   }
 
-  /** The same with an error of the command's own, also if the number is less than so much. */
+  /**
+   * Parses an argument as an integer; throws the given error if it is not one or is below the
+   * minimum.
+   */
   public long integerAtLeast(int argument, long minimum, String error) {
     int from = offset(argument);
     int length = length(argument);
@@ -157,32 +162,41 @@ public final class Execution {
     throw new CommandError(error);
   }
 
-  /** The same for who answers at all ports alike. */
+  /**
+   * Returns the command as a {@link Request}, for handlers that are shared by all kinds of port.
+   */
   public Request request() {
     return new Request(batch, command, spec, reply);
   }
 
-  // ---- surroundings
+  // ---- environment
 
-  /** Wall clock at the start of the batch, or behind its last slow command; Unix milliseconds. */
+  /**
+   * Returns the Unix time in milliseconds at the start of the batch or after its last slow command.
+   */
   public long nowMs() {
     return nowMs;
   }
 
-  /** Most bytes of a string that the command may build; what the master built, a replica does. */
+  /**
+   * Returns the maximum length of a string that the command may build. The configured limit does
+   * not apply to the master's stream, because a replica must build whatever its master built.
+   */
   public long maxStringBytes() {
     return session.kind() == ClientKind.MASTER
         ? RespLimits.AUTHENTICATED.maxBulkBytes()
         : keyspace.maxStringBytes();
   }
 
-  /** A script begins whose commands this will execute: for them time stands still. */
+  /** Marks the start of a script whose commands run in this context. Time is frozen for them. */
   public void beginScript() {
     scripted = true;
     advanceTime();
   }
 
-  /** TIME moves on once: a script has run for so long that others are refused for its sake. */
+  /**
+   * Lets TIME advance once, for example when a script has run so long that other clients get BUSY.
+   */
   public void advanceTime() {
     frozenMicros = 0;
   }
@@ -192,7 +206,9 @@ public final class Execution {
     return scripted;
   }
 
-  /** Unix microseconds, as TIME tells them: the same for all of a script or transaction. */
+  /**
+   * Returns the Unix time in microseconds for TIME. It is constant within a script or transaction.
+   */
   public long nowMicros(LongSupplier clock) {
     boolean standsStill = (scripted || !mayBlock) && frozenMicros > 0;
     frozenMicros = standsStill ? frozenMicros : clock.getAsLong();
@@ -211,29 +227,33 @@ public final class Execution {
     return keyspace;
   }
 
-  /** The database that the session selected. */
+  /** Returns the database that the session has selected. */
   public Database db() {
     return keyspace.database(session.db());
   }
 
-  // ---- values of the types that have objects of their own
+  // ---- typed values
 
   /**
-   * The value of the key in an argument, for reading, or null; refused if it is of another type.
+   * Returns the value of the key in an argument for reading, or null. Throws WRONGTYPE if it has
+   * another type.
    */
   public <V extends Value> V find(int argument, ValueKind<V> kind) {
     return typed(db().find(bytes(), offset(argument), length(argument)), kind);
   }
 
   /**
-   * The same, to be changed and then {@linkplain #putBack put back}; or null. Nothing else may
-   * happen to the key between the two.
+   * Like {@link #find}, but for a value that is modified and then {@linkplain #putBack put back}.
+   * Nothing else may happen to the key in between.
    */
   public <V extends Value> V findForWrite(int argument, ValueKind<V> kind) {
     return typed(db().findForWrite(bytes(), offset(argument), length(argument)), kind);
   }
 
-  /** As {@link #findForWrite}; an empty value if there is none, which is no key's yet. */
+  /**
+   * Like {@link #findForWrite}, but returns a new empty value, not stored yet, if the key is
+   * missing.
+   */
   public <V extends Value> V findOrCreate(int argument, ValueKind<V> kind) {
     V found = findForWrite(argument, kind);
     return found != null ? found : kind.create().get();
@@ -250,9 +270,9 @@ public final class Execution {
   }
 
   /**
-   * Keeps a value that {@link #findForWrite} or {@link #findOrCreate} gave, after a change; a value
-   * that is {@linkplain Value#isVoid void} deletes its key. Whether that counts is for {@link
-   * #markChanged} to say.
+   * Stores a modified value from {@link #findForWrite} or {@link #findOrCreate}. A
+   * {@linkplain Value#isVoid void} value deletes its key. The caller must call {@link #markChanged}
+   * for this to count as a change.
    */
   public void putBack(int argument, Value value) {
     if (value.isVoid()) {
@@ -262,7 +282,10 @@ public final class Execution {
     }
   }
 
-  /** As {@link #putBack}, of a value that elements were taken from; tells the events of that. */
+  /**
+   * Like {@link #putBack}, after elements were removed. Also emits the event, and {@code del} if
+   * the value is now empty.
+   */
   public void putBackLess(int argument, Value value, EventClass ofClass, String event) {
     boolean isEmpty = value.elements() == 0;
     putBack(argument, value);
@@ -273,8 +296,8 @@ public final class Execution {
   }
 
   /**
-   * Puts a value, the command's result, at a key in place of anything; one without elements deletes
-   * the key. Says that it changed, and tells the event.
+   * Stores a command's result at a key, replacing any value; an empty result deletes the key. Marks
+   * the change and emits the event.
    */
   public void store(int argument, Value value, EventClass ofClass, String event) {
     if (value.elements() > 0) {
@@ -288,14 +311,14 @@ public final class Execution {
   }
 
   /**
-   * As {@link #putBack}, of a value that {@link #findForWrite} gave and that is not packed, after a
-   * change of which nobody who watches the key or waits for it is to hear.
+   * Like {@link #putBack} for a value from {@link #findForWrite} that is not packed, but does not
+   * notify watchers or blocked clients.
    */
   public void putBackUnnoticed(int argument) {
     db().putBackUnnoticed(bytes(), offset(argument), length(argument));
   }
 
-  /** Up to where values stay packed. */
+  /** Returns the size limits up to which values use a packed encoding. */
   public PackedLimits limits() {
     return keyspace.limits();
   }
@@ -304,17 +327,17 @@ public final class Execution {
     return server;
   }
 
-  /** Executes what EXEC is about to execute. */
+  /** Returns the runner that executes the queued commands for EXEC. */
   public TransactionRunner transactions() {
     return transactions;
   }
 
-  /** Where the one reply goes; its RESP version is the session's. */
+  /** Returns the buffer for the command's single reply. It uses the session's RESP version. */
   public ReplyBuffer reply() {
     return reply;
   }
 
-  /** The batch and the index in it, for who must keep or forward the whole command. */
+  /** Returns the command's batch, for handlers that keep or forward the whole command. */
   public CommandBatch batch() {
     return batch;
   }
@@ -324,63 +347,63 @@ public final class Execution {
   }
 
   /**
-   * Whether the command may make its client wait. Within a transaction it may not, and answers what
-   * it has at once.
+   * Whether the command may block its client. In a transaction it may not, and must reply at once.
    */
   public boolean mayBlock() {
     return mayBlock;
   }
 
-  /** Says whether the commands that follow may make their client wait. */
+  /** Sets whether the following commands may block their client. */
   public void mayBlock(boolean may) {
     mayBlock = may;
     advanceTime();
   }
 
   /**
-   * Has the client wait for keys: the command is executed again when they are worth it. To be
-   * called instead of replying and changing anything.
+   * Blocks the client on keys. The command is executed again when they are ready. Call this instead
+   * of replying or changing data.
    *
-   * @return false if the client {@linkplain #mayBlock may not wait}: then there must be a reply
+   * @return false if the client {@linkplain #mayBlock may not block}, in which case the handler
+   *     must reply
    */
   public boolean waitFor(KeyWait keys) {
     waiting = mayBlock ? keys : null;
     return mayBlock;
   }
 
-  /** What {@link #waitFor} said, or null. */
+  /** Returns the wait that {@link #waitFor} registered, or null. */
   public KeyWait waiting() {
     return waiting;
   }
 
-  // ---- what changed
+  // ---- changes
 
-  /** One key was written or deleted. */
+  /** Records that one key was written or deleted. */
   public void markChanged() {
     changes++;
   }
 
-  /** So many keys were written or deleted. */
+  /** Records that this many keys were written or deleted. */
   public void markChanged(long keys) {
     changes += keys;
   }
 
-  /** Whether a command that only reads may change data on its way, which replicas then hear of. */
+  /** Whether a read-only command may change data as a side effect, which is then replicated. */
   public boolean mayReplicate() {
     return keyspace.expiryPolicy() != ExpiryPolicy.HIDE;
   }
 
-  /** Changes that this command made so far; more than zero sends it to the replication log. */
+  /** Returns the command's number of changes so far. If positive, the command is replicated. */
   public long changes() {
     return changes;
   }
 
   /**
-   * Reports an event of a key to who asked for such, once the change is made. Costs next to nothing
-   * while nobody asked.
+   * Emits a keyspace notification. Call it after the change. Almost free if the event class is
+   * disabled.
    *
-   * @param event Redis's name of it
-   * @param keyArgument index of the argument that is the key
+   * @param event Redis's name for the event
+   * @param keyArgument the index of the key argument
    */
   public void notify(EventClass ofClass, String event, int keyArgument) {
     if (events.wants(ofClass)) {
@@ -388,7 +411,7 @@ public final class Execution {
     }
   }
 
-  /** The same for any database, and a key that is a range of any array. */
+  /** Emits a keyspace notification for any database and a key given as a range of an array. */
   public void notify(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
     if (!keyspace.hides(bytes, offset, length)) {
@@ -396,26 +419,26 @@ public final class Execution {
     }
   }
 
-  /** The command changed no data, but replicas must execute it as well. */
+  /** Replicates the command even though it changed no data. */
   public void replicate() {
     replicated = true;
   }
 
-  /** Whether replicas must execute the command though it changed no data. */
+  /** Whether the command is replicated even though it changed no data. */
   public boolean isReplicated() {
     return replicated;
   }
 
   /**
-   * What to write to the replication log instead of the command's own words. Left empty after this
-   * call, nothing is written.
+   * Returns the buffer for the commands that are written to the replication log in place of this
+   * one. If it is left empty after this call, nothing is written.
    */
   public Effects effects() {
     ownEffects = true;
     return effects;
   }
 
-  /** Whether {@link #effects()} was asked for. */
+  /** Whether {@link #effects()} was called. */
   public boolean hasOwnEffects() {
     return ownEffects;
   }

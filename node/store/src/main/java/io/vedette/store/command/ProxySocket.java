@@ -72,7 +72,10 @@ public final class ProxySocket {
             || error.startsWith(ProxyCommands.LOCKED);
   }
 
-  /** The master was appointed anew: it may have other slots, so the proxy must greet it first. */
+  /**
+   * Called when the master is reappointed. Its slots may have changed, so the proxy must repeat the
+   * handshake.
+   */
   public void onReappointed() {
     broken = true;
   }

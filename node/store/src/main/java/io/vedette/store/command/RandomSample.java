@@ -7,7 +7,10 @@ import java.util.Set;
 
 /** Helps commands that return random members to draw distinct ones from a large collection. */
 public final class RandomSample {
-  /** A member drawn again is drawn anew; beyond this share of all it pays to go through all. */
+  /**
+   * Duplicate draws are retried. Above this fraction of all members, iterating over them is
+   * cheaper.
+   */
   private static final int SPARSE_FACTOR = 3;
 
   private final Set<HashedBytes> seen = new HashSet<>();

@@ -77,7 +77,7 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
     return letters.toString();
   }
 
-  /** Whether somebody wants to hear of new or of missed keys. */
+  /** Whether notifications for new keys or key misses are enabled. */
   public boolean watchesKeys() {
     return (enabledClasses() & (EventClass.NEW.bit() | EventClass.KEY_MISS.bit())) != 0;
   }

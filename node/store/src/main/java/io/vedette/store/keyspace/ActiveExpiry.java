@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * budget is used up, and the next one resumes at the same position.
  */
 public final class ActiveExpiry {
-  /** Parts of one value that are deleted at a time. */
+  /** The maximum number of fields of one value that are deleted at a time. */
   private static final int PARTS_PER_CHECK = 1000;
 
   /** Segments between two looks at the clock. */
@@ -91,7 +91,7 @@ public final class ActiveExpiry {
     }
   }
 
-  /** Deletes what is due; says whether values are left of which more parts are. */
+  /** Deletes what has expired; returns whether any value still has expired fields. */
   private boolean expireDue(Database current, Segment segment) {
     Object[] due = new Object[segment.expiring];
     int dueCount = 0;
@@ -130,7 +130,7 @@ public final class ActiveExpiry {
     return more;
   }
 
-  /** Deletes some of the parts of a value that are due; says whether there are more. */
+  /** Deletes some of a value's expired fields; returns whether more remain. */
   private boolean expireParts(Database current, Object entry) {
     long hash = Entry.hash(current.table().seed, entry);
     Segment home = current.table().segmentOf(hash);

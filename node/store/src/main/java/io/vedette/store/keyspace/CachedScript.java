@@ -38,7 +38,7 @@ public final class CachedScript {
     kept = true;
   }
 
-  /** What was made of the source to execute it; null until somebody did. */
+  /** The compiled form of the source; null until it has been compiled. */
   public Object compiled() {
     return compiled;
   }

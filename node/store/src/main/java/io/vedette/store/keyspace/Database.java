@@ -12,10 +12,10 @@ import java.util.function.Consumer;
  * {@link #findForWrite} may also be modified in place; the caller must then call {@link #changed}.
  */
 public final class Database {
-  /** Expiry of an entry that has none. */
+  /** The expiry of an entry that does not expire. */
   public static final long NO_EXPIRY = -1;
 
-  /** As an argument: the expiry that the key already has. */
+  /** An expiry argument that keeps the key's current expiry. */
   public static final long KEEP_EXPIRY = -2;
 
   private final Keyspace keyspace;
@@ -33,63 +33,68 @@ public final class Database {
     return index;
   }
 
-  /** Number of keys, those included whose time has come but that nobody has met since. */
+  /** Returns the number of keys, including expired keys that have not been deleted yet. */
   public long size() {
     return table.size();
   }
 
-  /** The same without those that are another shard's. */
+  /** Returns {@link #size} minus the keys that belong to another shard. */
   public long visibleSize() {
     return table.size() - (keyspace.hidesKeys() ? table.moving().keys() : 0);
   }
 
-  /** Number of keys that there is room for before the table grows. */
+  /** Returns the table's current capacity, in keys. */
   public long slots() {
     return (long) table.segmentCount() * Segment.SLOTS;
   }
 
-  /** Makes room for so many keys, if there are none yet: saves moving them as the table grows. */
+  /** Sizes an empty table for this many keys, to avoid rehashing as it grows. */
   public void presize(long keys) {
     if (table.size() == 0) {
       table = keyspace.newTable(keys);
     }
   }
 
-  /** Number of keys that have an expiry. */
+  /** Returns the number of keys that have an expiry. */
   public long expiring() {
     return table.expiring();
   }
 
-  /** Mean time to live in milliseconds of the keys that have an expiry; 0 if there are none. */
+  /**
+   * Returns the mean time to live of the keys that have an expiry, in milliseconds; 0 if there are
+   * none.
+   */
   public long averageTtlMs() {
     return table.averageTtlMs(keyspace.nowMs());
   }
 
-  /** Estimate of the heap in use. */
+  /** Estimates the heap in use. */
   public long memoryBytes() {
     return table.memoryBytes();
   }
 
-  /** The hash by which the two below know a key. */
+  /** Returns a key's hash, for {@link #prefetchSlot} and {@link #touchEntry}. */
   public long hash(byte[] key, int offset, int length) {
     return table.hash(key, offset, length);
   }
 
   /**
-   * Touches the place of a key. Where this is done for many keys in a row, the waits for memory
-   * overlap, and the commands that then use the keys find them in the processor's cache. What it
-   * returns is of no use, but keeps the reads from being optimized away.
+   * Prefetches a key's table slot. When this is done for many keys in a row, the memory accesses
+   * overlap, and the commands then find the keys in the CPU cache. The return value has no meaning;
+   * it keeps the reads from being optimized away.
    */
   public int prefetchSlot(long hash) {
     return table.prefetchSlot(hash);
   }
 
-  /** The same with what lies there, once the places of all have been touched. */
+  /** Prefetches a key's entry. Call it after {@link #prefetchSlot} has been called for all keys. */
   public int touchEntry(long hash) {
     return table.prefetchEntry(hash);
   }
 
-  /** The entry of a living key for a read command (counted, access noted), or null. */
+  /**
+   * Returns a live key's entry for a read, or null. Counts a hit or miss and records the access.
+   */
   public Object find(byte[] key, int offset, int length) {
     Object entry = findUntouched(key, offset, length);
     if (entry != null) {
@@ -98,7 +103,9 @@ public final class Database {
     return entry;
   }
 
-  /** As {@link #find}, but the access is not noted: for commands that ask about the key itself. */
+  /**
+   * Like {@link #find}, but does not record the access. For commands that inspect the key itself.
+   */
   public Object findUntouched(byte[] key, int offset, int length) {
     Object entry = peek(key, offset, length);
     if (entry == null) {
@@ -109,7 +116,7 @@ public final class Database {
     return entry;
   }
 
-  /** As {@link #findUntouched}, but nobody is told that there is no such key. */
+  /** Like {@link #findUntouched}, but emits no key miss notification. */
   public Object findWithoutMissEvent(byte[] key, int offset, int length) {
     Object entry = peek(key, offset, length);
     if (entry == null) {
@@ -120,7 +127,7 @@ public final class Database {
     return entry;
   }
 
-  /** The entry of a living key or null; leaves no trace but the deletion of an expired key. */
+  /** Returns a live key's entry, or null. Its only side effect is lazy expiry. */
   public Object peek(byte[] key, int offset, int length) {
     keyspace.beforeAccess(this, key, offset, length, false);
     long hash = table.hash(key, offset, length);
@@ -133,7 +140,7 @@ public final class Database {
     return segment.partlyExpiring == 0 ? entry : FieldExpiryPolicy.visible(keyspace, entry);
   }
 
-  /** The entry of a living key, to be changed in place and then {@link #changed}; or null. */
+  /** Returns a live key's entry, or null. After modifying it in place, call {@link #changed}. */
   public Object findForWrite(byte[] key, int offset, int length) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
@@ -151,7 +158,7 @@ public final class Database {
     return entry;
   }
 
-  /** Must follow every change of an entry in place. */
+  /** Must be called after every in-place change of an entry. */
   public void changed(Object entry) {
     if (entry instanceof ObjectEntry object) {
       table.reaccount(object);
@@ -172,7 +179,10 @@ public final class Database {
     return true;
   }
 
-  /** Removes a key that has this expiry, whatever the policy says, and reports it as expired. */
+  /**
+   * Removes a key if it has exactly this expiry, regardless of the policy, and reports it as
+   * expired.
+   */
   void expireIf(byte[] key, long expiresAtMs) {
     long hash = table.hash(key, 0, key.length);
     Segment segment = table.segmentOf(hash);
@@ -182,7 +192,7 @@ public final class Database {
     }
   }
 
-  /** Removes an entry whose time has come and reports it. */
+  /** Removes an expired entry and reports it. */
   void expire(Segment segment, int slot) {
     byte[] key = Entry.copyKey(segment.slots[slot]);
     keyspace.arrays().recycle(drop(segment, slot));
@@ -198,7 +208,7 @@ public final class Database {
   }
 
   /**
-   * Sets a string. Text that is an integer in canonical form is kept as a number.
+   * Sets a string. An integer in canonical form is stored as a number.
    *
    * @param expiresAtMs Unix milliseconds, {@link #NO_EXPIRY} or {@link #KEEP_EXPIRY}
    */
@@ -263,13 +273,16 @@ public final class Database {
     touch(key, offset, length, false);
   }
 
-  /** Sets a key to a value of its own object; expiry as for {@link #putString}. */
+  /** Sets a key to a value object; expiry as for {@link #putString}. */
   public void putValue(byte[] key, int offset, int length, Value value, long expiresAtMs) {
     putUntold(key, offset, length, value, expiresAtMs);
     touch(key, offset, length, false);
   }
 
-  /** The same, but watchers are not told, for content that stays. Returns the entry. */
+  /**
+   * Like {@link #putValue}, but does not notify watchers. For use when the content is unchanged.
+   * Returns the entry.
+   */
   public Object putUntold(byte[] key, int offset, int length, Value value, long expiresAtMs) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
@@ -282,8 +295,8 @@ public final class Database {
   }
 
   /**
-   * Puts a value back that was found by {@link #findForWrite}, or is new, after it was changed. The
-   * key's expiry stays, and its last access is the one that was noted when it was found.
+   * Stores a modified value that is new or came from {@link #findForWrite}. The key keeps its
+   * expiry and the access time that was recorded by the lookup.
    */
   public void putBack(byte[] key, int offset, int length, Value value) {
     long hash = table.hash(key, offset, length);
@@ -311,12 +324,15 @@ public final class Database {
     }
   }
 
-  /** As {@link #putBack} for one that is not packed; of which nobody who watches or waits hears. */
+  /**
+   * Like {@link #putBack} for a value that is not packed, but does not notify watchers or blocked
+   * clients.
+   */
   public void putBackUnnoticed(byte[] key, int offset, int length) {
     table.reaccount((ObjectEntry) table.get(key, offset, length));
   }
 
-  /** Sets a key to a copy of what another entry holds. */
+  /** Sets a key to a copy of another entry's value. */
   public void putCopyOf(Object source, byte[] key, int offset, int length, long expiresAtMs) {
     if (source instanceof ObjectEntry entry) {
       putValue(key, offset, length, entry.value().copy(), expiresAtMs);
@@ -325,7 +341,7 @@ public final class Database {
     }
   }
 
-  /** Sets a key to what a removed entry held, its value itself and no copy. */
+  /** Sets a key to the value of a removed entry. A value object is moved, not copied. */
   public void putMoved(Object removed, byte[] key, int offset, int length, long expiresAtMs) {
     if (removed instanceof ObjectEntry entry) {
       putValue(key, offset, length, entry.value(), expiresAtMs);
@@ -364,14 +380,16 @@ public final class Database {
     return old == null || isExpired(old) ? NO_EXPIRY : Entry.expiresAtMs(old);
   }
 
-  /** Removes a living key; says whether there was one. */
+  /** Removes a live key; returns whether it existed. */
   public boolean delete(byte[] key, int offset, int length) {
     Object entry = remove(key, offset, length);
     keyspace.arrays().recycle(entry);
     return Entry.end(entry);
   }
 
-  /** Removes a living key and returns its entry, which is now the caller's; null if none. */
+  /**
+   * Removes a live key and returns its entry, which the caller then owns; null if there is none.
+   */
   public Object remove(byte[] key, int offset, int length) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
@@ -386,7 +404,10 @@ public final class Database {
     return entry;
   }
 
-  /** Sets or, with {@link #NO_EXPIRY}, removes the expiry of a living key; whether there is one. */
+  /**
+   * Sets a live key's expiry, or removes it with {@link #NO_EXPIRY}; returns whether the key
+   * exists.
+   */
   public boolean setExpiry(byte[] key, int offset, int length, long expiresAtMs) {
     Object entry = findForWrite(key, offset, length);
     if (entry == null) {
@@ -406,19 +427,19 @@ public final class Database {
     return true;
   }
 
-  /** A random living key's entry, each about equally likely; null if there is none. */
+  /** Returns the entry of a live key, chosen about uniformly at random; null if there is none. */
   public Object randomEntry() {
     return RandomEntry.pick(this, keyspace);
   }
 
   /**
-   * Visits some entries after the cursor; guarantees as Redis's SCAN: whatever is in the database
+   * Visits some entries after the cursor, with the guarantee of Redis's SCAN: an entry that exists
    * from the start to the end of a full scan is visited at least once.
    *
-   * @param cursor 0 to begin, else what the last call returned
-   * @param count about how many entries to visit
-   * @param visitor gets entries, expired ones included; must not change the database
-   * @return the next cursor, 0 at the end; never negative and of at most 44 bits
+   * @param cursor 0 to begin, otherwise the result of the previous call
+   * @param count the approximate number of entries to visit
+   * @param visitor receives the entries, including expired ones; must not change the database
+   * @return the next cursor, or 0 at the end; never negative and at most 44 bits long
    */
   public long scan(long cursor, long count, Consumer<Object> visitor) {
     return TableScan.scan(table, cursor, count, visitor);
@@ -429,7 +450,7 @@ public final class Database {
     table.forEach(visitor);
   }
 
-  /** Whether the entry's time has come and the policy of the moment hides it. */
+  /** Whether the entry is past its expiry time and the current policy treats it as missing. */
   public boolean isExpired(Object entry) {
     long expiresAtMs = Entry.expiresAtMs(entry);
     return expiresAtMs >= 0 && expiresAtMs <= keyspace.nowMs() && keyspace.expires();
@@ -442,7 +463,7 @@ public final class Database {
     keyspace.onDatabasesReplaced();
   }
 
-  /** The same, but who hears of all changes is still to be told. */
+  /** Like {@link #clear}, but the caller must notify the change listeners. */
   void empty() {
     watched.touchAll(table, null);
     table.release();
@@ -464,7 +485,7 @@ public final class Database {
     }
   }
 
-  /** Who is told of changes to keys of this database. */
+  /** Returns the registry of watchers of this database's keys. */
   public WatchedKeys watchedKeys() {
     return watched;
   }

@@ -56,7 +56,7 @@ public final class EntryDigest {
     xor(other.state, 0, BYTES);
   }
 
-  /** Begins anew. */
+  /** Resets the digest to its initial state. */
   public void reset() {
     Arrays.fill(state, (byte) 0);
   }

@@ -38,7 +38,7 @@ final class EntryTable {
   private long expiring;
   private long expirySum;
 
-  /** Entries of whose values parts expire. */
+  /** The number of entries whose values have expiring fields. */
   private long partlyExpiring;
 
   private long entryBytes;
@@ -119,12 +119,12 @@ final class EntryTable {
     return expiring;
   }
 
-  /** Whether anything here has an expiry: keys, or parts of their values. */
+  /** Whether any key or field in this table has an expiry. */
   boolean hasExpiring() {
     return expiring > 0 || partlyExpiring > 0;
   }
 
-  /** How many entries there are of whose values parts expire. */
+  /** Returns the number of entries whose values have expiring fields. */
   long partlyExpiring() {
     return partlyExpiring;
   }
@@ -286,7 +286,10 @@ final class EntryTable {
     return entry instanceof ObjectEntry object ? object.accountedBytes : Entry.memoryBytes(entry);
   }
 
-  /** Accounts the memory of a value that was changed in place, and when parts of it expire. */
+  /**
+   * Updates the memory accounting and the earliest field expiry of a value that was changed in
+   * place.
+   */
   void reaccount(ObjectEntry entry) {
     discount(entry);
     account(entry);

@@ -15,11 +15,11 @@ public interface ExpiryListener {
   void onExpired(int database, byte[] key);
 
   /**
-   * Parts of a key's value are gone, because their time had come; the effect to propagate is their
-   * deletion. Nobody hears of it unless this is overridden.
+   * Called when fields of a key's value have expired; their deletion is the effect to propagate.
+   * Does nothing by default.
    *
-   * @param parts their names; the listener may keep them
-   * @param all whether nothing is left, so that the key is gone as well
+   * @param parts the names of the fields; the listener may keep them
+   * @param all whether no field is left, so that the key was deleted too
    */
   default void onPartsExpired(int database, byte[] key, List<byte[]> parts, boolean all) {}
 }

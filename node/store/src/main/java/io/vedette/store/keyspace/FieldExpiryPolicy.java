@@ -9,13 +9,13 @@ import java.util.List;
 final class FieldExpiryPolicy {
   private FieldExpiryPolicy() {}
 
-  /** The value of an entry if parts of it are due; else null. */
+  /** Returns the entry's value if it has expired fields, otherwise null. */
   private static PartlyExpiring due(Object entry, long nowMs) {
     PartlyExpiring value = of(entry);
     return value != null && value.earliestExpiryMs() <= nowMs ? value : null;
   }
 
-  /** The value of an entry if parts of it expire; else null. */
+  /** Returns the entry's value if it has fields with an expiry, otherwise null. */
   static PartlyExpiring of(Object entry) {
     return entry instanceof ObjectEntry object && object.value() instanceof PartlyExpiring value
         ? value
@@ -23,9 +23,9 @@ final class FieldExpiryPolicy {
   }
 
   /**
-   * Somebody meets an entry: a master takes away what is due.
+   * Expires fields lazily when an entry is accessed. A master deletes the expired fields.
    *
-   * @return whether nothing is left for who met it
+   * @return whether no field is left for the caller to see
    */
   static boolean isGone(Keyspace keyspace, Database database, Segment segment, int slot) {
     Object entry = segment.slots[slot];
@@ -66,10 +66,10 @@ final class FieldExpiryPolicy {
   }
 
   /**
-   * Takes away what is due of an entry, at most so many parts, and reports them; with the last part
-   * of all goes the key.
+   * Deletes and reports up to {@code maximum} expired fields of an entry. Deleting the last field
+   * also deletes the key.
    *
-   * @return whether there were any
+   * @return whether any were deleted
    */
   static boolean remove(
       Keyspace keyspace, Database database, Segment segment, int slot, int maximum) {

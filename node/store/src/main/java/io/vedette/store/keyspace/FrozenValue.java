@@ -11,10 +11,10 @@ public interface FrozenValue {
   int rdbType();
 
   /**
-   * Writes the next part of the value, without type and key, through the writer's length and string
+   * Writes the next piece of the value, without type and key, using the writer's length and string
    * primitives.
    *
-   * @param budgetBytes about how many bytes; a single element may be longer
+   * @param budgetBytes the approximate number of bytes to write; a single element may be longer
    * @return whether anything is left
    */
   boolean writeSome(RdbWriter out, int budgetBytes);

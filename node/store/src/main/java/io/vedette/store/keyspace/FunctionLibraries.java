@@ -41,7 +41,7 @@ public final class FunctionLibraries {
     version++;
   }
 
-  /** How many functions they have, as far as somebody has counted them. */
+  /** Returns the number of functions in the libraries, as last counted. */
   public int functions() {
     return functions;
   }

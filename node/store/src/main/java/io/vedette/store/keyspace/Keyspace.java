@@ -30,7 +30,7 @@ public final class Keyspace {
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
 
-  /** Null unless a command runs that must be checked. */
+  /** Null unless the running command's key accesses must be checked. */
   private KeyGuard guard;
 
   private ExpiryListener expiryListener;
@@ -41,13 +41,13 @@ public final class Keyspace {
   private long sparesUntilMs;
   private long nowMs;
 
-  /** No database from this number on was ever used. */
+  /** One more than the highest database number that was ever used. */
   private int usedDatabases;
 
-  /** Null if no keys move between shards. */
+  /** The keys in migrating slots; null if no slots are migrating. */
   private MigratingKeys moving;
 
-  /** The same as long as they are another shard's. */
+  /** The migrating keys while they belong to another shard; otherwise null. */
   private MigratingKeys hidden;
 
   private long exchanges;
@@ -58,9 +58,9 @@ public final class Keyspace {
   private long lastSnapshotNumber;
 
   /**
-   * @param databases how many there are, at least 1
-   * @param random source of the hash seed and of random keys
-   * @param expiryListener hears of keys deleted under {@link ExpiryPolicy#DELETE}
+   * @param databases the number of databases, at least 1
+   * @param random the source of the hash seed and of random keys
+   * @param expiryListener notified of keys deleted under {@link ExpiryPolicy#DELETE}
    */
   public Keyspace(int databases, RandomGenerator random, ExpiryListener expiryListener) {
     if (databases < 1) {
@@ -73,12 +73,12 @@ public final class Keyspace {
     this.expiryListener = expiryListener;
   }
 
-  /** How many databases there are; their numbers are 0 to one less. */
+  /** Returns the number of databases, which are numbered from 0. */
   public int databases() {
     return databases.length;
   }
 
-  /** The database of this number; the same object for as long as the key space lives. */
+  /** Returns the database with this number. It is the same object for the life of the keyspace. */
   public Database database(int index) {
     Database database = databases[index];
     if (database == null) {
@@ -90,12 +90,12 @@ public final class Keyspace {
     return database;
   }
 
-  /** The database of this number, or null if nobody has used it yet. */
+  /** Returns the database with this number, or null if it has never been used. */
   Database existing(int index) {
     return databases[index];
   }
 
-  /** The databases that have keys, in order of their numbers. */
+  /** Returns the databases that have keys, in ascending order. */
   public List<Database> nonEmpty() {
     List<Database> found = new ArrayList<>();
     for (Database database : databases) {
@@ -114,14 +114,14 @@ public final class Keyspace {
     return counting(EntryTable.withCapacity(expectedEntries, hashSeed));
   }
 
-  // ---- keys that move between shards
+  // ---- slot migration
 
   private EntryTable counting(EntryTable table) {
     table.moving(moving == null ? null : new SlotCount(moving, table.size() == 0));
     return table;
   }
 
-  /** Says which keys move between shards from now on; null: none do, which costs nothing. */
+  /** Sets the keys that are migrating between shards; null for none, which has no overhead. */
   public void moving(MigratingKeys now) {
     boolean areCounted =
         now == null ? moving == null : moving != null && moving.slots().equals(now.slots());
@@ -141,10 +141,10 @@ public final class Keyspace {
   }
 
   /**
-   * Goes on counting the keys that move, for some time and at most a segment more.
+   * Continues to count the migrating keys. It may exceed the time budget by one segment.
    *
    * @param nanoTime a monotonic clock
-   * @return whether all are counted
+   * @return whether the count is complete
    */
   public boolean countMoving(LongSupplier nanoTime, long budgetNs) {
     long deadline = nanoTime.getAsLong() + budgetNs;
@@ -160,7 +160,7 @@ public final class Keyspace {
     return true;
   }
 
-  /** How many keys move between shards, as far as they are counted. */
+  /** Returns the number of migrating keys counted so far. */
   public long movingKeys() {
     long keys = 0;
     for (int i = 0; i < usedDatabases; i++) {
@@ -170,25 +170,27 @@ public final class Keyspace {
     return keys;
   }
 
-  /** Whether any keys are here that are another shard's, or may be. */
+  /** Whether this keyspace may hold keys that belong to another shard. */
   boolean hidesKeys() {
     return hidden != null;
   }
 
-  /** Whether a key is another shard's, so that nobody may see it here. */
+  /** Whether a key belongs to another shard and is therefore invisible here. */
   public boolean hides(byte[] key, int offset, int length) {
     return hidden != null
         && hidden.has(key, offset, length)
         && (guard == null || !guard.isShipped(key, offset, length));
   }
 
-  /** The same of an entry. */
+  /** Whether an entry's key belongs to another shard and is therefore invisible here. */
   public boolean hides(Object entry) {
     return hidden != null
         && hides(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
   }
 
-  /** Whether expiry and eviction must leave an entry alone: it is another shard's, or locked. */
+  /**
+   * Whether expiry and eviction must skip an entry, because it is locked or another shard owns it.
+   */
   boolean isPinned(Object entry) {
     return hides(entry) || isLocked(entry);
   }
@@ -199,14 +201,17 @@ public final class Keyspace {
             Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry), true);
   }
 
-  /** Whether it makes no difference to anybody if an entry is deleted. */
+  /**
+   * Whether an entry is left over from a slot that has moved away, so that deleting it has no
+   * effect.
+   */
   boolean isOfNoUse(Object entry) {
     return hides(entry) && hidden.fate() == MigratingKeys.Fate.LEFT;
   }
 
   /**
-   * The keys of these slots are another shard's from now on. Who watches some must take them for
-   * changed, and who keeps copies will not hear of changes any more.
+   * Records that these slots now belong to another shard. Their watched keys count as modified.
+   * Client-side caches are invalidated, because this shard no longer reports changes to them.
    */
   public void leave(SlotSet slots) {
     for (Database database : databases) {
@@ -219,14 +224,14 @@ public final class Keyspace {
     }
   }
 
-  /** How often whole databases got another content. */
+  /** Returns how many times the contents of whole databases have been replaced. */
   public long exchanges() {
     return exchanges;
   }
 
   // ---- time
 
-  /** Sets the time by which keys expire: Unix milliseconds; constant during one command. */
+  /** Sets the time used for expiry, in Unix milliseconds. It is constant during a command. */
   public void advanceTo(long nowMs) {
     this.nowMs = nowMs;
     accessClock.advanceTo(nowMs);
@@ -236,12 +241,12 @@ public final class Keyspace {
     return nowMs;
   }
 
-  /** Says whether lookups count as uses of their keys, which is so unless said otherwise. */
+  /** Sets whether lookups update a key's LRU or LFU data. The default is true. */
   public void notesAccess(boolean now) {
     notesAccess = now;
   }
 
-  /** Whether keys whose time has come are deleted though nobody asks for them. */
+  /** Whether expired keys are deleted in the background, without being accessed. */
   boolean activeExpiryEnabled() {
     return activeExpiryEnabled;
   }
@@ -260,7 +265,7 @@ public final class Keyspace {
     return arrays;
   }
 
-  /** Most bytes of a string that a client may build: {@code proto-max-bulk-len}. */
+  /** Returns the maximum length of a string that a client may build: {@code proto-max-bulk-len}. */
   public long maxStringBytes() {
     return maxStringBytes;
   }
@@ -269,32 +274,32 @@ public final class Keyspace {
     maxStringBytes = now;
   }
 
-  /** What the configuration says of deletions. */
+  /** Returns the lazy-free settings. */
   public LazyFree lazyFree() {
     return lazyFree;
   }
 
-  /** What entries remember of their use. */
+  /** Returns the clock for the entries' LRU or LFU data. */
   public AccessClock accessClock() {
     return accessClock;
   }
 
-  /** Source of every random choice. */
+  /** Returns the source of all random choices. */
   public RandomGenerator random() {
     return random;
   }
 
-  /** Up to where collections stay packed. */
+  /** Returns the size limits up to which collections use a packed encoding. */
   public PackedLimits limits() {
     return limits;
   }
 
-  /** The libraries of functions, which belong to the data. */
+  /** Returns the function libraries, which are stored with the data. */
   public FunctionLibraries libraries() {
     return libraries;
   }
 
-  /** The keys that cross-shard transactions hold. */
+  /** Returns the locks that cross-shard transactions hold. */
   public LockTable locks() {
     return locks;
   }
@@ -322,7 +327,8 @@ public final class Keyspace {
   }
 
   /**
-   * The scripts that EVALSHA finds: kept with the data, so that who takes these over knows them.
+   * Returns the script cache for EVALSHA. It is kept with the data, so that a copy that receives
+   * the data also gets the scripts.
    */
   public ScriptCache scripts() {
     return scripts;
@@ -332,7 +338,7 @@ public final class Keyspace {
     return stats;
   }
 
-  /** What becomes of keys whose time has come at this moment. */
+  /** Returns the policy that currently applies to expired keys. */
   public ExpiryPolicy expiryPolicy() {
     boolean hides = expiryPolicy == ExpiryPolicy.DELETE && hidesExpired.getAsBoolean();
     return hides ? ExpiryPolicy.HIDE : spares() ? ExpiryPolicy.SPARE : expiryPolicy;
@@ -342,22 +348,25 @@ public final class Keyspace {
     return nowMs < sparesUntilMs && expiryPolicy == ExpiryPolicy.DELETE;
   }
 
-  /** Before this Unix time a master takes no key or field for expired. */
+  /** Suspends the expiry of keys and fields on a master until this Unix time. */
   public void suspendExpiryUntil(long unixMs) {
     sparesUntilMs = unixMs;
   }
 
-  /** Whether keys are gone when their time has come. */
+  /** Whether keys past their expiry time are currently treated as missing. */
   boolean expires() {
     return expiryPolicy != ExpiryPolicy.KEEP && !spares();
   }
 
-  /** Asked when the policy would delete keys: whether they are only to be hidden at this moment. */
+  /**
+   * Sets the condition under which expired keys are only hidden although the policy is to delete
+   * them.
+   */
   public void hidesExpired(BooleanSupplier now) {
     hidesExpired = now;
   }
 
-  /** Sets it; answers the one that was set before, whatever has overruled that for a moment. */
+  /** Sets the policy and returns the one that was set before, ignoring temporary overrides. */
   public ExpiryPolicy expiryPolicy(ExpiryPolicy policy) {
     ExpiryPolicy before = expiryPolicy;
     expiryPolicy = policy;
@@ -368,18 +377,18 @@ public final class Keyspace {
     expiryListener = listener;
   }
 
-  /** Has a listener hear of new and of missed keys; null: nobody, which costs nothing. */
+  /** Sets the listener for new keys and key misses; null for none, which has no overhead. */
   public void keyListener(KeyListener listener) {
     keyListener = listener;
   }
 
-  /** Has one more listener hear of every change; without any, changes cost nothing more. */
+  /** Adds a listener for all changes. Without listeners, there is no overhead. */
   public void addChangeListener(ChangeListener listener) {
     changeListeners.add(listener);
     installChangeListeners();
   }
 
-  /** It hears of no change any more. */
+  /** Removes a change listener. */
   public void removeChangeListener(ChangeListener listener) {
     changeListeners.remove(listener);
     installChangeListeners();
@@ -394,7 +403,7 @@ public final class Keyspace {
     }
   }
 
-  /** Whole databases have another content now. */
+  /** Called when the contents of whole databases have been replaced. */
   void onDatabasesReplaced() {
     exchanges++;
     if (changeListener != null) {
@@ -425,7 +434,7 @@ public final class Keyspace {
     expiryListener.onPartsExpired(database, key, parts, all);
   }
 
-  /** Whether parts of any value expire while their keys stay. */
+  /** Whether any value has fields with an expiry of their own. */
   public boolean isPartlyExpiring() {
     for (int i = 0; i < usedDatabases; i++) {
       if (databases[i] != null && databases[i].table().partlyExpiring() > 0) {
@@ -435,7 +444,7 @@ public final class Keyspace {
     return false;
   }
 
-  /** Number of keys in all databases. */
+  /** Returns the number of keys in all databases. */
   public long size() {
     long size = 0;
     for (Database database : databases) {
@@ -444,13 +453,13 @@ public final class Keyspace {
     return size;
   }
 
-  /** The part of a database's memory that finds its entries. */
+  /** Returns the memory used by a database's hash table, excluding its entries. */
   public long tableBytes(int index) {
     Database database = databases[index];
     return database == null ? 0 : database.table().ownBytes();
   }
 
-  /** Estimate of the heap that all data occupies; cheap enough to be asked at every command. */
+  /** Estimates the heap used by all data. Cheap enough to call for every command. */
   public long memoryBytes() {
     long bytes = 0;
     for (int i = 0; i < usedDatabases; i++) {
@@ -468,7 +477,7 @@ public final class Keyspace {
     }
   }
 
-  /** Removes all keys of all databases; the work does not depend on their number. */
+  /** Removes all keys of all databases, in a time that does not depend on the number of keys. */
   public void clear() {
     beforeReplacingDatabase();
     for (Database database : databases) {
@@ -480,8 +489,8 @@ public final class Keyspace {
   }
 
   /**
-   * Replaces all data by those of another key space, which is of no use afterwards. Watchers of any
-   * key that existed before or exists now are touched.
+   * Replaces all data with that of another keyspace, which must not be used afterwards. Every
+   * watched key that existed before or exists now counts as modified.
    */
   public void adopt(Keyspace other) {
     libraries.replaceBy(other.libraries);
@@ -509,9 +518,9 @@ public final class Keyspace {
   }
 
   /**
-   * Begins a snapshot of all databases as they are now.
+   * Begins a point-in-time snapshot of all databases.
    *
-   * @return empty if another snapshot is still open: it must end or be closed first
+   * @return empty if another snapshot is still open; it must finish or be closed first
    */
   public Optional<SnapshotCursor> beginSnapshot(SnapshotConsumer consumer) {
     if (snapshot != null) {
@@ -532,7 +541,7 @@ public final class Keyspace {
     }
   }
 
-  /** 20 bytes that equal data yields in any order of insertion: Redis's DEBUG DIGEST. */
+  /** Returns the 20-byte digest of DEBUG DIGEST, which does not depend on insertion order. */
   public byte[] digest(ValueViews views) {
     return KeyspaceDigest.of(this, views);
   }

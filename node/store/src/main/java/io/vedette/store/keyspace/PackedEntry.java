@@ -258,8 +258,8 @@ public final class PackedEntry {
   }
 
   /**
-   * Heap bytes of a byte array with compact object headers. A long one has pages of its own in a
-   * heap that is not large, and nobody else gets what it leaves of them.
+   * Returns the heap size of a byte array with compact object headers. In a small heap, a large
+   * array gets heap pages of its own, and the unused remainder is wasted.
    */
   public static long arrayBytes(int length) {
     long bytes = ARRAY_HEADER_BYTES + length + 7L & ~7L;

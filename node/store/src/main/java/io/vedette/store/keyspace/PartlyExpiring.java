@@ -7,15 +7,15 @@ import java.util.List;
  * have such elements implement this interface.
  */
 public interface PartlyExpiring extends Value {
-  /** No part expires before this; Unix milliseconds. */
+  /** No field expires before this time, in Unix milliseconds. */
   long earliestExpiryMs();
 
-  /** Takes away parts whose time has come, at most so many; returns their names. */
+  /** Removes up to {@code maximum} expired fields and returns their names. */
   List<byte[]> removeExpired(long nowMs, int maximum);
 
   /** What is left of the value at this time, while it keeps all itself; to be read only. */
   Value livingAt(long nowMs);
 
-  /** This value; or, when no part expires any more, one of the usual kind that takes its place. */
+  /** Returns this value, or an ordinary value to replace it if no field has an expiry any more. */
   Value settled();
 }

@@ -99,7 +99,7 @@ public final class ScriptCache {
 
   /** Adds a script that is not there yet. */
   public void add(CachedScript script) {
-    // Its next use must count anew, or it would leave before scripts that nobody uses.
+    // Its next use must be recorded again, or it would be evicted before unused scripts.
     latest = null;
     bySha.put(new HashedBytes(ascii(script.sha())), script);
     bySource.put(new HashedBytes(script.source()), script);

@@ -34,12 +34,12 @@ final class Segment {
   /** Entries with an expiry. */
   int expiring;
 
-  /** Entries of whose values {@linkplain PartlyExpiring parts expire}. */
+  /** The number of entries whose values have {@linkplain PartlyExpiring expiring fields}. */
   int partlyExpiring;
 
   /**
-   * No entry here expires before this, and no part of one; not exact after removals until the next
-   * expiry visit.
+   * No entry or field here expires before this time. After removals it is only a lower bound, until
+   * the next expiry visit.
    */
   long earliestExpiryMs = Long.MAX_VALUE;
 

@@ -31,7 +31,7 @@ final class SnapshotEntries implements SnapshotConsumer {
    */
   static final long MAX_WAITING_BYTES = 64L << 20;
 
-  /** A part of a large value. */
+  /** The size of the pieces in which a large value is written. */
   private static final int PART_BYTES = 64 * 1024;
 
   private record Waiting(
@@ -42,7 +42,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private long waitingBytes;
 
-  /** What is written in parts; null between two entries. */
+  /** The value that is being written in pieces; null between entries. */
   private FrozenValue current;
 
   private int database = -1;

@@ -62,7 +62,7 @@ public final class SnapshotLoader implements RdbVisitor {
     }
   }
 
-  /** Taken without a look inside: whether it can be used shows when somebody asks for it. */
+  /** Stores the library without compiling it; errors in its code show on first use. */
   @Override
   public void function(Slice code) throws RdbException {
     byte[] source = code.toByteArray();

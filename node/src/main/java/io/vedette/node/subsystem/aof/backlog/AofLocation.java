@@ -22,7 +22,7 @@ public record AofLocation(Path directory, String fileName, boolean loadTruncated
     return directory.resolve(AofManifest.fileName(fileName));
   }
 
-  /** The only file there was before Redis 7, beside the folder. */
+  /** Returns the single AOF used before Redis 7, which is next to the AOF directory. */
   public Path singleFile() {
     return directory.resolveSibling(fileName);
   }

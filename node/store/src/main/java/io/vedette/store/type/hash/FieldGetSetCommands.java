@@ -130,7 +130,7 @@ final class FieldGetSetCommands {
       effects.command(5 + 2 * fields).arg("HSETEX").arg(x, KEY);
       effects.arg("KEEPTTL").arg("FIELDS").arg(fields);
     } else {
-      // Whoever does not know HSETEX understands this.
+      // Use HSET, which servers without HSETEX also understand.
       effects.command(2 + 2 * fields).arg("HSET").arg(x, KEY);
     }
     for (int i = 0; i < 2 * fields; i += deleted ? 2 : 1) {

@@ -178,7 +178,7 @@ final class FieldTimes {
     heap[at] = entry;
   }
 
-  /** Makes the heap anew once most of it is of no use. */
+  /** Rebuilds the heap once most of its entries are stale. */
   private void dropLeftovers() {
     if (size <= FEW || size <= 2 * table.size()) {
       return;

@@ -61,9 +61,9 @@ public final class HyperLogLogCommands {
   }
 
   /**
-   * A new estimate is kept with the registers, which changes the string, so that replicas must hear
-   * of it. A replica that is asked keeps none: its data change by its master's word only. Nor does
-   * a master that must not write: whoever reads there is answered.
+   * A new estimate is cached with the registers. This changes the string, so it must be replicated.
+   * A replica does not cache the estimate, because only its master changes its data. Neither does a
+   * master that must not write, but it still answers the read.
    */
   private static void countOne(Execution x) {
     HyperLogLog registers = find(x, KEY);

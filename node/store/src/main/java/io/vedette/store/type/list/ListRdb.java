@@ -88,13 +88,15 @@ public final class ListRdb {
     }
   }
 
-  /** Reads one part of a list into a collector. */
+  /** Reads one item of a serialized list into a collector. */
   @FunctionalInterface
   private interface Part {
     void read(Collector into, RdbInput in) throws RdbException, RdbInput.Underflow;
   }
 
-  /** Reads a count and so many parts; goes on behind the last part when bytes were missing. */
+  /**
+   * Reads a count and that many items. If input runs out, it resumes after the last complete item.
+   */
   private static final class PartsDecoder implements RdbDecoder {
     private final Part part;
     private final Collector collector;

@@ -37,7 +37,7 @@ final class FrozenGroups {
   }
 
   /**
-   * Writes the next part.
+   * Writes the next piece.
    *
    * @return whether anything is left
    */

@@ -17,13 +17,13 @@ final class RadixTreeSize {
     if (keys == 0) {
       return 1;
     }
-    // Depths of the places where ids part, on the way to the present one.
+    // The depths at which IDs diverge on the path to the current ID.
     int[] open = new int[KEY_BYTES + 1];
     int depth = 0;
     open[0] = -1;
     long nodes = 0;
     for (int i = 0; i < keys; i++) {
-      // Where this id parts from the next one: places below it are complete.
+      // The depth at which this ID diverges from the next; deeper nodes are complete.
       int shared = i + 1 < keys ? shared(ids.get(i), ids.get(i + 1)) : -1;
       int below = KEY_BYTES;
       while (open[depth] > shared) {
@@ -40,7 +40,9 @@ final class RadixTreeSize {
     return nodes;
   }
 
-  /** The node for the bytes between a place where ids part and what is below it, if any. */
+  /**
+   * Counts the node, if any, for the bytes between a point where IDs diverge and the node below it.
+   */
   private static int run(int parting, int below) {
     return below - parting - 1 > 0 ? 1 : 0;
   }

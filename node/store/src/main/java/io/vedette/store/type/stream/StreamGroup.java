@@ -162,7 +162,10 @@ final class StreamGroup implements SortedNames.Named {
     return id.compareTo(lastDeliveredId) > 0 || pending.consumer(id) != PendingTree.ABSENT;
   }
 
-  /** Who holds what consumers gave back, since every pending entry is somebody's here. */
+  /**
+   * Returns the placeholder consumer that holds the entries that consumers have released, because
+   * every pending entry must have an owner here.
+   */
   StreamConsumer holderOfGivenBack() {
     StreamConsumer holder = consumer(GIVEN_BACK, 0, GIVEN_BACK.length);
     return holder != null ? holder : create(GIVEN_BACK, 0);

@@ -7,7 +7,7 @@ import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.PackedEntry;
 import io.vedette.store.keyspace.StringValue;
 
-/** Reading and writing parts of strings. */
+/** The commands that read and write ranges of strings. */
 final class RangeCommands {
   private static final int KEY = 1;
   private static final byte[] EMPTY = {};

@@ -37,7 +37,7 @@ final class StringEntry {
     }
   }
 
-  /** Writes a part of a string that is not packed. */
+  /** Replies with a range of a string that is not packed. */
   static void reply(ReplyBuffer reply, StringValue value, int from, int count) {
     if (value.pages() != null) {
       reply.bulk(value.pages(), from, count);

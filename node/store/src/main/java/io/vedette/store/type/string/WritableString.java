@@ -55,7 +55,7 @@ public final class WritableString {
     return new WritableString(value.bytes(), 0, value.length(), grown, entry);
   }
 
-  /** The array that holds the string; the command may write into its part of it. */
+  /** The array that holds the string. The command may write to the string's range of it. */
   public byte[] array() {
     return array;
   }
