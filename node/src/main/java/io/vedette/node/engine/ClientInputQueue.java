@@ -21,7 +21,9 @@ public final class ClientInputQueue {
   private boolean closed;
   private boolean gone;
 
-  /** The recycler takes every batch back once its commands were executed. */
+  /**
+   * Creates a queue. Each batch is passed to the recycler after its commands have been executed.
+   */
   public ClientInputQueue(Session session, Consumer<CommandBatch> recycler) {
     this.session = session;
     this.recycler = recycler;
@@ -37,17 +39,17 @@ public final class ClientInputQueue {
     session.inputBytes(session.inputBytes() + batch.receivedBytes());
   }
 
-  /** Says that the input after the queued batches broke the protocol, and how. */
+  /** Records a protocol error in the input that follows the queued batches. */
   public void setViolation(String text) {
     violation = text;
   }
 
-  /** Bytes of input that wait for execution. */
+  /** Returns the number of input bytes that await execution. */
   public long pendingBytes() {
     return session.inputBytes();
   }
 
-  /** Whether the client waits for an event, so that its further commands wait as well. */
+  /** Whether the client is blocked, so that its later commands wait too. */
   public boolean isBlocked() {
     return session.isBlocked();
   }
@@ -56,7 +58,7 @@ public final class ClientInputQueue {
     session.blocked(now);
   }
 
-  /** The client sends nothing more; returns it. */
+  /** Records that the client has ended its input; returns this queue. */
   public ClientInputQueue ended() {
     ended = true;
     return this;
@@ -66,7 +68,7 @@ public final class ClientInputQueue {
     return ended;
   }
 
-  /** The connection is closed. */
+  /** Records that the connection is closed. */
   void closed() {
     closed = true;
   }
@@ -83,17 +85,19 @@ public final class ClientInputQueue {
     return batches.isEmpty() || session.isBlocked() || session.closeAfterReply();
   }
 
-  /** Whether there is something to do for it though nothing happens: at least to let it go. */
+  /**
+   * Whether the client has work left that needs no new event: commands to run, or its own removal.
+   */
   boolean isStalled() {
     return !session.isBlocked() && (!batches.isEmpty() || ended && !gone);
   }
 
-  /** Whether the client is forgotten: nothing more is executed for it. */
+  /** Whether the client has been removed, so that nothing more is executed for it. */
   public boolean isGone() {
     return gone;
   }
 
-  /** Forgets all input. */
+  /** Marks the client as removed and discards its input. */
   public void gone() {
     gone = true;
     while (!batches.isEmpty()) {
@@ -101,17 +105,17 @@ public final class ClientInputQueue {
     }
   }
 
-  /** Since when the client takes its replies too slowly. */
+  /** Returns the record of how long the client has been reading its replies too slowly. */
   ReaderLimit.Watch slowReaderWatch() {
     return slowReaderWatch;
   }
 
-  /** The batch whose commands are next, or null. */
+  /** Returns the batch whose commands are next, or null. */
   CommandBatch current() {
     return batches.peek();
   }
 
-  /** Index of the next command in {@link #current}. */
+  /** Returns the index of the next command in {@link #current}. */
   int nextCommand() {
     return nextCommand;
   }
@@ -120,7 +124,7 @@ public final class ClientInputQueue {
     nextCommand++;
   }
 
-  /** Gives back the current batch. */
+  /** Removes and recycles the current batch. */
   void finish() {
     CommandBatch batch = batches.poll();
     session.inputBytes(session.inputBytes() - batch.receivedBytes());
@@ -128,7 +132,7 @@ public final class ClientInputQueue {
     recycler.accept(batch);
   }
 
-  /** The violation that follows the batches, or null. */
+  /** Returns the protocol error that follows the batches, or null. */
   String violation() {
     return violation;
   }

@@ -7,54 +7,55 @@ import io.vedette.store.command.Session;
  * command, so it must be cheap. Confined to the shard's thread.
  */
 public interface CopyState {
-  /** Whether a master is, or should be, followed. */
+  /** Whether this copy follows a master, or is supposed to. */
   boolean isReplica();
 
-  /** Whether a data set is being read in, so that there is nothing to serve yet. */
+  /** Whether a data set is being loaded, so that there is nothing to serve yet. */
   boolean isLoading();
 
   /**
-   * Why the data must not be served, code word first ({@code MASTERDOWN ...}), or null if it may.
+   * Returns the error with which reads are refused ({@code MASTERDOWN ...}), or null if they are
+   * allowed.
    *
-   * @param client that asks; null: any that wants nothing special
+   * @param client the requesting client; null for one with default settings
    */
   String readRefusal(Session client);
 
   /**
-   * Why writes of clients are refused, code word first ({@code READONLY ...}, {@code NOREPLICAS
-   * ...}), or null if they are accepted.
+   * Returns the error with which clients' writes are refused ({@code READONLY ...},
+   * {@code NOREPLICAS ...}), or null if they are accepted.
    *
-   * @param client that asks; null: any that wants nothing special
+   * @param client the requesting client; null for one with default settings
    */
   String writeRefusal(Session client);
 
   /**
-   * Why messages must not be published here, code word first, or null if they may. They enter the
-   * replication log, so that a master which must not write must not publish either.
+   * Returns the error with which publishing is refused, or null if it is allowed. Messages enter
+   * the replication log, so a master that must not write must not publish either.
    */
   default String publishRefusal() {
     return null;
   }
 
   /**
-   * Why writes, and PING, are refused because of the disk, code word first ({@code MISCONF ...}),
-   * or null.
+   * Returns the error with which writes and PING are refused after a disk error
+   * ({@code MISCONF ...}), or null.
    */
   default String diskRefusal() {
     return null;
   }
 
-  /** Whether there is no memory for commands that need more of it. */
+  /** Whether commands that allocate memory must be refused. */
   default boolean lacksMemory() {
     return false;
   }
 
-  /** Whether all commands wait for a moment. */
+  /** Whether all commands are temporarily postponed. */
   default boolean holdsCommands() {
     return false;
   }
 
-  /** Whether writes wait for a moment instead of being executed or refused. */
+  /** Whether writes are temporarily postponed instead of being executed or refused. */
   default boolean holdsWrites() {
     return false;
   }
@@ -68,8 +69,8 @@ public interface CopyState {
   }
 
   /**
-   * Whether nothing may go into the replication log at present: not even keys are deleted then
-   * whose time has come. A master that was fenced, or has no lease, leaves that to the next one.
+   * Whether nothing may be appended to the replication log now, not even the deletion of expired
+   * keys. A master that is fenced or has no lease leaves their deletion to its successor.
    */
   default boolean keepsExpired() {
     return holdsCommands() || holdsWrites() || publishRefusal() != null;
@@ -80,12 +81,12 @@ public interface CopyState {
     return false;
   }
 
-  /** Whether this copy's shard has all slots, so that every key is its own. */
+  /** Whether this copy's shard owns all slots, and therefore every key. */
   default boolean ownsAllSlots() {
     return true;
   }
 
-  /** Whether a slot is this copy's shard's. */
+  /** Whether this copy's shard owns the slot. */
   default boolean owns(int slot) {
     return true;
   }

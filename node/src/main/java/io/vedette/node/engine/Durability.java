@@ -8,7 +8,7 @@ public interface Durability {
   /** The durable offset while nothing is known to be durable. */
   long NOTHING = -1;
 
-  /** Without an append-only file. */
+  /** The implementation for a copy without an append-only file. */
   Durability NONE =
       new Durability() {
         @Override
@@ -43,7 +43,7 @@ public interface Durability {
 
         @Override
         public void requestSync(long offset) {
-          // Nobody is told that it is durable, either.
+          // There is nothing to fsync, and no offset is ever reported as durable.
         }
 
         @Override
@@ -57,32 +57,32 @@ public interface Durability {
         }
       };
 
-  /** Whether the copy keeps an append-only file, {@code appendonly}. */
+  /** Whether the copy keeps an append-only file ({@code appendonly}). */
   boolean isEnabled();
 
-  /** Highest replication offset that is durable here; negative while none is known to be. */
+  /**
+   * Returns the highest replication offset that is durable on this copy; negative if none is known.
+   */
   long durableOffset();
 
-  /** Whether an fsync is to be expected that raises {@link #durableOffset}. */
+  /** Whether a future fsync can be expected to advance {@link #durableOffset}. */
   boolean canSync();
 
-  /**
-   * Whether so much waits for the disk, or so long, that nothing more should be written for now.
-   */
+  /** Whether the disk is so far behind, in bytes or time, that writes must wait (backpressure). */
   boolean holdsWrites();
 
-  /** Why writes of clients are refused, code word first, or null if they are not. */
+  /** Returns the error with which clients' writes are refused, including its prefix, or null. */
   String writeRefusal();
 
-  /** Bytes of the stream that wait to be written. */
+  /** Returns the number of stream bytes that have not been written yet. */
   long unwrittenBytes();
 
   /** Requests an fsync, because a caller waits for the log to be durable up to the offset. */
   void requestSync(long offset);
 
-  /** The stream belongs to another history, or epoch, from the log's present end on. */
+  /** Called when the stream continues in another history or epoch from the log's current end. */
   void historyChanged();
 
-  /** The log is about to start over with another history. */
+  /** Called just before the log restarts with another history. */
   void historyReplaced();
 }

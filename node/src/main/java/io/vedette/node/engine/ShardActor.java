@@ -19,9 +19,9 @@ public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
   }
 
   /**
-   * Makes an actor of a copy that runs.
+   * Spawns the actor for a copy that is already running.
    *
-   * @param dispatcher that is the event loop of its port
+   * @param dispatcher the dispatcher that is the event loop of the copy's port
    */
   public static void begin(
       ActorContext<?> parent, ShardRunner copy, String name, String dispatcher) {

@@ -10,7 +10,7 @@ import io.vedette.store.command.Session;
  * Called for every command, so it must be cheap. Confined to the shard's thread.
  */
 public interface WriteConfirmation {
-  /** One process is enough. */
+  /** The implementation that requires no confirmation. */
   WriteConfirmation NONE =
       new WriteConfirmation() {
         @Override
@@ -40,25 +40,27 @@ public interface WriteConfirmation {
 
         @Override
         public void request(ConfirmPolicy policy) {
-          // Nobody waits.
+          // No reply waits for a confirmation.
         }
       };
 
-  /** Whether anybody's replies wait at present; if not, nothing else need be asked. */
+  /**
+   * Whether any client's replies may have to wait. If not, the other methods need not be called.
+   */
   boolean isOn();
 
-  /** Who must have what a client writes before it hears of it. */
+  /** Returns the policy that the client's writes must satisfy before they are acknowledged. */
   ConfirmPolicy writePolicy(Session client);
 
-  /** Who must have what others wrote before this client may see it. */
+  /** Returns the policy that other clients' writes must satisfy before this client may see them. */
   ConfirmPolicy readPolicy(Session client);
 
-  /** The same for messages and events. */
+  /** Returns the policy that writes must satisfy before push messages may reveal them. */
   ConfirmPolicy pushPolicy();
 
   /**
-   * Up to where in the stream stand changes that a command has shown; {@link Durability#NOTHING}:
-   * it has shown none that were made lately.
+   * Returns the stream offset up to which a command has exposed changes; {@link Durability#NOTHING}
+   * if it exposed no recent change.
    */
   long offsetExposedBy(CommandSpec spec, CommandBatch batch, int command);
 

@@ -10,13 +10,13 @@ import io.vedette.store.snapshot.SnapshotIdentity;
  * thread.
  */
 public interface WriteStream {
-  /** Whether the stream is this copy's own. */
+  /** Whether this copy is the master, and therefore writes the stream itself. */
   boolean isMaster();
 
-  /** Bytes of the stream since its history began. */
+  /** Returns the number of stream bytes since the history began. */
   long offset();
 
-  /** Where the last write of the stream ends. What stands behind it concerns no data. */
+  /** Returns the end offset of the last write. Only control commands follow it. */
   long writtenOffset();
 
   /** Appends an effect. */
@@ -25,36 +25,45 @@ public interface WriteStream {
   /** Appends an effect given as arguments. */
   void appendCommand(int database, byte[]... arguments);
 
-  /** What is appended until {@link #endTransaction} belongs together. */
+  /**
+   * Begins a transaction. Everything appended until {@link #endTransaction} is applied atomically.
+   */
   void beginTransaction();
 
-  /** Ends what {@link #beginTransaction} began. */
+  /** Ends the transaction that {@link #beginTransaction} began. */
   void endTransaction();
 
-  /** Whether there are replicas, or were and may come back: who hears of more than data. */
+  /**
+   * Whether this copy has replicas, or had some that may reconnect. Only replicas need the commands
+   * that change no data.
+   */
   boolean hasEverHadReplicas();
 
-  /** Has a master's stream left to the sockets for now, or read again. */
+  /**
+   * Pauses or resumes reading the master's stream. While paused, it stays in the socket buffers.
+   */
   void holdStream(boolean now);
 
-  /** What has been appended. */
+  /** Returns the log that holds the stream. */
   ReplicationLog log();
 
-  /** The history that the stream belongs to. */
+  /** Returns the history that the stream belongs to. */
   ReplicationHistory history();
 
-  /** What a snapshot of the data as they are now stands for. */
+  /** Returns the position in the stream to which a snapshot of the current data corresponds. */
   SnapshotIdentity identity();
 
   /**
-   * Has the next write say its database again, where the stream is ours to write. Otherwise it says
-   * what a master sent, or will when it is known who that is.
+   * Forces a SELECT before the next write if this copy writes the stream. Does nothing if the
+   * stream comes from a master or the copy's role is not known yet.
    */
   void forceSelect();
 
-  /** More of the stream is durable here, or nothing is known to be any more. */
+  /** Called when this copy's durable offset advances or becomes unknown. */
   void onDurabilityChanged(long nowMs);
 
-  /** No more of the stream will be durable here, by an operator's will. */
+  /**
+   * Called when an operator disables the append-only file, so that nothing more becomes durable.
+   */
   void onAofDisabled();
 }

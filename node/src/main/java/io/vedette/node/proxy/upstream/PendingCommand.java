@@ -14,15 +14,15 @@ import java.util.List;
  * client's reply order, plus one per shard whose {@link #gather} collects the reply.
  */
 public final class PendingCommand {
-  /** What is special about a command on its way through an upstream connection. */
+  /** How an upstream connection treats a command. */
   public enum Kind {
-    /** May be asked again when its fate is unknown. */
+    /** Safe to retry if its outcome is unknown. */
     READ,
-    /** Must not be sent twice: its fate is unknown once it was sent and not answered. */
+    /** Must not be retried: once it has been sent, its outcome is unknown until it is answered. */
     WRITE,
-    /** A {@code WATCH} on an upstream connection of the client's own; else like a read. */
+    /** A {@code WATCH} on a client's dedicated upstream connection; otherwise treated as a read. */
     WATCH,
-    /** A transaction that watches keys and writes: void once its connection is lost. */
+    /** A transaction that watches keys and writes. It is not retried if its connection is lost. */
     WATCHED_EXEC,
     /** A transaction that watches keys and only reads. */
     WATCHED_READS,
@@ -30,28 +30,28 @@ public final class PendingCommand {
     WAIT,
     /** A {@code VEDETTE TRANSACT}, answered later by a push frame. Never sent twice. */
     TRANSACTION,
-    /** A write that may wait for keys; then it is answered later by a push frame. */
+    /** A write that may block on keys, in which case it is answered later by a push frame. */
     BLOCKING,
-    /** A read that may wait for keys: XREAD. */
+    /** A read that may block on keys: XREAD. */
     BLOCKING_READ,
-    /** The proxy's own question whether the shard is there. */
+    /** A request from the proxy itself, such as a heartbeat. */
     PROBE,
-    /** The proxy's own word that a wait is to end; needed for as long as the connection lives. */
+    /** The proxy's request to end a wait. It is only needed while the connection stays open. */
     UNBLOCK,
-    /** A script that another shard got: told again until this one has it. */
+    /** A script that was sent to another shard. It is retried until this shard has it too. */
     SCRIPT
   }
 
   public Requester client;
   Kind kind;
 
-  /** Next in the client's order. */
+  /** The next command in the client's reply order. */
   public PendingCommand next;
 
-  /** Whether the reply is there, in {@link #reply}; else it is awaited. */
+  /** Whether the reply has arrived and is stored in {@link #reply}. */
   public boolean answered;
 
-  /** Set when replies must not reach the client, see CLIENT REPLY. */
+  /** Whether the reply must not reach the client; see CLIENT REPLY. */
   public boolean muted;
 
   public byte[] reply;
@@ -61,45 +61,47 @@ public final class PendingCommand {
 
   public int part;
 
-  /** Names a wait towards the shard. */
+  /** The ID by which the shard knows this command's wait. */
   public long waitId;
 
-  /** The request's bytes. */
+  /** The chunk that holds the request's bytes. */
   ResendBuffer.Chunk chunk;
 
   int offset;
   public int length;
 
-  /** A long value that stands between the request's bytes, or null; kept until the reply. */
+  /**
+   * A large value that belongs between the request's bytes, or null. It is kept until the reply.
+   */
   PagedBytes pages;
 
-  /** How many bytes of the request come before it. */
+  /** The number of request bytes before the large value. */
   int pagesAt;
 
-  /** Its length, also when it is no longer needed. */
+  /** The length of the large value, which stays set after the value is released. */
   int longBytes;
 
-  /** Database that the request is for. */
+  /** The database that the request is for. */
   public int db;
 
-  /** Replies of the block of commands before the last one's; 0 for a single command. */
+  /** For a block of commands, the number of replies before the last; 0 for a single command. */
   public int blockReplies;
 
-  /** Replies to pass over before this one's, as sent last. */
+  /** The number of replies to skip before this command's own, as of the latest send. */
   int skip;
 
-  /** Whether one of the skipped replies said that the command may not be executed now. */
+  /** Whether one of the skipped replies refused the command for now. */
   boolean refused;
 
-  /** Keys of other shards that the scripts in it need beyond those it names; null: none known. */
+  /** Undeclared keys on other shards that its scripts need; null if none are known. */
   public List<byte[]> lacked;
 
   /** The locked keys for which the shard refused it, empty for all keys; else null. */
   List<byte[]> lockedKeys;
 
   /**
-   * What its client sent behind it to the same upstream connection, which then waits for it; else
-   * null.
+   * Sends the client's later commands on the same upstream connection, which are held back until
+   * this one completes; null if none are held back.
    */
   public Runnable behind;
 
@@ -109,38 +111,37 @@ public final class PendingCommand {
    */
   public PendingCommand whole;
 
-  /** When it was accepted. */
+  /** When the command was accepted. */
   long sinceMs;
 
-  /** When it was read from its client, if its time is taken; else 0. */
+  /** When the command was read from its client, if its latency is measured; otherwise 0. */
   private long begunNs;
 
-  /** Its name, if its time is taken. */
+  /** The command's name, if its latency is measured. */
   private String command;
 
-  /** How many commands that time is to count for. */
+  /** The number of commands that the latency sample represents. */
   private int standsFor;
 
-  /** Whether its next reply is the client's as it is. */
+  /** Whether its next reply goes to the client unchanged. */
   boolean isPlain() {
     return skip == 0 && gather == null && (kind == Kind.READ || kind == Kind.WRITE);
   }
 
-  /** Bytes of the whole request. */
+  /** Returns the size of the whole request, in bytes. */
   public long requestBytes() {
     return (long) length + longBytes;
   }
 
   /**
-   * The commands of a request that waits at an upstream connection; a long value counts as an empty
-   * one.
+   * Parses the request that is queued on an upstream connection. A large value appears as empty.
    */
   public CommandBatch commands() {
     int gap = pages == null ? -1 : offset + pagesAt;
     return BufferedRequest.parse(chunk.bytes, offset, offset + length, gap);
   }
 
-  /** The same with a long value in its place. */
+  /** Like {@link #commands}, but includes the large value. */
   public CommandBatch wholeCommands() {
     if (pages == null) {
       return commands();
@@ -152,12 +153,12 @@ public final class PendingCommand {
     return BufferedRequest.parse(all, 0, all.length, -1);
   }
 
-  /** The request's bytes, as long as an upstream connection keeps them. */
+  /** Returns a copy of the request's bytes. Valid only while an upstream connection stores them. */
   byte[] requestCopy() {
     return Arrays.copyOfRange(chunk.bytes, offset, offset + length);
   }
 
-  /** Has a long value stand behind so many bytes of the request. */
+  /** Inserts a shared large value after the first {@code at} bytes of the request. */
   public void share(PagedBytes value, int at) {
     pages = value.retain();
     pagesAt = at;
@@ -183,7 +184,7 @@ public final class PendingCommand {
         || kind == Kind.TRANSACTION;
   }
 
-  /** Whether the proxy asks for itself: nobody waits for the reply. */
+  /** Whether this is a request from the proxy itself, whose reply no client awaits. */
   public boolean isOwn() {
     return kind == Kind.PROBE || kind == Kind.UNBLOCK || kind == Kind.SCRIPT;
   }
@@ -192,12 +193,14 @@ public final class PendingCommand {
     return kind == Kind.BLOCKING || kind == Kind.BLOCKING_READ;
   }
 
-  /** Whether its client may have asked to wait. */
+  /** Whether this is a WAIT or a command that may block on keys. */
   public boolean mayWait() {
     return kind == Kind.WAIT || mayWaitForKeys();
   }
 
-  /** Has the time of its reply be looked at, for so many commands; at 0 no longer. */
+  /**
+   * Measures the latency of the reply as a sample for this many commands; a time of 0 stops that.
+   */
   public void timed(String name, int commands, long nowNs) {
     command = name;
     standsFor = commands;
@@ -220,7 +223,7 @@ public final class PendingCommand {
     return standsFor;
   }
 
-  /** Most entries kept for reuse, per event loop. */
+  /** The maximum number of entries kept for reuse, per event loop. */
   private static final int MAX_POOLED = 16 * 1024;
 
   /** The unused entries of one event loop. */
