@@ -33,10 +33,10 @@ import java.util.random.RandomGenerator;
  * back the messages that depend on a pending write.
  */
 public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor.Command> {
-  /** What the actor understands. */
+  /** A message that this actor accepts. */
   sealed interface Command permits Input, LedgerActor.Notice {}
 
-  /** What concerns the core; heeded once the ledger is read. */
+  /** An input for the core. Ignored until the ledger has been recovered. */
   private sealed interface Input extends Command {}
 
   private record Received(ToSentinel message) implements Input {}
@@ -51,7 +51,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   record LivenessConnectionRefused(Endpoint endpoint) implements Input {}
 
-  /** Lets a function look at the state, and hands on what it makes of it. */
+  /** Applies a read-only query to the state and passes the result to a callback. */
   record Look<T>(Function<SentinelViews, T> look, Consumer<T> answer) implements Input {
     void perform(SentinelViews views) {
       answer.accept(look.apply(views));
@@ -72,28 +72,28 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     INSTANCE
   }
 
-  /** These settings of the database hold. */
+  /** The current database settings. */
   record Settings(Map<String, String> settings) implements Input {}
 
-  /** Remakes the connections to the copies of these shards. */
+  /** Reopens the liveness connections to the copies of these shards. */
   record Reconnect(List<String> shards) implements Input {}
 
   /**
-   * What the actor acts upon.
+   * The environment in which the actor executes effects.
    *
    * @see SentinelEffectsAdapter
    */
   interface World {
-    /** Carries out one effect; never a {@code Persist}. */
+    /** Executes one effect, which is never a {@code Persist}. */
     void perform(Effect effect);
 
-    /** Drops the connection to a copy, if there is one, and makes it anew. */
+    /** Closes the liveness connection to a copy, if there is one, and reconnects. */
     void reconnect(Endpoint copy);
 
-    /** The state is recovered; the actor answers from now on. */
+    /** Called when the state has been recovered. The actor handles requests from now on. */
     void onRecovered(LedgerState state);
 
-    /** The state cannot be recovered; the actor stops. */
+    /** Called when the state cannot be recovered. The actor then stops. */
     void onRecoveryFailed(Throwable cause);
   }
 
@@ -105,7 +105,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   private final ActorRef<LedgerActor.Write> ledger;
   private SentinelCore core;
 
-  /** What the timer is set for. */
+  /** The time for which the tick timer is set. */
   private long tickAtMs = Long.MAX_VALUE;
 
   private SentinelActor(
@@ -121,7 +121,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     this.random = random;
     this.clockMs = clockMs;
     this.world = world;
-    // Unhandled, the end of the ledger ends this actor as well: without it nothing can be promised.
+    // Terminated is not handled, so this actor stops with the ledger: it cannot vote without it.
     this.ledger = context.spawn(new LedgerActor(config.name(), context.getSelf()), "ledger");
     context.watch(ledger);
     context
@@ -134,8 +134,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   }
 
   /**
-   * @param clockMs monotonic clock in milliseconds
-   * @param world made when the actor starts, with a reference to the actor
+   * @param clockMs a monotonic clock in milliseconds
+   * @param world creates the environment from the actor's reference when the actor starts
    */
   static Behavior<ToSentinel> create(
       SentinelConfig config,
@@ -216,8 +216,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   }
 
   /**
-   * One tick at a time, so that whatever arrived before it is heard before it: a report that waits
-   * in this actor's queue is not taken for silence.
+   * Schedules the next tick. Only one is pending at a time, so earlier messages are processed
+   * before it, and a report waiting in the mailbox is not mistaken for a missed heartbeat.
    */
   private void awaitTick() {
     if (core.tickDueMs() < tickAtMs) {

@@ -79,8 +79,9 @@ public final class SentinelCore {
   private boolean diskStalled;
 
   /**
-   * @param recovered the sum of the journal
-   * @param random spreads the candidacies of several sentinels
+   * @param recovered the state recovered from the journal
+   * @param random the source of jitter, which keeps sentinels from becoming candidates at the same
+   *     time
    */
   public SentinelCore(
       SentinelConfig config, RandomGenerator random, LedgerState recovered, long nowMs) {
@@ -126,34 +127,34 @@ public final class SentinelCore {
       }
       case TopologyUpdate m -> learn(m.topology(), Optional.of(m.from()), nowMs);
     }
-    // Of these there are thousands a second where there are many shards, and a tick is never far.
+    // With many shards, thousands of these arrive per second. The next tick acts on them soon.
     return message instanceof HealthReport || message instanceof Announce
         ? effects(nowMs)
         : act(nowMs);
   }
 
-  /** The connection to a copy's port is established. */
+  /** Handles the opening of the liveness connection to a shard copy. */
   public List<Effect> onLivenessConnectionOpened(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
     monitor.onLivenessConnectionOpened(endpoint);
     return act(nowMs);
   }
 
-  /** The connection closed; the actor is connecting again. */
+  /** Handles the loss of a liveness connection. The actor is already reconnecting. */
   public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
     monitor.onLivenessConnectionClosed(endpoint, nowMs, out);
     return act(nowMs);
   }
 
-  /** The host answered that nobody listens on that port: the process is gone. */
+  /** Handles a refused connection: nothing listens on the port, so the process is dead. */
   public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
     passTime(nowMs);
-    // Each copy of a dead node is refused ten times a second, and to act looks at all shards.
+    // Each copy of a dead node refuses ten connections per second, and act() scans all shards.
     return monitor.onLivenessConnectionRefused(endpoint) ? act(nowMs) : effects(nowMs);
   }
 
-  /** Lets time pass; the first call also starts the conversation. */
+  /** Runs periodic work such as health checks. The first call sends the first messages. */
   public List<Effect> tick(long nowMs) {
     passTime(nowMs);
     writeAhead.tick(nowMs);
@@ -167,22 +168,22 @@ public final class SentinelCore {
     return effects;
   }
 
-  /** When {@link #tick} is to be called next; any input may make that sooner. */
+  /** Returns when {@link #tick} must be called next. Any input can make that time earlier. */
   public long tickDueMs() {
     return tickScheduler.dueMs();
   }
 
   /**
-   * The disk refuses what is to be persisted, and is asked again and again; or it takes it.
+   * Handles a change in disk health: a write is failing and being retried, or has succeeded.
    *
-   * @param reason what it says; empty when all is well
+   * @param reason the error message; empty if the disk works again
    */
   public List<Effect> onDiskTrouble(String reason, long nowMs) {
     writeAhead.onTrouble(reason);
     return tick(nowMs);
   }
 
-  /** The events of the last {@link Effect.Persist} are on disk. */
+  /** Handles the notice that the events of the last {@link Effect.Persist} are on disk. */
   public List<Effect> onPersisted(long nowMs) {
     passTime(nowMs);
     ledger.onPersisted(writeAhead.onPersisted());
@@ -192,7 +193,8 @@ public final class SentinelCore {
   }
 
   /**
-   * Begins a planned failover without loss, or says why not. The effects follow with {@link #tick}.
+   * Requests a handover (a planned, lossless master switch), or returns why it is rejected. The
+   * effects are returned by the next {@link #tick}.
    */
   public FailoverResult requestFailover(String shardName, long nowMs) {
     Optional<Shard> shard = ledger.committed().shard(shardName);
@@ -219,10 +221,10 @@ public final class SentinelCore {
   }
 
   /**
-   * Has the database get another number of shards. What follows comes with {@link #tick}.
+   * Requests resharding. The effects are returned by the next {@link #tick}.
    *
-   * @param shards or {@link Resharding#SAME}: as many, but better balanced
-   * @return why it can't, code word first; empty if it begins
+   * @param shards the new number of shards, or {@link Resharding#SAME} to rebalance slots only
+   * @return the reason for a rejection, starting with an error prefix; empty if accepted
    */
   public Optional<String> requestReshard(int shards, long nowMs) {
     Optional<String> refusal =
@@ -233,31 +235,31 @@ public final class SentinelCore {
     return refusal;
   }
 
-  /** Has copies spread over nodes that have joined, without waiting until all has been well. */
+  /** Rebalances shard copies onto new nodes without waiting for a period of stability. */
   public void spreadCopies(long nowMs) {
     reconciler.copyPlacement().spread(nowMs);
   }
 
-  /** Has slots stay where they are; those that were being copied are copied no more. */
+  /** Requests that all slot migrations be canceled. Their slots stay with the current owners. */
   public void cancelReshard(long nowMs) {
     if (!ledger.committed().moves().isEmpty()) {
       reconciler.reshardRequests().requestCancel(nowMs);
     }
   }
 
-  /** These settings of the database hold, by the names of their directives. */
+  /** Applies the current database settings, keyed by directive name. */
   public void onSettings(Map<String, String> settings) {
     monitor.desiredState().applySettings(settings);
   }
 
-  /** A node is about to end: its masters go to others, as soon as there are good ones. */
+  /** Requests a handover of each master on a stopping node, if it has an eligible replica. */
   private void relieve(String node, long nowMs) {
     ledger.committed().shards().stream()
         .filter(shard -> shard.master().equals(node))
         .forEach(shard -> requestFailover(shard.name(), nowMs));
   }
 
-  /** The durable state as of now, for snapshots. */
+  /** Returns the current ledger state, for snapshots. */
   public LedgerState ledger() {
     return ledger.state();
   }
@@ -285,7 +287,7 @@ public final class SentinelCore {
     }
   }
 
-  /** Why this sentinel may promise nothing now: neither vote nor stand nor accept. */
+  /** Returns why this sentinel must not vote, run for election or accept proposals right now. */
   private Optional<VoteRejection> unfit() {
     if (tilt.isActive()) {
       return Optional.of(VoteRejection.TILTED);
@@ -311,7 +313,7 @@ public final class SentinelCore {
     return effects(nowMs);
   }
 
-  /** What an input has led to, as far as it may happen now. */
+  /** Drains the pending effects and returns those that need not wait for a disk write. */
   private List<Effect> effects(long nowMs) {
     List<Effect> effects = out.drain();
     for (Effect effect : effects) {
@@ -392,7 +394,7 @@ public final class SentinelCore {
   }
 
   /**
-   * @param from the sentinel that told; empty when this one led the change
+   * @param from the sentinel that sent the topology; empty if this sentinel led the change
    */
   private void learn(Topology topology, Optional<Endpoint> from, long nowMs) {
     Topology before = ledger.committed();

@@ -26,14 +26,14 @@ public final class CommandBatch {
   /** End of the received bytes in {@link #bytes}. */
   int limit;
 
-  /** Where parsing goes on. */
+  /** The offset at which parsing resumes. */
   int position;
 
   private int[] offsets = new int[INITIAL_ARGUMENTS];
   private int[] lengths = new int[INITIAL_ARGUMENTS];
   private int argumentTotal;
 
-  /** First argument of the incomplete command. */
+  /** The index of the first argument of the incomplete command. */
   private int partialFirst;
 
   private int[] firstArgument = new int[INITIAL_COMMANDS];
@@ -41,40 +41,40 @@ public final class CommandBatch {
   private int[] rawEnd = new int[INITIAL_COMMANDS];
   private int count;
 
-  /** Start of the command being received, and how many of its arguments are still to come. */
+  /** The start of the command being received, and the number of arguments it still lacks. */
   int commandStart;
 
   int argumentsMissing;
 
-  /** Announced length of the argument being received; -1 before its length line. */
+  /** The declared length of the argument being received; -1 until its length line is parsed. */
   int bulkLength = -1;
 
-  /** Long values by the numbers of their arguments; null until the first one. */
+  /** Large values, indexed by argument; null until the first one arrives. */
   private PagedBytes[] pages;
 
   private long pagedBytes;
   private boolean sharesLong;
 
-  /** The long value being received, or null. */
+  /** The large value being received, or null. */
   private PagedBytes arriving;
 
-  /** Has long values received outside of the heap, where a command is known to take them so. */
+  /** Enables receiving large values off-heap, for commands that are known to support it. */
   public CommandBatch enableLargeValues() {
     sharesLong = true;
     return this;
   }
 
-  /** Number of complete commands. */
+  /** Returns the number of complete commands. */
   public int size() {
     return count;
   }
 
-  /** The array that all offsets refer to; it changes when input is appended. */
+  /** Returns the array that all offsets refer to. Appending input may replace it. */
   public byte[] bytes() {
     return bytes;
   }
 
-  /** Number of arguments of a command, its name included; at least 1. */
+  /** Returns the number of arguments of a command, including its name; at least 1. */
   public int argumentCount(int command) {
     return endArgument(command) - firstArgument[command];
   }
@@ -87,12 +87,12 @@ public final class CommandBatch {
     return lengths[firstArgument[command] + argument];
   }
 
-  /** Whether any argument is a long value beside the bytes. */
+  /** Returns whether any argument is stored off-heap. */
   public boolean hasPages() {
     return pagedBytes > 0;
   }
 
-  /** The long value that an argument is, or null if it lies among the bytes. */
+  /** Returns the off-heap value of an argument, or null if the argument is in the array. */
   public PagedBytes pages(int command, int argument) {
     return pagedBytes == 0 ? null : pages(firstArgument[command] + argument);
   }
@@ -101,7 +101,7 @@ public final class CommandBatch {
     return argument < pages.length ? pages[argument] : null;
   }
 
-  /** Number of the first argument of a command that is a long value beside the bytes; else 0. */
+  /** Returns the index of a command's first off-heap argument, or 0 if it has none. */
   public int largeArgument(int command) {
     if (pagedBytes > 0) {
       for (int i = 1; i < argumentCount(command); i++) {
@@ -113,7 +113,7 @@ public final class CommandBatch {
     return 0;
   }
 
-  /** A copy of an argument, or of its first bytes if it has more than the given. */
+  /** Returns a copy of an argument, truncated to {@code maximum} bytes. */
   public byte[] copy(int command, int argument, int maximum) {
     int length = Math.min(maximum, length(command, argument));
     byte[] copy = new byte[length];
@@ -126,17 +126,17 @@ public final class CommandBatch {
     return copy;
   }
 
-  /** Where the bytes of a command start as they came from the socket. */
+  /** Returns the start of a command's raw bytes, as received from the socket. */
   public int rawStart(int command) {
     return rawStart[command];
   }
 
-  /** End (exclusive) of the bytes of a command; equal to the start for an inline command. */
+  /** Returns the end (exclusive) of a command's raw bytes; equal to the start if it is inline. */
   public int rawEnd(int command) {
     return rawEnd[command];
   }
 
-  /** Appends received bytes; the caller copies them in through the returned array. */
+  /** Makes room for {@code more} bytes and returns the array into which the caller copies them. */
   public byte[] reserve(int more) {
     if (bytes.length - limit < more) {
       bytes = Arrays.copyOf(bytes, capacityFor(limit + more));
@@ -149,17 +149,17 @@ public final class CommandBatch {
     return Math.max(needed, doubled > 0 ? doubled : Integer.MAX_VALUE - 8);
   }
 
-  /** Where {@link #reserve reserved} bytes go. */
+  /** Returns the offset at which to write {@link #reserve reserved} bytes. */
   public int writeIndex() {
     return limit;
   }
 
-  /** Says that {@code n} bytes were put at {@link #writeIndex}. */
+  /** Records that {@code n} bytes were written at {@link #writeIndex}. */
   public void advanceWriteIndex(int n) {
     limit += n;
   }
 
-  /** Appends a copy of the given bytes; those of the {@link #incomplete} value go there. */
+  /** Appends a copy of the given bytes, filling the {@link #incomplete} value first. */
   public void append(byte[] source, int offset, int length) {
     int ofValue = arriving == null ? 0 : Math.min(length, arriving.missing());
     if (ofValue > 0) {
@@ -170,28 +170,28 @@ public final class CommandBatch {
     limit += rest;
   }
 
-  /** Appends a copy of a long value as if it had come among the bytes. */
+  /** Copies an off-heap value to the end of the array, as if it had been received there. */
   public void append(PagedBytes value) {
     value.copyTo(0, reserve(value.length()), limit, value.length());
     limit += value.length();
   }
 
-  /** Bytes that are held, executed or not. */
+  /** Returns the number of bytes in the array, whether their commands have been executed or not. */
   public int bufferedBytes() {
     return limit;
   }
 
-  /** The same with long values, whole or not. */
+  /** Returns {@link #bufferedBytes} plus the size of the large values, complete or not. */
   public long receivedBytes() {
     return limit + pagedBytes + (arriving == null ? 0 : arriving.memoryBytes());
   }
 
-  /** Memory that is held for more bytes than there are. */
+  /** Returns the allocated memory in excess of the buffered bytes. */
   public int spareBytes() {
     return heldBytes() - limit;
   }
 
-  /** Bytes of those arguments of the incomplete command that are here whole. */
+  /** Returns the total length of the fully received arguments of the incomplete command. */
   public long partialArgumentBytes() {
     long sum = 0;
     for (int i = partialFirst; i < argumentTotal; i++) {
@@ -200,19 +200,21 @@ public final class CommandBatch {
     return sum;
   }
 
-  /** Whether bytes of an incomplete command follow the last complete one. */
+  /** Returns whether bytes of an incomplete command follow the last complete one. */
   public boolean hasPartial() {
     return limit > commandStart;
   }
 
-  // ---- long values
+  // ---- large values
 
-  /** The long value of which more bytes are to come, or null. */
+  /** Returns the large value that still lacks bytes, or null. */
   public PagedBytes incomplete() {
     return arriving == null || arriving.isComplete() ? null : arriving;
   }
 
-  /** More bytes of the {@link #incomplete} value are there, and perhaps some behind it. */
+  /**
+   * Handles a read into the {@link #incomplete} value: moves any bytes past its end to the array.
+   */
   public void onLargeValueBytes() {
     int more = arriving.surplus();
     if (more > 0) {
@@ -221,7 +223,7 @@ public final class CommandBatch {
     }
   }
 
-  /** Shows what came between two places of the bytes, the long values there included. */
+  /** Passes the input between two array offsets to the visitor, including its large values. */
   public void visit(int from, int to, ReplyVisitor visitor) {
     int shown = from;
     for (int i = 0; pagedBytes > 0 && i < pages.length; i++) {
@@ -234,7 +236,10 @@ public final class CommandBatch {
     visitor.bytes(bytes, shown, to - shown);
   }
 
-  /** Puts the long values of a command among the bytes, for one that is not what its name says. */
+  /**
+   * Moves a command's large values into the array. Needed if its name resolves to a different
+   * command than the parser assumed.
+   */
   public void inlineLargeValues(int command) {
     for (int i = firstArgument[command]; i < endArgument(command); i++) {
       PagedBytes value = pages(i);
@@ -253,7 +258,7 @@ public final class CommandBatch {
     return arriving != null;
   }
 
-  /** Has the value that begins received outside of the heap, if its command takes it so. */
+  /** Starts receiving the next argument off-heap, if its command supports that. */
   void beginLargeValue() {
     int argument = partialArguments();
     if (!sharesLong
@@ -269,7 +274,7 @@ public final class CommandBatch {
     System.arraycopy(bytes, position + there, bytes, position, limit - position);
   }
 
-  /** Adds the long value as an argument, if it is complete and its line has ended. */
+  /** Adds the large value as an argument if it and its trailing CRLF have been received. */
   boolean endLargeValue() {
     if (!arriving.isComplete() || limit - position < 2) {
       return false;
@@ -303,7 +308,7 @@ public final class CommandBatch {
     }
   }
 
-  /** Appends a copy of one command of another batch; this batch must not hold an incomplete one. */
+  /** Appends a copy of a command from another batch. This batch must have no incomplete command. */
   public void addCopyOf(CommandBatch source, int command) {
     int from = source.firstArgument[command];
     int to = source.endArgument(command);
@@ -316,28 +321,28 @@ public final class CommandBatch {
     completeCommand(true);
   }
 
-  /** Appends a command of these arguments; this batch must not hold an incomplete one. */
+  /** Appends a command with these arguments. This batch must have no incomplete command. */
   public void addCommand(List<byte[]> arguments) {
     arguments.forEach(this::add);
     complete();
   }
 
   /**
-   * Forgets the first arguments of a command, whose name is then the one behind them. The commands
-   * before it must have been executed: they are not to be read any more.
+   * Drops the first arguments of a command, so that the next argument becomes its name. Earlier
+   * commands must have been executed, because they can no longer be read.
    */
   public void dropFirst(int command, int arguments) {
     firstArgument[command] += arguments;
   }
 
-  /** Appends one more argument of a command that {@link #complete} ends. */
+  /** Appends an argument to the command being built. Call {@link #complete} after the last one. */
   public void add(byte[] argument) {
     int at = limit;
     append(argument, 0, argument.length);
     addArgument(at, argument.length);
   }
 
-  /** The same of a number in decimal. */
+  /** Appends a number as a decimal argument to the command being built. */
   public void add(long number) {
     int at = limit;
     int length = Decimal.length(number);
@@ -346,13 +351,13 @@ public final class CommandBatch {
     addArgument(at, length);
   }
 
-  /** Ends the command whose arguments were {@linkplain #add added}. */
+  /** Completes the command whose arguments were {@linkplain #add added}. */
   public void complete() {
     position = limit;
     completeCommand(true);
   }
 
-  /** Moves the incomplete command at the end into an empty batch, with the parser's place in it. */
+  /** Moves the trailing incomplete command, with the parser state, into an empty batch. */
   public void movePartialTo(CommandBatch next) {
     int shift = commandStart;
     next.append(bytes, shift, limit - shift);
@@ -378,7 +383,7 @@ public final class CommandBatch {
     bulkLength = -1;
   }
 
-  /** Forgets everything; keeps no more memory than the given. */
+  /** Empties the batch, and shrinks its arrays if they take more than {@code keepBytes}. */
   public void clear(int keepBytes) {
     forgetLong();
     limit = 0;
@@ -396,7 +401,7 @@ public final class CommandBatch {
     }
   }
 
-  /** Memory of the bytes and the places of arguments, used or not. */
+  /** Returns the memory allocated for the bytes and the argument index, used or not. */
   public int heldBytes() {
     return (int) Math.min(Integer.MAX_VALUE, bytes.length + 8L * offsets.length);
   }
@@ -410,7 +415,7 @@ public final class CommandBatch {
     lengths[argumentTotal++] = length;
   }
 
-  /** Arguments of the incomplete command so far. */
+  /** Returns the number of arguments received so far for the incomplete command. */
   int partialArguments() {
     return argumentTotal - partialFirst;
   }

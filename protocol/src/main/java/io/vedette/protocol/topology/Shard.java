@@ -54,7 +54,7 @@ public record Shard(
     return Optional.empty();
   }
 
-  /** All copies but the master's, in the order of {@link #copies}. */
+  /** Returns all copies except the master, in the order of {@link #copies}. */
   public List<CopyLocation> replicas() {
     List<CopyLocation> replicas = new ArrayList<>(copies.size());
     for (CopyLocation copy : copies) {
@@ -65,22 +65,22 @@ public record Shard(
     return replicas;
   }
 
-  /** True when this node, in this incarnation, is the appointed master. */
+  /** Returns whether this incarnation of this node is the appointed master. */
   public boolean isMaster(String node, long incarnation) {
     return master.equals(node) && masterIncarnation == incarnation;
   }
 
-  /** The same shard under a master appointed in {@code newEpoch}. */
+  /** Returns this shard with a master appointed in {@code newEpoch}. */
   public Shard withMaster(String newMaster, long incarnation, long newEpoch) {
     return new Shard(name, slots, newEpoch, newMaster, incarnation, copies);
   }
 
-  /** The same shard with other slots. */
+  /** Returns this shard with a different set of slots. */
   public Shard withSlots(SlotSet now) {
     return new Shard(name, now, epoch, master, masterIncarnation, copies);
   }
 
-  /** The same shard with {@code changed} in place of the copy of the same node, or besides. */
+  /** Returns this shard with {@code changed} added, replacing any copy on the same node. */
   public Shard withCopy(CopyLocation changed) {
     List<CopyLocation> now = new ArrayList<>(copies);
     now.replaceAll(copy -> copy.node().equals(changed.node()) ? changed : copy);
@@ -90,7 +90,7 @@ public record Shard(
     return new Shard(name, slots, epoch, master, masterIncarnation, now);
   }
 
-  /** The same shard without a replica. */
+  /** Returns this shard without the replica on {@code node}. */
   public Shard withoutCopy(String node) {
     List<CopyLocation> now = copies.stream().filter(copy -> !copy.node().equals(node)).toList();
     return new Shard(name, slots, epoch, master, masterIncarnation, now);

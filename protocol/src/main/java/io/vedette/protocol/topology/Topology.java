@@ -53,17 +53,17 @@ public record Topology(
     }
   }
 
-  /** Of a database whose slots stay where they are. */
+  /** Creates a topology in which no slot is migrating or has ever changed owner. */
   public Topology(TopologyVersion version, List<Shard> shards) {
     this(version, shards, List.of(), 0);
   }
 
-  /** What a process knows before it has been told anything. */
+  /** Returns the empty topology, which a process uses until it receives a real one. */
   public static Topology none() {
     return NONE;
   }
 
-  /** Whether slots have ever changed hands. */
+  /** Returns whether any slot has ever changed owner. */
   public boolean hasMoved() {
     return handovers > 0;
   }
@@ -72,7 +72,7 @@ public record Topology(
     return shards.isEmpty();
   }
 
-  /** The shard of this name. Asked all the time: its number says where to look. */
+  /** Returns the shard with this name. This is a hot path, so it first tries the name's number. */
   public Optional<Shard> shard(String name) {
     int place = number(name);
     if (place >= 0 && place < shards.size() && shards.get(place).name().equals(name)) {
@@ -86,7 +86,7 @@ public record Topology(
     return Optional.empty();
   }
 
-  /** What stands at the end of a name; -1 if that is no number. */
+  /** Returns the number at the end of a name, or -1 if there is none. */
   private static int number(String name) {
     int number = 0;
     int i = name.length();
@@ -100,7 +100,7 @@ public record Topology(
     return i == name.length() ? -1 : number;
   }
 
-  /** The shard that owns {@code slot} (0..16383); empty when no topology is known. */
+  /** Returns the shard that owns {@code slot} (0..16383); empty if no topology is known. */
   public Optional<Shard> shardOfSlot(int slot) {
     for (Shard shard : shards) {
       if (shard.slots().contains(slot)) {
@@ -110,17 +110,17 @@ public record Topology(
     return Optional.empty();
   }
 
-  /** RESP endpoint of the master of the shard with this name. */
+  /** Returns the RESP endpoint of the master of the named shard. */
   public Optional<Endpoint> masterOf(String shardName) {
     return shard(shardName).map(shard -> shard.masterCopy().endpoint());
   }
 
-  /** RESP endpoint of the master that owns {@code slot}. */
+  /** Returns the RESP endpoint of the master that owns {@code slot}. */
   public Optional<Endpoint> masterOfSlot(int slot) {
     return shardOfSlot(slot).map(shard -> shard.masterCopy().endpoint());
   }
 
-  /** The shards of which {@code node} hosts a copy, in their order. */
+  /** Returns the shards that have a copy on {@code node}, in shard order. */
   public List<Shard> shardsOn(String node) {
     List<Shard> hosted = new ArrayList<>();
     for (Shard shard : shards) {
@@ -131,7 +131,7 @@ public record Topology(
     return hosted;
   }
 
-  /** The same topology with these shards in place of those of the same names. */
+  /** Returns a topology in which these shards replace the shards of the same names. */
   public Topology with(Shard... changed) {
     List<Shard> now = new ArrayList<>(shards);
     for (Shard one : changed) {
@@ -140,7 +140,7 @@ public record Topology(
     return new Topology(version, now, moves, handovers);
   }
 
-  /** The same topology with other moves. */
+  /** Returns this topology with a different list of slot migrations. */
   public Topology with(List<SlotMove> otherMoves) {
     return new Topology(version, shards, otherMoves, handovers);
   }

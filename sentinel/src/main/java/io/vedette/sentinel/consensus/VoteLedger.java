@@ -48,36 +48,39 @@ public final class VoteLedger {
     return state.committed();
   }
 
-  /** The highest epoch heard of; never goes down while the process lives. */
+  /** Returns the highest epoch seen. It never decreases while the process runs. */
   public long epoch() {
     return seenEpoch;
   }
 
-  /** Somebody has spoken of this epoch; true when it is news. */
+  /** Records an epoch seen in a message, and returns whether it is higher than all before. */
   public boolean observe(long epoch) {
     boolean news = epoch > seenEpoch;
     seenEpoch = Math.max(seenEpoch, epoch);
     return news;
   }
 
-  /** These events are on disk; until then a sentinel's own vote and acceptance do not count. */
+  /** Marks events as durable. Until then, this sentinel's own vote or acceptance does not count. */
   public void onPersisted(List<LedgerEvent> events) {
     for (LedgerEvent event : events) {
       durable = durable.apply(event);
     }
   }
 
-  /** Whether the vote in this epoch would survive a restart. */
+  /** Returns whether the vote in this epoch would survive a restart. */
   public boolean isVoteDurable(long epoch) {
     return durable.votedEpoch() >= epoch;
   }
 
-  /** Whether the acceptance of this version would survive a restart. */
+  /** Returns whether the acceptance of this version would survive a restart. */
   public boolean isAcceptanceDurable(TopologyVersion version) {
     return !version.isNewerThan(durable.accepted().version());
   }
 
-  /** Why {@link #vote} may not grant; the same candidate may ask twice in an epoch. */
+  /**
+   * Returns why {@link #vote} must not be called; empty if the vote can be granted. The same
+   * candidate may ask repeatedly in one epoch.
+   */
   public Optional<VoteRejection> rejection(
       long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
     if (state.accepted().version().isNewerThan(candidateAccepted)) {
@@ -96,8 +99,8 @@ public final class VoteLedger {
   /**
    * Grants a vote.
    *
-   * @return what to persist before the vote leaves; empty when that is under way or done
-   * @throws IllegalStateException if {@link #rejection} has a reason against it
+   * @return the event to persist before the vote is sent; empty if it is already recorded
+   * @throws IllegalStateException if {@link #rejection} returns a reason
    */
   public Optional<LedgerEvent> vote(
       long epoch, Endpoint candidate, TopologyVersion candidateAccepted) {
@@ -115,7 +118,7 @@ public final class VoteLedger {
     }
   }
 
-  /** Why {@link #accept} may not take a proposal of this version. */
+  /** Returns why {@link #accept} must not be called for this version; empty if it may be. */
   public Optional<VoteRejection> rejection(TopologyVersion version) {
     if (version.epoch() < state.epoch()) {
       return Optional.of(VoteRejection.OLD_EPOCH);
@@ -128,8 +131,8 @@ public final class VoteLedger {
   /**
    * Accepts a proposal.
    *
-   * @return what to persist before the acceptance leaves; empty when that is under way or done
-   * @throws IllegalStateException if {@link #rejection(TopologyVersion)} has a reason against it
+   * @return the event to persist before the acceptance is sent; empty if it is already recorded
+   * @throws IllegalStateException if {@link #rejection(TopologyVersion)} returns a reason
    */
   public Optional<LedgerEvent> accept(Topology topology) {
     refuse(rejection(topology.version()), "acceptance", topology.version());
@@ -139,7 +142,7 @@ public final class VoteLedger {
         : Optional.of(record(new TopologyAccepted(topology)));
   }
 
-  /** Learns that a topology is committed; empty when that is no news. */
+  /** Records a committed topology. Returns the event to persist; empty unless it is newer. */
   public Optional<LedgerEvent> commit(Topology topology) {
     observe(topology.version().epoch());
     return topology.version().isNewerThan(state.committed().version())

@@ -13,37 +13,35 @@ import java.util.List;
  */
 public sealed interface Effect {
   /**
-   * @param role which actor of the process to address, see {@link Role#actorName}
-   * @param to control address of the process
+   * @param role the actor to address in the target process; see {@link Role#actorName}
+   * @param to the control address of the target process
    */
   record Send(Role role, Endpoint to, ControlMessage message) implements Effect {}
 
   /**
-   * Write and sync these events, and report {@code onPersisted}. No other one comes before that;
-   * what must not be heard earlier is held back by {@link WriteAhead}.
+   * Writes and fsyncs these events, then calls {@code onPersisted}. Only one write is in flight at
+   * a time. {@link WriteAhead} holds back the messages that depend on it.
    */
   record Persist(List<LedgerEvent> events) implements Effect {}
 
   /**
-   * Keep a TCP connection to this RESP port and report {@code onTripwireOpened}; when it closes,
-   * connect again at once (on refusal, every 100 ms) and report what happened.
+   * Keeps a TCP connection to this RESP port open and calls {@code onLivenessConnectionOpened}.
+   * When it closes, reconnects immediately (every 100 ms while refused) and reports the outcome.
    */
   record OpenLivenessConnection(Endpoint endpoint) implements Effect {}
 
-  /** Close that connection and forget it. */
+  /** Closes the liveness connection and stops reconnecting. */
   record CloseLivenessConnection(Endpoint endpoint) implements Effect {}
 
-  /** A newer topology is committed; nodes, proxies and sentinels are told by separate sends. */
+  /** Announces a newly committed topology. Other processes are notified by separate sends. */
   record Publish(Topology topology) implements Effect {}
 
-  /** Publish to subscribers and log. */
+  /** Publishes an event to subscribers and logs it. */
   record Emit(SentinelEvent event) implements Effect {}
 
-  /** Log only: of use to whoever asks why, not to clients. */
+  /** Logs a diagnostic message without publishing it to clients. */
   record Explain(String text) implements Effect {}
 
-  /**
-   * The process at this control address is dead for certain: take it out of the cluster membership.
-   */
+  /** Removes the process at this control address, known to be dead, from the cluster membership. */
   record DownMember(Endpoint control) implements Effect {}
 }

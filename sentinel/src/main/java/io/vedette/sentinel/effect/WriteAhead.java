@@ -24,7 +24,7 @@ import java.util.Map;
  * out and retries.
  */
 public final class WriteAhead {
-  /** How long a promise may wait for the disk; after that no new one is given either. */
+  /** How long a message may wait for the disk. After that, the sentinel also stops voting. */
   static final int WAIT_TIMEOUT_MS = 1_000;
 
   private record Held(long write, long sinceMs, Effect.Send send) {}
@@ -38,7 +38,7 @@ public final class WriteAhead {
   private boolean stalled;
   private String trouble = "";
 
-  /** Takes new effects; returns those that may happen now. */
+  /** Takes new effects and returns those that can be executed now. */
   public List<Effect> pass(List<Effect> effects, long nowMs) {
     List<Effect> ready = new ArrayList<>(effects.size());
     for (Effect effect : effects) {
@@ -85,7 +85,7 @@ public final class WriteAhead {
     }
   }
 
-  /** The last {@link Effect.Persist} is on disk; returns what was in it. */
+  /** Marks the last {@link Effect.Persist} as complete and returns its events. */
   public List<LedgerEvent> onPersisted() {
     List<LedgerEvent> written = underWay;
     underWay = List.of();
@@ -94,7 +94,10 @@ public final class WriteAhead {
     return written;
   }
 
-  /** What the last write has set free, and the next write; after {@link #onPersisted}. */
+  /**
+   * Returns the messages that the last write unblocked, and the next write. Call after
+   * {@link #onPersisted}.
+   */
   public List<Effect> release(long nowMs) {
     List<Effect> ready = new ArrayList<>();
     while (!held.isEmpty() && held.peek().write <= writes) {
@@ -108,28 +111,28 @@ public final class WriteAhead {
   }
 
   /**
-   * The disk refuses writes, or takes them again.
+   * Records that disk writes are failing or have recovered.
    *
-   * @param reason what it says; empty when all is well
+   * @param reason the error message; empty if the disk works again
    */
   public void onTrouble(String reason) {
     trouble = reason;
   }
 
   /**
-   * Looks whether the disk is late. Only ticks do: before them, whatever waited in the sentinel's
-   * own queue has been heard, news of the disk as well.
+   * Checks whether the disk is stalled. This happens only on ticks, because by then all earlier
+   * messages in the mailbox have been processed, including write completions.
    */
   public void tick(long nowMs) {
     stalled = waitingSinceMs >= 0 && nowMs - waitingSinceMs >= WAIT_TIMEOUT_MS;
   }
 
-  /** The disk takes so long, or takes nothing at all, that nothing new may be promised. */
+  /** Returns whether the disk is so slow, or failing, that the sentinel must stop voting. */
   public boolean isStalled() {
     return stalled;
   }
 
-  /** What keeps this sentinel from promising anything; empty when nothing does. */
+  /** Describes the disk stall; empty if there is none. */
   public String stallReason(long nowMs) {
     return stalled
         ? "a disk write has been pending for "

@@ -13,7 +13,7 @@ import java.util.Set;
  * immediately runs again, while the other waits and votes for it.
  */
 public final class Candidacy {
-  /** How long votes that are under way may take when a rival has shown up. */
+  /** How long to wait for votes in flight after a rival candidate has appeared. */
   private static final int SPLIT_MS = 20;
 
   private static final int ASK_AGAIN_MS = 20;
@@ -28,8 +28,8 @@ public final class Candidacy {
   private long standsSinceMs = -1;
 
   /**
-   * @param request what it asks the others
-   * @param timeoutMs how long it waits for their answers
+   * @param request the vote request to send to the other sentinels
+   * @param timeoutMs how long to wait for their votes
    */
   Candidacy(RequestVote request, int majority, long timeoutMs, long nowMs) {
     this.request = request;
@@ -46,7 +46,7 @@ public final class Candidacy {
     return tally;
   }
 
-  /** Its own vote is on disk, so that the others are asked from now on. */
+  /** Counts this sentinel's own vote once it is on disk. Vote requests are sent from now on. */
   void onOwnVote(long nowMs) {
     if (standsSinceMs < 0) {
       standsSinceMs = nowMs;
@@ -54,7 +54,10 @@ public final class Candidacy {
     }
   }
 
-  /** Whether those who have not granted are to be asked again: a reason to refuse may pass. */
+  /**
+   * Returns whether to resend the request now, and if so restarts the interval. Retrying helps
+   * because a rejection can be temporary.
+   */
   boolean takeTurnToAsk(long nowMs) {
     if (nowMs - askedMs < ASK_AGAIN_MS) {
       return false;
@@ -74,7 +77,7 @@ public final class Candidacy {
     refused.add(sentinel);
   }
 
-  /** Nobody can win this epoch, and it is for this sentinel to try the next. */
+  /** Returns whether the vote is split and this sentinel should run again in the next epoch. */
   boolean isSplit(long nowMs) {
     return !rivals.isEmpty()
         && nowMs - rivalledMs >= SPLIT_MS
@@ -82,7 +85,7 @@ public final class Candidacy {
         && rivals.stream().allMatch(rival -> request.from().compareTo(rival) < 0);
   }
 
-  /** Somebody who comes first stood in the same epoch. */
+  /** Returns whether a sentinel with a lower address ran in the same epoch. */
   boolean hasFormerRival() {
     return rivals.stream().anyMatch(rival -> rival.compareTo(request.from()) < 0);
   }

@@ -56,24 +56,24 @@ public final class Election {
   private static final int CANDIDACY_MS = 150;
   private static final int RETRY_MS = 40;
 
-  /** Patience doubles at most so often: a candidacy stays well within {@link #HOLD_OFF_MS}. */
+  /** Limits the exponential backoff, so that a candidacy ends well within {@link #HOLD_OFF_MS}. */
   private static final int MAX_DOUBLINGS = 3;
 
   private static final int YIELD_MS = 500;
 
-  /** The longest that a leader who is heard of gets for its work. */
+  /** The maximum time that a voter waits for a live leader to finish its work. */
   private static final int LONGEST_YIELD_MS = 2_000;
 
-  /** Sentinels that live say something twice a second. */
+  /** A leader counts as lost after this much silence. Sentinels send two heartbeats per second. */
   private static final int SILENT_LEADER_MS = 750;
 
-  /** How long who has failed against a rival leaves the next try to that one, if it comes first. */
+  /** How long a sentinel defers to a rival with a lower address after a contested epoch. */
   private static final int GIVE_WAY_MS = 300;
 
   /**
-   * How long a voter grants no lease to the masters that are to be replaced: longer than an elected
-   * leader may take from its election to its last proposal, so that what it sealed stays the whole
-   * truth.
+   * How long a voter suspends lease grants to the masters that are to be replaced. This exceeds the
+   * time from a leader's election to its last proposal, so the old master cannot acknowledge writes
+   * that the leader did not see when it fenced the copies.
    */
   private static final int HOLD_OFF_MS = 3_000;
 
@@ -87,7 +87,7 @@ public final class Election {
   private final ElectionBackoff backoff = new ElectionBackoff();
   private int failedCandidacies;
 
-  /** When this sentinel last voted for another one. */
+  /** When this sentinel last voted for another sentinel. */
   private long votedMs = Long.MIN_VALUE / 2;
 
   public Election(
@@ -103,7 +103,7 @@ public final class Election {
     this.random = random;
   }
 
-  /** The epoch that this sentinel leads; empty when it leads none, or has heard of a higher one. */
+  /** Returns the epoch that this sentinel leads; empty if none, or if it has seen a higher one. */
   public OptionalLong leading() {
     return state instanceof Leading(long epoch) && epoch == ledger.epoch()
         ? OptionalLong.of(epoch)
@@ -115,12 +115,14 @@ public final class Election {
   }
 
   /**
-   * Lets the need for a leader, and time, work.
+   * Advances the state machine according to the pending work and the current time.
    *
-   * @param needed something has to be done that takes a leader
-   * @param shards whose masters are to be replaced
-   * @param own this sentinel has been asked to do it, so that it need not give way to others
-   * @param circumstances equal to the last ones while nothing has changed that an election needs
+   * @param needed whether there is work that requires a leader
+   * @param shards the shards whose masters are to be replaced
+   * @param own whether the work was requested from this sentinel, which then skips the backoff and
+   *     the rank delay
+   * @param circumstances a value that stays equal as long as nothing relevant to an election
+   *     changes
    */
   public void consider(
       boolean needed,
@@ -133,7 +135,7 @@ public final class Election {
     switch (state) {
       case Following(long holdUntilMs) -> {
         if (!ledger.isVoteDurable(ledger.state().votedEpoch())) {
-          // Who was voted for does not know yet, and gets its time from then on.
+          // The vote is not sent until it is on disk, so the candidate's time starts only then.
           transitionTo(new Following(Math.max(holdUntilMs, nowMs + YIELD_MS)));
         } else if (needed && nowMs >= holdUntilMs && (own || mayStand(nowMs))) {
           transitionTo(new Waiting(nowMs + (own ? 0 : rankDelayMs(shards, nowMs))));
@@ -159,7 +161,7 @@ public final class Election {
     return backoff.mayTry(nowMs) && !isLeaderAtWork(nowMs);
   }
 
-  /** Whom this sentinel voted for last has not finished, and lives. */
+  /** Returns whether the sentinel last voted for is alive and still has time to finish. */
   private boolean isLeaderAtWork(long nowMs) {
     long epoch = ledger.state().votedEpoch();
     return epoch == ledger.epoch()
@@ -191,7 +193,7 @@ public final class Election {
       }
     } else if (shards.containsAll(candidate.shards())
         && candidate.candidacy().takeTurnToAsk(nowMs)) {
-      // Not against a master that is back: each vote would cost it its lease.
+      // Skipped if a master has recovered, because each vote would suspend its lease grants.
       ask(candidate, out);
     }
   }
@@ -284,9 +286,9 @@ public final class Election {
   }
 
   /**
-   * Answers a candidate; the vote is persisted before the answer leaves.
+   * Answers a vote request. A granted vote is persisted before the reply is sent.
    *
-   * @param unfit why this sentinel may promise nothing at present
+   * @param unfit why this sentinel must not vote right now; empty if it may
    */
   public void onRequestVote(
       RequestVote request, Optional<VoteRejection> unfit, long nowMs, Outbox out) {
@@ -360,7 +362,7 @@ public final class Election {
     }
   }
 
-  /** A leader is at work: do not get in its way. */
+  /** Holds off from elections because a leader is active, unless this sentinel is that leader. */
   public void onLeaderAtWork(long epoch, long nowMs) {
     boolean ownLead = state instanceof Leading(long own) && own >= epoch;
     if (!ownLead) {
@@ -368,7 +370,7 @@ public final class Election {
     }
   }
 
-  /** The leader has finished, or has given up. */
+  /** Becomes a follower that does not run for election for {@code pauseMs}. */
   public void stepDown(long nowMs, int pauseMs) {
     transitionTo(new Following(nowMs + pauseMs));
   }

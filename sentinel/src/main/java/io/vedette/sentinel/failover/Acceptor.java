@@ -27,7 +27,7 @@ import java.util.Optional;
  * have not yet accepted kept renewing the lease, no leader could finish that handover.
  */
 public final class Acceptor {
-  /** Beyond the end of a promise that stands against a proposal: time to propose it again. */
+  /** Extra time without lease renewal after a blocking grant expires, for the leader to retry. */
   private static final int PROPOSE_AGAIN_MS = 1_000;
 
   private final SentinelConfig config;
@@ -44,12 +44,12 @@ public final class Acceptor {
     this.leaseGrants = leaseGrants;
   }
 
-  /** True when a live promise stands against the proposal. */
+  /** Returns whether an unexpired lease grant blocks the proposal. */
   boolean isBlocked(Topology proposal, List<String> released, long nowMs) {
     return !blocked(proposal, released, nowMs).isEmpty();
   }
 
-  /** Shards, as known here, whose master a live promise protects from the proposal. */
+  /** Returns the known shards whose master the proposal would replace despite a lease grant. */
   private List<Shard> blocked(Topology proposal, List<String> released, long nowMs) {
     List<Shard> blocked = new ArrayList<>();
     for (Topology known : List.of(ledger.accepted(), ledger.committed())) {
@@ -66,9 +66,9 @@ public final class Acceptor {
   }
 
   /**
-   * Answers the leader.
+   * Accepts or rejects a proposal and replies to the leader.
    *
-   * @param unfit why this sentinel may promise nothing at present
+   * @param unfit why this sentinel must not accept proposals right now; empty if it may
    * @return whether the proposal is accepted
    */
   public boolean onPropose(

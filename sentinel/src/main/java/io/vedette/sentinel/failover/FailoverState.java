@@ -6,12 +6,12 @@ import java.util.Map;
 /** The state of one shard's failover or handover; see {@link FailoverStateMachine}. */
 public sealed interface FailoverState {
   /**
-   * Copies are asked to obey only this epoch.
+   * The leader is fencing the shard copies, so that they reject older epochs.
    *
-   * @param sinceMs when the first seal was sent
-   * @param sentMs when the last round of seals was sent
-   * @param firstAnswerMs when the first copy answered; -1 before
-   * @param answers latest answer by node
+   * @param sinceMs when the first fence request was sent
+   * @param sentMs when the latest round of fence requests was sent
+   * @param firstAnswerMs when the first copy replied; -1 until then
+   * @param answers the latest reply of each node
    */
   record Fencing(long sinceMs, long sentMs, long firstAnswerMs, Map<String, FenceAck> answers)
       implements FailoverState {
@@ -21,15 +21,16 @@ public sealed interface FailoverState {
   }
 
   /**
-   * The next master is known and waits for the sentinels' agreement.
+   * The next master is selected, and the sentinels have yet to commit the change.
    *
-   * @param released the former master has sealed itself, so that its lease is no hindrance
+   * @param released whether the old master has fenced itself, so its lease does not block the
+   *     change
    */
   record Selected(String node, long incarnation, boolean released) implements FailoverState {}
 
-  /** The change is committed. */
+  /** The new topology is committed. */
   record Promoted() implements FailoverState {}
 
-  /** Given up in this epoch. */
+  /** The attempt was abandoned for this epoch. */
   record Aborted(String reason) implements FailoverState {}
 }

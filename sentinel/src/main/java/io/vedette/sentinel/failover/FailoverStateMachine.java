@@ -45,7 +45,7 @@ import java.util.Optional;
  * </table>
  */
 public final class FailoverStateMachine {
-  /** How long to wait for further copies once enough have answered. */
+  /** How long after the first reply to keep waiting for more copies, if enough have replied. */
   static final int LATECOMERS_MS = 300;
 
   private static final int RESEAL_MS = 20;
@@ -60,9 +60,9 @@ public final class FailoverStateMachine {
   private FailoverState state;
 
   /**
-   * @param shard as committed before the change
-   * @param planned the master is alive and hands over
-   * @param successor the node that it shall hand over to; empty: any
+   * @param shard the shard as committed before the change
+   * @param planned true for a handover from a live master
+   * @param successor the node that is to take over in a handover; empty for any
    */
   public FailoverStateMachine(
       SentinelConfig config,
@@ -96,7 +96,7 @@ public final class FailoverStateMachine {
     return planned;
   }
 
-  /** Still in need of attention. */
+  /** Returns whether the change is still in progress: neither committed nor aborted. */
   public boolean isActive() {
     return state instanceof Fencing || state instanceof Selected;
   }
@@ -109,7 +109,7 @@ public final class FailoverStateMachine {
     }
   }
 
-  /** Everybody, except the process that is to be replaced because it is down. */
+  /** Returns whether to fence this copy. Only the failed master process is left out. */
   private boolean isAsked(CopyLocation copy) {
     if (planned || !copy.node().equals(shard.master())) {
       return true;
@@ -234,7 +234,10 @@ public final class FailoverStateMachine {
     }
   }
 
-  /** A promise to the master is in the way. It runs out, unless that is back and has it renewed. */
+  /**
+   * Handles a proposal that a lease grant to the old master blocks. The grant will expire unless
+   * the master has recovered and renews it; in that case the master is kept.
+   */
   void onBlocked(Outbox out) {
     if (isMasterAlive()) {
       keepMaster(out);
@@ -249,13 +252,13 @@ public final class FailoverStateMachine {
         && !monitor.failureDetector().isDown(shard);
   }
 
-  /** Copies that were sealed in vain are released by appointing the living master again. */
+  /** Reappoints the live master, which lifts the fences that are no longer needed. */
   private void keepMaster(Outbox out) {
     out.emit("-failover-abort-slave-timeout", MemberNames.master(shard));
     transitionTo(new Selected(shard.master(), shard.masterIncarnation(), false), out);
   }
 
-  /** The change is committed. */
+  /** Completes the failover after the new topology has been committed. */
   public void onCommitted(Outbox out) {
     if (state instanceof Selected) {
       transitionTo(new Promoted(), out);

@@ -20,22 +20,24 @@ import java.util.Collection;
  */
 final class FenceQuorum {
   enum Answer {
-    /** Choose now. */
+    /** The new master can be selected now. */
     READY,
-    /** Enough, but more copies may answer soon, and one of them may hold more. */
+    /** Selection is safe, but a copy with more data may still reply soon. */
     ENOUGH,
-    /** Not enough yet. */
+    /** Selection is not safe yet. */
     TOO_FEW
   }
 
   private FenceQuorum() {}
 
   /**
-   * @param copies of the shard, in all
-   * @param expected copies asked that are not known to be down
-   * @param dead copies whose process is gone for certain, and with it all that they held
-   * @param asleep copies whose process is gone for certain, but who left files
-   * @param patient the wait for the remaining copies has been long; they may be lost for good
+   * @param copies the total number of copies of the shard
+   * @param expected the number of copies that have replied, or were asked and are not known to be
+   *     down
+   * @param dead the number of copies whose process is known to be dead and whose data is lost
+   * @param asleep the number of copies whose process is known to be dead but that have data on disk
+   * @param patient whether the remaining copies have been missing so long that they may be lost
+   *     permanently
    */
   static Answer judge(
       Collection<FenceAck> answers,
@@ -67,7 +69,7 @@ final class FenceQuorum {
     return patient && forgetful >= half && asleep == 0 ? Answer.READY : Answer.TOO_FEW;
   }
 
-  /** Whether it holds data of some master: its memory reaches back, or it read its files. */
+  /** Returns whether the copy holds data from a master, kept in memory or loaded from files. */
   private static boolean remembers(ReplicationProgress progress) {
     return progress.intact() || progress.dataEpoch() > 0;
   }

@@ -47,7 +47,7 @@ public final class Leader {
   private boolean failed;
   private boolean adopted;
 
-  /** When it awaited an answer last. */
+  /** When this leader was last waiting for a reply; initially, when it was elected. */
   private long workedMs;
 
   public Leader(
@@ -75,12 +75,12 @@ public final class Leader {
     return Optional.ofNullable(machines.get(shard));
   }
 
-  /** Gave up: somebody, perhaps this sentinel again, must be elected anew. */
+  /** Returns whether this leader gave up. A new election is needed, which it may win again. */
   public boolean hasFailed() {
     return failed;
   }
 
-  /** Nothing under way, and nothing left that this epoch could do. */
+  /** Returns whether no work is in progress and none can be started in this epoch. */
   public boolean isIdle(Plan plan) {
     return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
         && awaitsNoAnswer()
@@ -135,12 +135,9 @@ public final class Leader {
     slotHandovers.forEach(handover -> handover.onCaughtUp(caughtUp));
   }
 
-  /**
-   * Takes everything that can be done now a step further; returns a topology when one got
-   * committed.
-   */
+  /** Advances all work as far as possible. Returns a topology if one has just been committed. */
   public Optional<Topology> advance(Plan plan, long nowMs, Outbox out) {
-    // Whatever keeps it from its work for longer than any lease: in a new epoch all can be begun.
+    // Give up when blocked for longer than any lease lasts. A new epoch can restart all the work.
     if (!awaitsNoAnswer()) {
       workedMs = nowMs;
     } else if (nowMs - workedMs >= config.downAfterMs() + 2L * GIVE_UP_MS) {
@@ -340,7 +337,7 @@ public final class Leader {
     return Optional.empty();
   }
 
-  /** The epoch is over. */
+  /** Aborts all active failovers and handovers because the leadership has ended. */
   public void abortFailovers(Outbox out) {
     for (FailoverStateMachine machine : machines.values()) {
       machine.abort("leadership ended", out);

@@ -34,7 +34,7 @@ public final class ReplicaSelector {
     return best.filter(s -> isAtLeastAsUpToDate(s.progress(), maximum.orElseThrow()));
   }
 
-  /** At least the same history up to the same offset. */
+  /** Returns whether {@code one} has a later data epoch, or the same one and no lower offset. */
   static boolean isAtLeastAsUpToDate(ReplicationProgress one, ReplicationProgress other) {
     if (one.dataEpoch() != other.dataEpoch()) {
       return one.dataEpoch() > other.dataEpoch();

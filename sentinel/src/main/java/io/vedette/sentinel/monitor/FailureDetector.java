@@ -21,7 +21,7 @@ public final class FailureDetector {
     this.quorum = quorum;
   }
 
-  /** Returns how many sentinels agree. */
+  /** Returns how many sentinels, including this one, consider the master down. */
   static int agreeing(Shard shard, boolean ownVote, Collection<PeerObservation> peers, long nowMs) {
     int count = ownVote ? 1 : 0;
     for (PeerObservation peer : peers) {
@@ -48,7 +48,7 @@ public final class FailureDetector {
     return sinceMs(shard) >= 0;
   }
 
-  /** Since when the shard's present master has been objectively down; -1 when it is not. */
+  /** Returns when the shard's current master became objectively down, or -1 if it is not. */
   public long sinceMs(Shard shard) {
     Verdict verdict = verdicts.get(shard.name());
     return verdict == null || verdict.epoch != shard.epoch() ? -1 : verdict.sinceMs;

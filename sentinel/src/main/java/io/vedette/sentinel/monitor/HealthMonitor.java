@@ -36,7 +36,7 @@ import java.util.Set;
 public final class HealthMonitor {
   private static final int TELL_AGAIN_MS = 100;
 
-  /** A topology that a node was sent since it had an older one. */
+  /** The topology version last sent to an outdated node, and when it was sent. */
   private record Told(TopologyVersion version, long atMs) {}
 
   private final Map<Endpoint, Told> told = new HashMap<>();
@@ -70,7 +70,7 @@ public final class HealthMonitor {
     return members;
   }
 
-  /** Whether a node shall leave the database, or is about to end. */
+  /** Returns whether a node is being removed from the database or is shutting down. */
   public boolean isLeaving(String node) {
     Optional<Announce> told = members.node(node).map(Member::announce);
     return told.map(Announce::leaving).orElse(false)
@@ -79,12 +79,12 @@ public final class HealthMonitor {
             .has(node, told.map(Announce::incarnation).orElse(LeavingNodes.ANY));
   }
 
-  /** What the settings of the database ask for. */
+  /** Returns the state that the database settings require. */
   public DesiredState desiredState() {
     return desiredState;
   }
 
-  /** The proxy that stands for the database, alive or not; empty before the first. */
+  /** Returns the proxy advertised to clients, which may be down; empty until one is known. */
   public Optional<Member> advertisedProxy() {
     return advertisedProxy.member(members);
   }
@@ -101,12 +101,12 @@ public final class HealthMonitor {
     return Optional.ofNullable(copies.getOrDefault(shard, Map.of()).get(node));
   }
 
-  /** This sentinel has verified that the appointed process is gone. */
+  /** Returns whether this sentinel has verified that the appointed master process is dead. */
   public boolean isMasterDead(Shard shard) {
     return copy(shard.name(), shard.master()).map(c -> c.isDeadMaster(shard)).orElse(false);
   }
 
-  /** A promise of this sentinel stands against replacing the shard's master. */
+  /** Returns whether a lease grant of this sentinel blocks replacing the shard's master. */
   public boolean isPromised(Shard shard, long nowMs) {
     return leaseGrants.blocksFailover(shard, isMasterDead(shard), nowMs);
   }
@@ -126,7 +126,9 @@ public final class HealthMonitor {
     }
   }
 
-  /** All copies of a node report that it knows an old topology: one answer is enough. */
+  /**
+   * Sends the committed topology, rate-limited because every copy of an outdated node reports it.
+   */
   private void sendTopology(Endpoint node, long nowMs, Outbox out) {
     Told before = told.get(node);
     TopologyVersion now = ledger.committed().version();
@@ -196,7 +198,7 @@ public final class HealthMonitor {
     at(endpoint).forEach(CopyObservation::onOpened);
   }
 
-  /** Answers whether that is news. */
+  /** Records a refused connection, and returns whether that changes the state of any copy. */
   public boolean onLivenessConnectionRefused(Endpoint endpoint) {
     boolean isNews = false;
     for (CopyObservation copy : at(endpoint)) {
@@ -205,7 +207,7 @@ public final class HealthMonitor {
     return isNews;
   }
 
-  /** A port that closed is asked at once whether its process still lives. */
+  /** Sends an immediate health check to find out whether the copy's process is still alive. */
   public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
     for (CopyObservation copy : at(endpoint)) {
       ledger.committed().shard(copy.shard()).ifPresent(shard -> check(shard, copy, nowMs, out));
@@ -224,7 +226,7 @@ public final class HealthMonitor {
     return found;
   }
 
-  /** Puts exactly the copies of the committed topology under observation. */
+  /** Starts and stops monitoring so that exactly the copies in this topology are monitored. */
   public void follow(Topology topology, long nowMs, Outbox out) {
     Set<String> names = new HashSet<>();
     for (Shard shard : topology.shards()) {
@@ -265,15 +267,15 @@ public final class HealthMonitor {
     }
   }
 
-  /** The next tick is wanted only after so long. */
+  /** Announces the delay until the next tick, so that it is not mistaken for a process pause. */
   public void expectSleep(long ms) {
     awake.expectSleep(ms);
   }
 
   /**
-   * Sends the checks that are due.
+   * Sends the health checks that are due.
    *
-   * @return whether all copies are well and have answered the former ones
+   * @return whether all copies are healthy and have answered the previous checks
    */
   public boolean tick(long nowMs, Outbox out) {
     boolean areWell = true;
@@ -313,8 +315,8 @@ public final class HealthMonitor {
   }
 
   /**
-   * Only to the master that is both committed and, as far as this sentinel has accepted, not
-   * replaced.
+   * Returns whether to grant a lease to this copy. It must be the committed master, and no topology
+   * that this sentinel has accepted may replace it.
    */
   private boolean mayGrant(Shard shard, CopyObservation copy, long nowMs) {
     if (copy.report().isEmpty()
@@ -327,7 +329,7 @@ public final class HealthMonitor {
         && accepted.get().epoch() == shard.epoch();
   }
 
-  /** Judges everybody anew, and tells the other sentinels what has changed. */
+  /** Reevaluates which copies and sentinels are down, and sends the down votes to the peers. */
   public void evaluateHealth(boolean tilted, long nowMs, Outbox out) {
     if (!tilted) {
       for (Shard shard : ledger.committed().shards()) {
@@ -348,7 +350,7 @@ public final class HealthMonitor {
     downVoteSender.send(copies.values(), peers.keySet(), nowMs, out);
   }
 
-  /** After a cut the old connection may be dead without a word, and tell of no death any more. */
+  /** Reconnects, because a partition can leave a half-open connection that would miss a crash. */
   private static void renewLivenessConnection(Endpoint endpoint, Outbox out) {
     out.add(new Effect.CloseLivenessConnection(endpoint));
     out.add(new Effect.OpenLivenessConnection(endpoint));
@@ -366,7 +368,9 @@ public final class HealthMonitor {
     }
   }
 
-  /** A node is dead for certain when the ports of all its copies refuse connections. */
+  /**
+   * Removes dead nodes from the membership. A node is dead if all its copies refuse connections.
+   */
   private void downDeadMembers(Outbox out) {
     Map<Endpoint, Boolean> dead = new HashMap<>();
     for (Map<String, CopyObservation> byNode : copies.values()) {

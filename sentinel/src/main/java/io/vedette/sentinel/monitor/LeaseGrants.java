@@ -24,12 +24,12 @@ public final class LeaseGrants {
   }
 
   /**
-   * @param against who gets no grants; empty while it is not known who the master is
-   * @param epoch settles the matter once a topology of it is committed
+   * @param against the master that gets no grants; empty while the master is unknown
+   * @param epoch the epoch whose committed topology ends the suspension
    */
   private record HoldOff(Optional<Master> against, long epoch, long untilMs) {}
 
-  /** So many masters are remembered though their promises have run out. */
+  /** Expired grants are not purged until the map has more entries than this. */
   private static final int FEW = 1_000;
 
   private int tidyAbove = FEW;
@@ -42,7 +42,7 @@ public final class LeaseGrants {
     startupUntilMs = nowMs + leaseMs;
   }
 
-  /** A grant is being sent to the master of this shard. */
+  /** Records a grant that is being sent to the master of this shard. */
   public void recordGrant(Shard shard, long until, long nowMs) {
     untilMs.merge(Master.of(shard), until, Math::max);
     if (untilMs.size() > tidyAbove) {
@@ -52,9 +52,9 @@ public final class LeaseGrants {
   }
 
   /**
-   * Whether a promise to this shard's master stands against replacing it.
+   * Returns whether a grant to this shard's master blocks replacing it.
    *
-   * @param dead this sentinel has verified that the master's process is gone
+   * @param dead whether this sentinel has verified that the master's process is dead
    */
   public boolean blocksFailover(Shard shard, boolean dead, long nowMs) {
     if (dead) {
@@ -64,20 +64,20 @@ public final class LeaseGrants {
   }
 
   /**
-   * After a vote against a master: no new grants to it, so that the leader of that epoch finds it
-   * without a lease as long as it may act, or until a topology of that epoch or a later one settles
-   * who is the master. That may be one whom an earlier leader had appointed.
+   * Suspends grants to a master after a vote to replace it, so that it has no lease for as long as
+   * the leader of that epoch may act. The suspension ends early when a topology of that or a later
+   * epoch settles who the master is. That master may have been appointed by an earlier leader.
    *
-   * @param known the shard as far as it is known
+   * @param known the shard, if this sentinel knows it
    */
   public void suspendAfterVote(String name, Optional<Shard> known, long epoch, long until) {
     heldOff.put(name, new HoldOff(known.map(Master::of), epoch, until));
   }
 
   /**
-   * After a proposal that a promise stood against: no new grants to this shard's master, so that
-   * the promise runs out, or until it is appointed anew. Whoever comes in its place gets grants at
-   * once.
+   * Suspends grants to this shard's master after a grant has blocked a proposal, so that the grant
+   * expires. The suspension ends early if the master is reappointed. A successor gets grants
+   * immediately.
    */
   public void suspendRenewal(Shard shard, long until, long nowMs) {
     lapsing.values().removeIf(held -> held.untilMs <= nowMs);
@@ -86,9 +86,9 @@ public final class LeaseGrants {
   }
 
   /**
-   * Whether the master of a shard may have grants.
+   * Returns whether the shard's master may receive grants.
    *
-   * @param committedEpoch epoch of the committed topology, which the shard is of
+   * @param committedEpoch the epoch of the committed topology that contains {@code shard}
    */
   public boolean mayGrant(Shard shard, long committedEpoch, long nowMs) {
     return mayGrant(heldOff.get(shard.name()), shard, committedEpoch, nowMs)

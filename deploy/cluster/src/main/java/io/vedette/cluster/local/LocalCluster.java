@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class LocalCluster {
   private static final int DEFAULT_SENTINEL_PORT = 26379;
 
-  /** Also the mark of a folder that is ours. */
+  /** The lock file, which also marks a directory as a cluster directory. */
   private static final String LOCK_FILE = "cluster.lock";
 
   private final Path dir;
@@ -51,19 +51,22 @@ public final class LocalCluster {
     this.launcher = launcher;
   }
 
-  /** The cluster's folder: {@code config/}, {@code data/}, {@code log/}, {@code cluster.state}. */
+  /**
+   * Returns the cluster directory, which holds {@code config/}, {@code data/}, {@code log/} and
+   * {@code cluster.state}.
+   */
   public Path dir() {
     return dir;
   }
 
-  /** The state of a cluster some process of which is alive; empty when nothing runs. */
+  /** Returns the cluster's state if any of its processes is alive; otherwise empty. */
   public Optional<ClusterStateFile> running() {
     return ClusterStateFile.load(dir)
         .map(state -> state.with(ClusterProcesses.of(dir)))
         .filter(state -> state.processes().stream().anyMatch(one -> one.id().isAlive()));
   }
 
-  /** Like {@link #running}, but refuses when nothing runs. */
+  /** Like {@link #running}, but throws if no process is running. */
   public ClusterStateFile require() {
     return running()
         .orElseThrow(
@@ -76,21 +79,22 @@ public final class LocalCluster {
   }
 
   /**
-   * Starts all processes, on the data that the folder keeps, and waits until the cluster is ready.
-   * On failure nothing is left running; the message names the process and holds the end of its log.
+   * Starts all processes with the data in the directory, and waits until the cluster is ready. On
+   * failure, the processes are stopped, and the message names the failed process and includes the
+   * end of its log.
    *
-   * @param progress gets a line now and then
-   * @return its state when it is ready
+   * @param progress receives progress messages
+   * @return the state of the ready cluster
    */
   public ClusterStateFile up(ClusterOptions options, Timeout timeout, Consumer<String> progress) {
     return alone(() -> startAndAwait(options, timeout, progress));
   }
 
   /**
-   * Has a process keep its data elsewhere; to be said before the first {@link #up}.
+   * Places a process's data in another directory. Must be called before the first {@link #up}.
    *
-   * @param member the process's name
-   * @param directory that there is
+   * @param member the name of the process
+   * @param directory an existing directory
    */
   public void setDataDirectory(String member, Path directory) {
     alone(
@@ -101,7 +105,7 @@ public final class LocalCluster {
         });
   }
 
-  /** Deletes the data of all nodes and what the sentinels know of them; nothing may run. */
+  /** Deletes all node data, sentinel state and configuration. The cluster must be stopped. */
   public void deleteData(Consumer<String> progress) {
     alone(
         () -> {
@@ -125,12 +129,12 @@ public final class LocalCluster {
     Directories.delete(dir.resolve("config"));
   }
 
-  /** Starts those processes of a running cluster that have ended, and waits until it is ready. */
+  /** Restarts the stopped processes of a running cluster, and waits until it is ready. */
   public ClusterStateFile restartStopped(Timeout timeout, Consumer<String> progress) {
     return alone(() -> reviveAndAwait(timeout, progress));
   }
 
-  /** Adds a node to a running cluster, and waits until that is ready with it. */
+  /** Adds a node to a running cluster, and waits until shard copies are rebalanced onto it. */
   public ClusterStateFile addNode(Timeout timeout, Consumer<String> progress) {
     return alone(
         () -> {
@@ -146,7 +150,7 @@ public final class LocalCluster {
         });
   }
 
-  /** A node has left the database and ended: the next start goes without it. */
+  /** Removes a node that has left the database and exited, so that it is not started again. */
   public void remove(String node) {
     alone(
         () -> {
@@ -174,9 +178,9 @@ public final class LocalCluster {
   }
 
   /**
-   * Starts processes of a running cluster anew, one at a time, while clients use it.
+   * Performs a rolling restart while the cluster keeps serving clients.
    *
-   * @param names empty: all
+   * @param names the processes to restart; empty for all
    */
   public ClusterStateFile restart(List<String> names, Timeout timeout, Consumer<String> progress) {
     return alone(
@@ -192,7 +196,7 @@ public final class LocalCluster {
     T run() throws IOException;
   }
 
-  /** Does what only one may do at a time. */
+  /** Runs the work under the directory's exclusive lock; fails if another command holds it. */
   private <T> T alone(Work<T> work) {
     try {
       Files.createDirectories(dir);
@@ -234,7 +238,7 @@ public final class LocalCluster {
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
     if (former.isPresent() && !former.get().shape().equals(options.shape())) {
       former.get().requireNoData(options.shape(), dir);
-      // What is left are sentinels that know of other shards or nodes, none of which had data.
+      // No node has data. Only sentinel state for a different cluster layout is left.
       forget();
     }
     try (PortReservations claims = new PortReservations()) {
@@ -288,15 +292,15 @@ public final class LocalCluster {
     new ReadinessCheck(dir, state, progress).await(timeout);
   }
 
-  /** Starts a process again that has ended, with the configuration it had. */
+  /** Restarts a stopped process with its previous configuration. */
   public ClusterStateFile restart(ClusterStateFile state, ClusterMember member) {
     return start(state, member, List.of());
   }
 
   /**
-   * Starts a process with further arguments.
+   * Starts a process with additional arguments.
    *
-   * @return the state with it in the place of the one that had its name
+   * @return the state in which the new process replaces the one of the same name
    */
   ClusterStateFile start(ClusterStateFile state, ClusterMember member, List<String> more) {
     Running restarted = new Running(member, launcher.start(member, dir, more));
@@ -310,10 +314,10 @@ public final class LocalCluster {
   }
 
   /**
-   * Ends every process that runs with a configuration of this folder, after the nodes have saved
-   * their data. Fails if one cannot; it goes on then.
+   * Stops every process configured in this directory, after the nodes have saved their data. Fails
+   * if a node cannot save; that node keeps running.
    *
-   * @return how many there were
+   * @return the number of processes found
    */
   public int down(Consumer<String> progress) {
     return end(
@@ -321,7 +325,7 @@ public final class LocalCluster {
         () -> ClusterStateFile.load(dir).ifPresent(SaveOnShutdown::ask));
   }
 
-  /** Returns when no {@link #down} is under way; one that was interrupted is completed. */
+  /** Waits for a concurrent {@link #down} to finish, and completes one that was interrupted. */
   public void awaitDown(Consumer<String> progress) {
     Runnable reportWaiting = () -> progress.accept("waiting for an earlier 'down' to finish");
     if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, reportWaiting))) {
@@ -329,12 +333,12 @@ public final class LocalCluster {
     }
   }
 
-  /** Ends every process; one that has not gone within 10 s is killed, whatever it holds. */
+  /** Stops every process, and kills any that has not exited after 10 s, even with unsaved data. */
   public int destroy() {
     return destroy(ClusterShutdown.GRACE);
   }
 
-  /** The same with another bound for going by itself. */
+  /** Like {@link #destroy()}, with a different grace period. */
   int destroy(Duration grace) {
     return end(ClusterShutdown.forced(dir, grace), () -> {});
   }

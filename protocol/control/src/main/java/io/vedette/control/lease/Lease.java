@@ -22,7 +22,7 @@ import java.util.Map;
  * thread-safe.
  */
 public final class Lease {
-  /** The copy gives up this share of every grant, against clocks that run at different rates. */
+  /** The percentage by which the copy shortens every grant, to allow for clock drift. */
   public static final int DRIFT_PERCENT = 5;
 
   private record Grant(long epoch, long untilMs) {}
@@ -35,7 +35,7 @@ public final class Lease {
   private long untilMs = NEVER;
 
   /**
-   * @param sentinels how many sentinels there are in all, reachable or not; at least 1
+   * @param sentinels the total number of sentinels, reachable or not; at least 1
    */
   public Lease(int sentinels) {
     if (sentinels < 1) {
@@ -44,25 +44,27 @@ public final class Lease {
     majority = sentinels / 2 + 1;
   }
 
-  /** The copy is the master as of this epoch: from now on only grants for exactly it count. */
+  /**
+   * Records that the copy is the master of this epoch. Only grants for exactly this epoch count.
+   */
   public void appoint(long masterEpoch) {
     epoch = masterEpoch;
     untilMs = majorityUntilMs();
   }
 
-  /** The copy is no master any more. */
+  /** Drops the lease because the copy is no longer the master. */
   public void revoke() {
     epoch = -1;
     untilMs = NEVER;
   }
 
   /**
-   * A sentinel's grant, from a health check.
+   * Records a sentinel's grant from a health check.
    *
-   * @param grantEpoch epoch of the master that the sentinel means
-   * @param echoMs the copy's own clock as the sentinel echoes it; negative for no grant
-   * @param leaseMs duration of the grant from that instant
-   * @param nowMs the copy's clock now; an echo from the future is ignored
+   * @param grantEpoch the epoch of the master for which the grant is meant
+   * @param echoMs the copy's own timestamp as echoed by the sentinel; negative for no grant
+   * @param leaseMs the duration of the grant, counted from {@code echoMs}
+   * @param nowMs the copy's current time; an echo from the future is ignored
    */
   public void onGrant(Endpoint sentinel, long grantEpoch, long echoMs, int leaseMs, long nowMs) {
     if (echoMs < 0 || leaseMs <= 0 || echoMs > nowMs) {
@@ -80,17 +82,17 @@ public final class Lease {
     }
   }
 
-  /** True while the copy may acknowledge writes. */
+  /** Returns whether the copy may acknowledge writes. */
   public boolean isHeld(long nowMs) {
     return nowMs < untilMs;
   }
 
-  /** Milliseconds since the lease ran out; 0 while it is held or when there never was one. */
+  /** Returns the milliseconds since the lease expired; 0 if it is held or was never acquired. */
   public long expiredForMs(long nowMs) {
     return untilMs == NEVER || nowMs < untilMs ? 0 : nowMs - untilMs;
   }
 
-  /** The instant at which the number of unexpired grants drops below the majority. */
+  /** Returns the time at which the number of unexpired grants drops below a majority. */
   private long majorityUntilMs() {
     long[] ends =
         grants.values().stream()

@@ -30,7 +30,7 @@ public record HealthCheck(
     down = List.copyOf(down);
   }
 
-  /** Of a sentinel that finds all copies well. */
+  /** Creates a health check that reports no copy as down. */
   public HealthCheck(
       Endpoint from, String shard, long seq, long epoch, long leaseEchoMs, int leaseMs) {
     this(from, shard, seq, epoch, leaseEchoMs, leaseMs, List.of());

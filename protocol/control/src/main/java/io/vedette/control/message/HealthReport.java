@@ -46,11 +46,11 @@ public record HealthReport(
     More more)
     implements ToSentinel {
   /**
-   * What the first release does not tell.
+   * The fields that the first release does not send.
    *
-   * @param announced {@code replica-announced}: whether clients may be told of this replica
-   * @param moves how far slots are that move to a master, or away from it
-   * @param weight empty in most reports: it holds until another one comes
+   * @param announced {@code replica-announced}: whether this replica may be listed to clients
+   * @param moves the progress of slot migrations to or from this master
+   * @param weight empty in most reports; the last value stays valid until a new one arrives
    */
   public record More(boolean announced, List<SlotMoveProgress> moves, Optional<CopyWeight> weight) {
     public static final More NOTHING = new More(true, List.of(), Optional.empty());
@@ -80,7 +80,7 @@ public record HealthReport(
     return with(seq, clockMs, now);
   }
 
-  /** The same as the answer to another check, at another time. */
+  /** Returns this report with a different sequence number and timestamp. */
   public HealthReport at(long otherSeq, long otherClockMs) {
     return with(otherSeq, otherClockMs, more);
   }
