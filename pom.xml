@@ -35,7 +35,7 @@
     <!-- A fixed timestamp makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
-    <!-- Exactly 2.8.5: its licence became Apache 2.0 on 2026-09-20; later releases are still under the BSL. -->
+    <!-- Exactly 2.8.5: its license became Apache 2.0 on 2026-09-20; later releases are still under the BSL. -->
     <akka.version>2.8.5</akka.version>
     <scala.binary>2.13</scala.binary>
     <!-- 4.2.19 and 4.2.20 were published without their native jars. -->
@@ -84,7 +84,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- jqwik asks for an older JUnit platform than Jupiter 6 runs on. -->
+        <!-- Overrides jqwik's JUnit Platform version, which is too old for Jupiter 6. -->
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
@@ -101,7 +101,7 @@
         <artifactId>akka-cluster-typed_${scala.binary}</artifactId>
         <version>${akka.version}</version>
         <exclusions>
-          <!-- Only durable distributed data needs it, which we do not use. -->
+          <!-- Needed only for Akka's durable distributed data, which Vedette does not use. -->
           <exclusion>
             <groupId>org.lmdbjava</groupId>
             <artifactId>lmdbjava</artifactId>
@@ -125,7 +125,7 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- One version of every Netty jar, also where a client library would bring another. -->
+        <!-- Pins all Netty jars to one version, even if a client library depends on another. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
@@ -248,7 +248,7 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
-      <!-- For the rules in deploy/rules. -->
+      <!-- Used by the lint tests in deploy/rules. -->
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>
     </dependency>
@@ -286,7 +286,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Maven itself may run on 17: compiler and tests take a JDK 25 that this plugin finds on the machine. -->
+        <!-- Maven itself may run on JDK 17. This plugin finds an installed JDK 25 for the compiler and the tests. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
@@ -311,7 +311,7 @@
           <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- path: manifests of third-party jars name jars that are not there. -->
+            <!-- The path warning is off because manifests of third-party jars refer to missing jars. -->
             <arg>-Xlint:all,-path</arg>
             <arg>-Werror</arg>
           </compilerArgs>
@@ -353,7 +353,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <!-- FormatTest runs google-java-format in this JVM: it reads the compiler's own packages. -->
+              <!-- FormatTest runs google-java-format in this JVM, which needs access to javac's internal packages. -->
               <argLine>${test.jvm.flags} ${compiler.exports}</argLine>
               <systemPropertyVariables>
                 <format.write>${format.write}</format.write>

@@ -11,8 +11,8 @@
   <artifactId>vedette-node</artifactId>
   <name>Vedette: node</name>
 
-  <!-- Applications take this module for a server in their tests: what only whole processes need is optional, and
-       deploy names it again. -->
+  <!-- Applications embed this module as a server in their tests. Dependencies that only standalone processes need
+       are optional here, and deploy declares them again. -->
   <dependencies>
     <dependency>
       <groupId>io.vedette</groupId>
@@ -77,13 +77,13 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- Whoever uses the extension has it. -->
+      <!-- Projects that use the JUnit extension already depend on JUnit. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- What JUnit marks its classes with, or the compiler warns. -->
+      <!-- JUnit's classes use these annotations; the compiler warns if they are missing. -->
       <groupId>org.apiguardian</groupId>
       <artifactId>apiguardian-api</artifactId>
       <version>1.1.2</version>

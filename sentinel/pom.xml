@@ -12,7 +12,7 @@
   <name>Vedette: sentinel</name>
 
   <properties>
-    <!-- Simulations run for long. -->
+    <!-- The simulations run long enough to benefit from the C2 compiler. -->
     <test.compiler.level>4</test.compiler.level>
   </properties>
 

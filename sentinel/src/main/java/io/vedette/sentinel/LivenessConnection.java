@@ -13,7 +13,7 @@ import io.vedette.transport.Transport;
  * loop.
  */
 final class LivenessConnection {
-  /** What a tripwire notices. */
+  /** Receives the state changes of a liveness connection. */
   interface Listener {
     void onOpened(Endpoint endpoint);
 

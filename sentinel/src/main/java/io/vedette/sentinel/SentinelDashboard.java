@@ -55,7 +55,7 @@ final class SentinelDashboard implements DashboardSource {
         node -> queries.ask(node, subject, ""), SentinelGuardian::monotonicMs);
   }
 
-  /** Serves the page here, and answers processes that serve it elsewhere. */
+  /** Serves the dashboard, and answers the queries of other processes that serve it. */
   static void register(
       WebRoutes routes,
       SentinelControl control,

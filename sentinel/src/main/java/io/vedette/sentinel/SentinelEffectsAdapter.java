@@ -41,9 +41,9 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
   private final Map<Endpoint, LivenessConnection> livenessConnections = new HashMap<>();
 
   /**
-   * @param greeting commands that tripwires send when they connect
-   * @param events hears what is told to clients
-   * @param recovery completed when the actor is ready, or is known never to be
+   * @param greeting the commands that a liveness connection sends after connecting
+   * @param events receives the events that are published to clients
+   * @param recovery completed when the actor is ready or has failed to recover
    */
   SentinelEffectsAdapter(
       MembershipAdapter membership,

@@ -66,10 +66,11 @@ final class SentinelGuardian {
   }
 
   /**
-   * @param loop for the API and the tripwires; of the given transport
-   * @param ready completed when the process serves, or with the reason why it never will
-   * @param wire to the other processes
-   * @param routes of the HTTP port
+   * @param loop the event loop for the API and the liveness connections; must belong to
+   *     {@code transport}
+   * @param ready completed when the process is serving, or with the reason why it cannot start
+   * @param wire the transport to the other processes
+   * @param routes the routes of the HTTP port
    */
   static Behavior<Void> create(
       SentinelSettings settings,

@@ -84,7 +84,7 @@ public final class ClusterBench {
       return TextTable.draw(table);
     }
 
-    /** The figures by name, for JSON. */
+    /** Returns the results by name, for JSON output. */
     public Map<String, Object> stats() {
       return Map.of("cluster", rows.stream().map(Report::stats).toList());
     }

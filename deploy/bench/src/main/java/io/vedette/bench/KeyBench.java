@@ -59,10 +59,10 @@ public final class KeyBench {
   private long seed;
 
   /**
-   * @param quick a fifth of the commands, for a first impression
-   * @param sizes numbers of keys; none for the usual ones
-   * @param pipelines the same of commands that a connection sends at once
-   * @param rounds how often each figure is measured, in {@value #TURNS} turns each
+   * @param quick whether to run only a fifth of the commands, for a rough result
+   * @param sizes the numbers of keys; empty for the defaults
+   * @param pipelines the pipeline depths; empty for the defaults
+   * @param rounds how often each result is measured, in {@value #TURNS} turns each
    */
   public KeyBench(
       boolean quick,

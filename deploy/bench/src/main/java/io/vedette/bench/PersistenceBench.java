@@ -241,7 +241,7 @@ public final class PersistenceBench {
             Bound.ratioAtMost(1)));
   }
 
-  /** On a copy of the folder, since a server that ends may write there. */
+  /** Measures the load time on a copy of the directory, because a server may write on shutdown. */
   private double loadSeconds(String directory, Function<String, BenchServer> start)
       throws IOException {
     String copy = directory + "-copy";

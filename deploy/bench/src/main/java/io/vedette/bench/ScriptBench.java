@@ -75,8 +75,8 @@ public final class ScriptBench {
   private int scripts;
 
   /**
-   * @param quick few calls, for a first impression
-   * @param rounds how often each figure is measured on each side
+   * @param quick whether to make only a few calls, for a rough result
+   * @param rounds how often each result is measured on each server
    */
   public ScriptBench(boolean quick, int rounds, Consumer<String> progress) {
     if (rounds < 1) {

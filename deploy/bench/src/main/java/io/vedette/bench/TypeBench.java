@@ -66,8 +66,9 @@ public final class TypeBench {
   }
 
   /**
-   * Fills a server and empties it. A page of memory is new to a process but once, and a heap uses
-   * new ones until it is collected: on a virtual machine a new page cost as much as ten commands.
+   * Fills and flushes a server to avoid page faults during measurement. A heap touches new memory
+   * pages until it is collected, and on a virtual machine one page fault can cost as much as ten
+   * commands.
    */
   private void useMemory(BenchServer server) throws IOException {
     progress.accept("warming up the memory of " + server.name());
@@ -96,7 +97,7 @@ public final class TypeBench {
     double of(BenchServer server) throws IOException;
   }
 
-  /** A figure of a new server, which is ended. */
+  /** Takes one measurement on a freshly started server, then stops the server. */
   private static double alone(BenchServer server, Measured result) throws IOException {
     try (server) {
       return result.of(server);

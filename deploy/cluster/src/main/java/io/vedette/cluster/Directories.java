@@ -10,7 +10,7 @@ import java.util.List;
 public final class Directories {
   private Directories() {}
 
-  /** Copies what is in a folder into another one, which is made if need be. */
+  /** Copies a directory's contents recursively, creating the target directory if necessary. */
   public static void copy(Path from, Path to) throws IOException {
     try (var files = Files.walk(from)) {
       for (Path file : files.toList()) {
@@ -24,7 +24,7 @@ public final class Directories {
     }
   }
 
-  /** How long all files in a folder are together. */
+  /** Returns the total size of all files under a directory. */
   public static long bytes(Path directory) throws IOException {
     long bytes = 0;
     try (var files = Files.walk(directory)) {
@@ -35,7 +35,7 @@ public final class Directories {
     return bytes;
   }
 
-  /** Deletes a folder with all that is in it; one that is not there is fine. */
+  /** Deletes a directory recursively. Does nothing if it does not exist. */
   public static void delete(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return;

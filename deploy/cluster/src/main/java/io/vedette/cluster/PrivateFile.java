@@ -22,7 +22,7 @@ public final class PrivateFile {
     write(file, List.of(HexFormat.of().formatHex(random)));
   }
 
-  /** Writes one; whoever reads meanwhile sees the old or the new one whole. */
+  /** Writes the file atomically: a concurrent reader sees either the old or the new content. */
   public static void write(Path file, List<String> lines) throws IOException {
     Path fresh =
         Files.createTempFile(

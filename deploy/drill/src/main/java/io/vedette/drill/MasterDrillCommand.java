@@ -148,7 +148,7 @@ public final class MasterDrillCommand implements Callable<Integer> {
     DrillReport report;
     try (PowerLossCluster powered =
         PowerLossCluster.start(directory, Launcher.ofCheckout(), MasterDrillCommand::progress)) {
-      // Whoever breaks the drill off shall find no disks and processes of it.
+      // Clean up the drill's disks and processes even if the user interrupts it.
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(powered::close));
       report = new Drill(powered.cluster(), powered, options, MasterDrillCommand::progress).run();
     }

@@ -30,11 +30,11 @@ public final class DataDirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Makes the folder if need be and takes it for the given owner.
+   * Creates the directory if necessary and locks it for the given owner.
    *
    * @param owner one line, such as {@code node node-1 of database vedette}
-   * @throws IOException if it belongs to another owner, if a running process holds it, or if it
-   *     cannot be written; the message says which
+   * @throws IOException if the directory belongs to another owner, is locked by a running process,
+   *     or is not writable; the message says which
    */
   public static DataDirectoryLock claim(Path directory, String owner) throws IOException {
     Files.createDirectories(directory);
@@ -82,7 +82,7 @@ public final class DataDirectoryLock implements AutoCloseable {
     return directory;
   }
 
-  /** Lets another process have the folder. */
+  /** Releases the lock, so that another process can use the directory. */
   @Override
   public void close() throws IOException {
     lockFile.close();

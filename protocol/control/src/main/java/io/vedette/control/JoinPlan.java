@@ -31,7 +31,7 @@ final class JoinPlan {
 
   /** What to do now. */
   sealed interface Step {
-    /** All is well, or somebody is waited for. */
+    /** Do nothing: the membership is in order, or another process has to act first. */
     record Wait() implements Step {}
 
     /** Join through this sentinel, or begin the membership if it is this process. */
@@ -40,7 +40,7 @@ final class JoinPlan {
     /** Join through whichever sentinel Akka finds, as earlier releases do. */
     record JoinAny() implements Step {}
 
-    /** Leave what there is, and join anew. */
+    /** Leave the current membership and join again. */
     record StartOver() implements Step {}
   }
 

@@ -17,7 +17,7 @@ final class MemberHistory {
 
   private final Map<Endpoint, KnownMember> members = new LinkedHashMap<>();
 
-  /** Somebody is about to be a member, or is one. */
+  /** Records that a process is joining or has become a member. */
   synchronized void onMember(
       Endpoint control, long uid, String name, String release, boolean isJoining, long nowMs) {
     State state = isJoining ? State.JOINING : State.MEMBER;

@@ -204,8 +204,8 @@ final class MemberSystemAdapter {
   }
 
   /**
-   * Whether somebody cannot become a member, or cease to be one, while others are unreachable: Akka
-   * waits for these.
+   * Returns whether a member is joining or leaving. Akka cannot complete either while other members
+   * are unreachable.
    */
   boolean isAnybodyWaiting() {
     for (Member member : cluster.state().getMembers()) {

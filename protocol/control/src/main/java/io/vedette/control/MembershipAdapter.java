@@ -61,8 +61,8 @@ public final class MembershipAdapter {
   private static final int FAREWELL_MS = 500;
 
   /**
-   * Whoever has not been heard for so long has to join anew later, if others cannot become members
-   * on his account.
+   * A member that is unreachable for this long is removed if it blocks others from joining. It must
+   * rejoin later.
    */
   private static final int OBSTACLE_MS = 30_000;
 
@@ -153,7 +153,7 @@ public final class MembershipAdapter {
   private void turn() {
     try {
       if (wire.hasYielded()) {
-        // Whoever has this process's address now is the member.
+        // The process that took over this control address is now the member.
         end();
         again(JOINING_MS);
         return;
@@ -257,7 +257,7 @@ public final class MembershipAdapter {
     return history.all();
   }
 
-  /** Has the others forget a process that is gone for certain, unless it is there anew. */
+  /** Removes a process that is known to be dead from the membership, unless it has restarted. */
   public void down(Endpoint control) {
     system.ifPresent(member -> member.down(control));
   }

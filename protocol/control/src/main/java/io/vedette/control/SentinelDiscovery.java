@@ -112,10 +112,10 @@ public final class SentinelDiscovery {
   }
 
   /**
-   * Asks until somebody answers, and not longer than {@value #WAIT_TIMEOUT_MS} ms.
+   * Retries until a member answers, for at most {@value #WAIT_TIMEOUT_MS} ms.
    *
-   * @param members to ask first of all
-   * @throws IOException if nobody answers; the message names the cause for the operator
+   * @param members the addresses to try first
+   * @throws IOException if no member answers; the message names the cause for the operator
    */
   public List<Endpoint> find(List<Endpoint> members) throws IOException {
     List<Endpoint> remembered = remembered();

@@ -24,13 +24,13 @@ import java.util.Optional;
 record WebAuthenticator(boolean open, WebUsers users) {
   private static final String BASIC = "basic ";
 
-  /** Whoever forwards requests, tells for whom: then they are not this machine's own. */
+  /** Headers added by reverse proxies. A request that has one does not count as local. */
   private static final String[] FORWARDED = {"Forwarded", "X-Forwarded-For", "X-Real-IP"};
 
   /**
-   * What is known of somebody.
+   * The result of authenticating a request.
    *
-   * @param failed whether it gave a wrong name or password
+   * @param failed whether the user name or password was wrong
    */
   record Visitor(boolean isReader, Optional<User> user, boolean failed) {}
 
@@ -82,7 +82,7 @@ record WebAuthenticator(boolean open, WebUsers users) {
     return colon < 0 || withPort.endsWith("]") ? withPort : withPort.substring(0, colon);
   }
 
-  /** Whether a page of another site sent it. */
+  /** Returns whether the request is cross-origin, that is, sent by a web page of another site. */
   static boolean isForeign(HttpHeaders headers) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     return origin != null

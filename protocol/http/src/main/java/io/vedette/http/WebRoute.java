@@ -6,8 +6,9 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface WebRoute {
   /**
-   * Called on the HTTP port's thread, which must not wait: figures of other threads are asked for
-   * there. What takes longer than {@link WebConnection#ANSWER_MS} is given up.
+   * Handles a request. Called on the HTTP port's thread, which must not block, so statistics owned
+   * by other threads must be fetched asynchronously. The request times out after
+   * {@link WebConnection#ANSWER_MS}.
    */
   CompletionStage<WebResponse> answer(WebRequest request);
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class WebRoutes {
   /** Whom a subject is for. */
   public enum Audience {
-    /** Whoever may read: this machine, users, and everybody with {@code http-open yes}. */
+    /** Clients with read access: local clients, users, and anyone with {@code http-open yes}. */
     READERS,
     /** Everybody who reaches the port. */
     ALL
@@ -30,7 +30,7 @@ public final class WebRoutes {
     return this;
   }
 
-  /** Answers POST, which pages of other sites cannot send here. */
+  /** Adds a POST route. Cross-origin requests to it are rejected. */
   public WebRoutes post(String path, WebRoute route) {
     byPath.put(path, new Subject(Audience.READERS, true, route));
     return this;
@@ -41,12 +41,12 @@ public final class WebRoutes {
     return byPath.get(path);
   }
 
-  /** The answer to whoever may ask that. */
+  /** Dispatches a request that has already been authorized. */
   public CompletionStage<WebResponse> ask(WebRequest request) {
     return byPath.get(request.path()).route().answer(request);
   }
 
-  /** For whoever asked for something else. */
+  /** Lists the known paths, for the reply to a request for an unknown one. */
   String listing() {
     return String.join(" ", new TreeMap<>(byPath).keySet());
   }

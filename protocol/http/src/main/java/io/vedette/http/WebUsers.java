@@ -50,7 +50,7 @@ public final class WebUsers {
     return Optional.ofNullable(account).map(Account::user).filter(user -> user.accepts(hash));
   }
 
-  /** Whom somebody is who says nothing; empty if that is not enough. */
+  /** Returns the user for a request without credentials; empty if a login is required. */
   synchronized Optional<User> withoutLogin() {
     return Optional.of(users.defaultUser().user())
         .filter(user -> user.enabled() && user.needsNoPassword());

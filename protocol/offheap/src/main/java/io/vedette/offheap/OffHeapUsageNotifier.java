@@ -12,12 +12,12 @@ public final class OffHeapUsageNotifier {
 
   OffHeapUsageNotifier() {}
 
-  /** Has the heap's owner told, on a thread of its own, how much memory is behind the pages. */
+  /** Sets the listener that receives the off-heap memory size, on a separate thread. */
   public static void setListener(LongConsumer listener) {
     owner = listener;
   }
 
-  /** Says how much memory is behind the pages now. */
+  /** Reports the memory that currently backs the off-heap pages. */
   void reportOffHeapBytes(long pageBytes) {
     owner.accept(pageBytes);
   }

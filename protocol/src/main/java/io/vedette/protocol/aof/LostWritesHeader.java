@@ -37,7 +37,7 @@ public record LostWritesHeader(
   /** Behind a file's name: which of its writes have been played back, for who does that. */
   public static final String PLAYED_SUFFIX = ".played";
 
-  /** Folder of the files, in that of the copy. */
+  /** The subdirectory of a shard copy's directory that holds the lost-writes files. */
   public static final String DIRECTORY = "lost-writes";
 
   /** More than a head has. */

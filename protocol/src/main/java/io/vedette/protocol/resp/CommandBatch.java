@@ -237,8 +237,8 @@ public final class CommandBatch {
   }
 
   /**
-   * Moves a command's large values into the array. Needed if its name resolves to a different
-   * command than the parser assumed.
+   * Moves a command's large values into the array, for callers that cannot handle off-heap
+   * arguments, such as when the command has been renamed.
    */
   public void inlineLargeValues(int command) {
     for (int i = firstArgument[command]; i < endArgument(command); i++) {

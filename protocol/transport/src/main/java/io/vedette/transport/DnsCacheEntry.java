@@ -32,7 +32,7 @@ final class DnsCacheEntry {
     return last;
   }
 
-  /** Whether to ask for the address now; then somebody must, and tell the outcome. */
+  /** Returns whether a lookup is due. If so, the caller must perform it and report the result. */
   boolean tryBeginLookup(long nowMs) {
     if (isAsked || nowMs < askAgainMs) {
       return false;

@@ -46,7 +46,7 @@ public final class SocketHandoffChannel implements AutoCloseable {
    */
   public record Arrival(int descriptor, byte[] about) {}
 
-  /** Where the other process comes in: a socket in a folder that only this user can enter. */
+  /** The Unix socket to which the other process connects, in a directory private to this user. */
   public static final class Listener implements AutoCloseable {
     private final Path directory;
     private final Path path;
@@ -66,7 +66,7 @@ public final class SocketHandoffChannel implements AutoCloseable {
       return path;
     }
 
-    /** Waits until somebody comes; empty if nobody does in time. */
+    /** Waits for the other process to connect; empty on timeout. */
     public Optional<SocketHandoffChannel> await(long limitMs) throws IOException {
       long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
       while (System.nanoTime() < untilNs) {
@@ -87,15 +87,15 @@ public final class SocketHandoffChannel implements AutoCloseable {
     }
   }
 
-  /** Opens a door; empty where this transport does not tell its sockets' numbers. */
+  /** Opens a listener; empty if the transport does not expose its sockets' file descriptors. */
   public static Optional<Listener> open(Transport transport) throws IOException {
     return transport == Transport.NIO ? Optional.empty() : Optional.of(new Listener());
   }
 
   /**
-   * Goes to a door.
+   * Connects to a listener.
    *
-   * @throws IOException if another user made it, whose process is to have none of our sockets
+   * @throws IOException if it belongs to another user, whose process must not get our sockets
    */
   public static SocketHandoffChannel to(Path acceptor) throws IOException {
     if (!Files.getAttribute(acceptor, USER).equals(Files.getAttribute(OURSELVES, USER))) {

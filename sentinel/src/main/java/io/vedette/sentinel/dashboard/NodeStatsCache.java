@@ -15,13 +15,13 @@ import java.util.function.LongSupplier;
  * request per node, and an unresponsive node delays them by at most a short timeout. Thread-safe.
  */
 public final class NodeStatsCache {
-  /** Whoever looks so soon after another gets the same. */
+  /** Requests within this interval share the cached result. */
   static final int FRESH_MS = 900;
 
-  /** For nodes to answer; those that come later are seen at the next look. */
+  /** How long to wait for the nodes. Later replies are used for the next request. */
   static final int WAIT_TIMEOUT_MS = 250;
 
-  /** What is older is shown no more. */
+  /** Statistics older than this are no longer shown. */
   static final int OUTDATED_MS = 3_000;
 
   private static final class Node {

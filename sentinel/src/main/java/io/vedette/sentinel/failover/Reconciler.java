@@ -29,9 +29,9 @@ public final class Reconciler {
   private static final int PLACE_MS = 200;
 
   /**
-   * A handover that somebody wants.
+   * A requested handover.
    *
-   * @param successor the node that shall take over; empty: any
+   * @param successor the node that is to take over; empty for any
    */
   private record Request(long untilMs, Optional<String> successor) {}
 
@@ -71,7 +71,7 @@ public final class Reconciler {
     return copyPlacement;
   }
 
-  /** Whether somebody wants something of this very sentinel. */
+  /** Returns whether a handover or resharding has been requested from this sentinel. */
   public boolean isAsked() {
     return !handovers.isEmpty() || reshardRequests.isRequested();
   }
@@ -82,15 +82,15 @@ public final class Reconciler {
   }
 
   /**
-   * Somebody wants a living master to hand over.
+   * Requests a handover from a live master.
    *
-   * @param successor the node that shall take over; empty: any
+   * @param successor the node that is to take over; empty for any
    */
   public void requestHandover(String shard, Optional<String> successor, long nowMs) {
     handovers.put(shard, new Request(nowMs + config.failoverTimeoutMs(), successor));
   }
 
-  /** Who shall take over, if somebody said so. */
+  /** Returns the node that is to take over, if the request or the placement step names one. */
   Optional<String> successor(String shard) {
     if (handovers.containsKey(shard)) {
       return handovers.get(shard).successor();

@@ -140,8 +140,9 @@ final class SlotHandover {
   }
 
   /**
-   * What it proposes, on top of what is committed. Where another master was appointed meanwhile to
-   * the new owner, that one begins anew, and has nothing to be given slots for.
+   * Applies this handover's change to the topology to be proposed. If the target shard has a new
+   * master in the meantime, the slots are not transferred, because that master restarts the
+   * migration and does not have the data.
    */
   Topology decide(Topology base) {
     Shard giver = base.shard(from.name()).orElseThrow();

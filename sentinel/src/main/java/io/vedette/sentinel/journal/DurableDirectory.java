@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /** A directory whose files are replaced atomically and durably, even across a power loss. */
 public record DurableDirectory(Path path) {
 
-  /** Creates the folder where it is missing, and makes that durable. */
+  /** Opens the directory, creating it durably if it does not exist. */
   public static DurableDirectory open(Path path) throws IOException {
     Path directory = path.toAbsolutePath().normalize();
     if (!Files.isDirectory(directory)) {

@@ -149,9 +149,9 @@ public final class JournalFile implements Closeable {
   }
 
   /**
-   * Writes a file that has failed anew, with the events that are known to have been durable.
+   * Rewrites the file after a failure, with the events that are known to have been durable.
    *
-   * @throws IOException if the disk still refuses; the file remains as it was
+   * @throws IOException if the disk still fails; the file is then unchanged
    */
   public void repair() throws IOException {
     long gone = events.isEmpty() ? highestSequenceNr : events.getFirst().sequenceNr() - 1;
@@ -170,7 +170,7 @@ public final class JournalFile implements Closeable {
     }
   }
 
-  /** Forgets the events up to a number and writes the file anew; numbers are never used again. */
+  /** Deletes events up to a sequence number by rewriting the file. Numbers are never reused. */
   public void deleteTo(long sequenceNr) throws IOException {
     force();
     long gone = Math.min(sequenceNr, highestSequenceNr);

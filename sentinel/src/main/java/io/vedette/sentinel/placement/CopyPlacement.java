@@ -47,7 +47,7 @@ public final class CopyPlacement {
   private final SentinelConfig config;
   private final HealthMonitor monitor;
 
-  /** How long nodes that joined may get copies at once when somebody asked for it. */
+  /** How long after a rebalance request new nodes may receive copies without the usual delay. */
   private static final int ASKED_MS = 60_000;
 
   private long pausedUntilMs = Long.MIN_VALUE;

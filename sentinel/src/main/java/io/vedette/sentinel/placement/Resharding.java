@@ -40,7 +40,7 @@ public final class Resharding {
     this.monitor = monitor;
   }
 
-  // ---- what somebody asks for
+  // ---- requests
 
   /** In place of a number of shards: as many as there are, but better balanced. */
   public static final int SAME = 0;

@@ -20,7 +20,9 @@ import java.util.Optional;
  * reachable and all shard copies are in sync.
  */
 final class StabilityCheck {
-  /** From one look to the next; replicas in step have by then what their master had before. */
+  /**
+   * The check interval. A replica in sync has reached its master's offset of the previous check.
+   */
   static final int LOOK_MS = 1_000;
 
   private final SentinelConfig config;
@@ -42,7 +44,7 @@ final class StabilityCheck {
         .isPresent();
   }
 
-  /** Whether every sentinel is heard and every copy in step; to be asked once in a look. */
+  /** Returns whether all sentinels are reachable and all copies in sync. Call once per interval. */
   boolean check(Topology topology, long nowMs) {
     boolean areHeard =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));

@@ -56,14 +56,14 @@ final class NotificationScripts {
   private final List<Job> running = new ArrayList<>();
 
   /**
-   * @param folder in which they run
+   * @param folder the working directory of the scripts
    */
   NotificationScripts(File folder, ToLongFunction<SentinelPeriod> periodsMs) {
     this.folder = folder;
     this.periodsMs = periodsMs;
   }
 
-  /** Whether a path, one char a byte, leads from a folder to a program. */
+  /** Returns whether a path (one char per byte), resolved in a directory, is an executable file. */
   static boolean canRun(File folder, String path) {
     File program = locate(folder, text(path));
     return program.isFile() && program.canExecute();

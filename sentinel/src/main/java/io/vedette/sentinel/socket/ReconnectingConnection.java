@@ -192,8 +192,8 @@ public final class ReconnectingConnection {
   }
 
   /**
-   * Whether somebody said that nobody listens. The kernel's own timeout is of the same type, and
-   * its text in the machine's language, but it takes a second at least.
+   * Returns whether the connection was refused. The kernel's connect timeout has the same exception
+   * type and a localized message, but it takes at least a second.
    */
   public static boolean isRefusal(Throwable cause, long tookNanos) {
     return cause instanceof ConnectException

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * same seed gives the same commands, so that two servers get the same.
  */
 public final class KeyLoad implements AutoCloseable {
-  /** Unless somebody wants another number. */
+  /** The default number of connections. */
   public static final int CONNECTIONS = 50;
 
   /** Values are of 16, 32, ... or 1,024 bytes, each as often. */

@@ -106,7 +106,7 @@ public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
         + TextTable.draw(proxyRows);
   }
 
-  /** The figures by name, for JSON. */
+  /** Returns the results by name, for JSON output. */
   public Map<String, Object> stats() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("rounds", rounds);

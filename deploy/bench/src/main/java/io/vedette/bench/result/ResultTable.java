@@ -15,11 +15,11 @@ import java.util.Map;
  */
 public record ResultTable(String title, List<Row> rows) {
   /**
-   * One figure.
+   * One benchmark result.
    *
-   * @param redis NaN where redis-server cannot do it
-   * @param ratio of the two
-   * @param bound of Vedette's figure, or of the ratio
+   * @param redis NaN if redis-server does not support the workload
+   * @param ratio Vedette's result divided by Redis's
+   * @param bound the target for Vedette's result or for the ratio
    */
   public record Row(
       String name, String unit, double vedette, double redis, double ratio, Bound bound) {
@@ -58,7 +58,7 @@ public record ResultTable(String title, List<Row> rows) {
     double take() throws IOException;
   }
 
-  /** What a figure shall be. */
+  /** The target that a result must meet. */
   public record Bound(boolean atLeast, double limit, boolean ofRatio) {
     public static Bound atMost(double limit) {
       return new Bound(false, limit, false);
@@ -104,7 +104,7 @@ public record ResultTable(String title, List<Row> rows) {
     return TextTable.draw(table);
   }
 
-  /** The figures by name, for JSON. */
+  /** Returns the results by name, for JSON output. */
   public Map<String, Object> stats() {
     List<Map<String, Object>> all = new ArrayList<>();
     for (Row row : rows) {

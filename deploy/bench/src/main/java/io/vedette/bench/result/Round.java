@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Round(double cpuMicros, double requestsPerSecond) {
 
-  /** The middle of each figure by itself; rounds must not be empty. */
+  /** Returns the median of each metric separately. {@code rounds} must not be empty. */
   static Round median(List<Round> rounds) {
     return new Round(
         Median.of(rounds.stream().map(Round::cpuMicros).toList()),

@@ -26,7 +26,7 @@ public final class BenchDirectory implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Starts {@code vedette server} in a folder of that name, which may hold data. */
+  /** Starts {@code vedette server} in the named subdirectory, which may already contain data. */
   public BenchServer vedette(String name, String... directives) {
     return BenchServer.vedette(launcher, resolve(name), directives);
   }

@@ -37,8 +37,8 @@ public final class Backup {
   }
 
   /**
-   * Copies every source into the folder, which must not hold a backup yet. Each file, and last of
-   * all the manifest, appears under its name only when all of it is on disk.
+   * Copies every source into the directory, which must not contain a backup yet. Each file gets its
+   * final name only when it is completely on disk. The manifest is written last.
    */
   public BackupManifest make(List<Source> sources, ClientAccess access)
       throws IOException, BackupException {

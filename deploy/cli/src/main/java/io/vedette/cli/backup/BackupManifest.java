@@ -12,7 +12,7 @@ import java.util.Map;
  * everything before it.
  */
 public record BackupManifest(List<BackupFile> files) {
-  /** Its name in the backup's folder. */
+  /** The manifest's file name in the backup directory. */
   public static final String NAME = "backup.manifest";
 
   private static final String FIRST_LINE = "vedette-backup 1";

@@ -165,7 +165,10 @@ public final class HostJoin {
     throw failure;
   }
 
-  /** Behind all that there are: that of a process that is gone belongs to whoever replaces it. */
+  /**
+   * Returns the highest number in use plus one. The number of a dead process stays reserved for its
+   * replacement.
+   */
   static int freeNumber(List<ProcessDescriptor> processes) {
     int last = 0;
     for (ProcessDescriptor process : processes) {

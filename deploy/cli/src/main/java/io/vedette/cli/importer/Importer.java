@@ -22,13 +22,13 @@ import java.util.function.Function;
  * meanwhile, and optionally performs the cutover of writers to the target.
  */
 public final class Importer implements AutoCloseable {
-  /** When it is over. */
+  /** When the import finishes. */
   public enum End {
-    /** Somebody ends the process; until then the database follows. */
+    /** Keep replicating from the source until the process is stopped. */
     NEVER,
-    /** All is there. */
+    /** Finish when the target is in sync. */
     IN_SYNC,
-    /** All is there, and the source takes no more writes. */
+    /** Finish when the target is in sync and the source no longer accepts writes. */
     SWITCHED
   }
 

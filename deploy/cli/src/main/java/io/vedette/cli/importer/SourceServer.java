@@ -118,7 +118,7 @@ final class SourceServer implements AutoCloseable {
     require("CLIENT", "UNPAUSE");
   }
 
-  /** Has writes refused until somebody allows them again. */
+  /** Makes the source reject writes until {@code min-replicas-to-write} is reset. */
   void refuseWrites() {
     require("CONFIG", "SET", "min-replicas-to-write", NEVER_ENOUGH);
   }

@@ -133,7 +133,7 @@ final class TargetPipeline implements CommandSink, Closeable {
 
   private void fail(ClusterException reason) {
     failure = reason;
-    // Whoever waits for room looks at the reason first.
+    // Wake any sender blocked by backpressure; it checks for a failure before it continues.
     room.release(MAX_DUE_BYTES);
   }
 

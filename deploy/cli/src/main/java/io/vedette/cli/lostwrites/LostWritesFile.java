@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 
 /** A file with the writes that one shard copy lost on one occasion. */
 public record LostWritesFile(Path path, LostWritesHeader head) {
-  /** From a cluster's folder: data, node, shard, lost-writes, file. */
+  /** The search depth, enough for data/node/shard/lost-writes/file in a cluster directory. */
   private static final int DEPTH = 6;
 
-  /** All that copies below a folder have kept, the oldest first. */
+  /** Returns all lost-writes files under a directory, oldest first. */
   public static List<LostWritesFile> below(Path directory) {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -78,7 +78,7 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
     return same && (more > 0 || more == 0 && order.indexOf(this) < order.indexOf(other));
   }
 
-  /** Which copy's it is: the last two folders on the way to it. */
+  /** Identifies the shard copy by the last two components of its directory's path. */
   public String copy() {
     Path directory = path.toAbsolutePath().normalize().getParent().getParent();
     int names = directory.getNameCount();

@@ -26,10 +26,10 @@ public record CertificateDirectories(Path directory, Path installed, Duration va
   private static final String CONFIGURATION = "closed.conf";
 
   /**
-   * Makes the folders of these hosts, and first the authority unless there is one.
+   * Creates a directory for each host, after creating the CA if there is none yet.
    *
-   * @param hosts each a name or address, with further ones behind commas
-   * @return the folders
+   * @param hosts one entry per host: a comma-separated list of its names or addresses
+   * @return the host directories
    */
   public List<Path> make(List<String> hosts) throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLException;
 public final class ConnectionFailure {
   private ConnectionFailure() {}
 
-  /** Whether nobody was there to speak to, rather than somebody who refused. */
+  /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
   public static boolean isSilence(IOException failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof SocketException

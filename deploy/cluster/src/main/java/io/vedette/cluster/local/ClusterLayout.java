@@ -89,7 +89,7 @@ record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
     return before != 0 && ports.take(before) ? before : ports.block(1);
   }
 
-  /** Writes every configuration file, and makes the folders and the secret that they name. */
+  /** Writes all configuration files, and creates the directories and the secret they refer to. */
   void write(Path dir) throws IOException {
     Path secret = dir.resolve(SECRET_FILE);
     Files.createDirectories(secret.getParent());

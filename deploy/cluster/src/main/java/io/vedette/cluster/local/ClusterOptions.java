@@ -159,7 +159,7 @@ public record ClusterOptions(
     return settings.stream().anyMatch(one -> one.directive().equals(directive));
   }
 
-  /** What the folder's data are bound to. */
+  /** Returns the options that must match the data already in the cluster directory. */
   PreviousCluster.Shape shape() {
     return new PreviousCluster.Shape(nodes, shards, replicas, sentinels);
   }

@@ -119,7 +119,10 @@ public record ClusterStateFile(
         .max(Comparator.comparingInt(node -> node.member().port()));
   }
 
-  /** The same cluster with the processes that run now, whoever started them. */
+  /**
+   * Returns this state with dead processes replaced by running ones of the same name, however they
+   * were started.
+   */
   ClusterStateFile with(List<ClusterProcesses.Found> found) {
     ClusterStateFile now = this;
     for (ClusterProcesses.Found one : found) {
@@ -184,7 +187,7 @@ public record ClusterStateFile(
     Files.deleteIfExists(dir.resolve(FILE));
   }
 
-  /** What the folder remembers; empty where no cluster was started. */
+  /** Reads the state file in the directory; empty if there is none. */
   public static Optional<ClusterStateFile> load(Path dir) {
     List<String> lines;
     try {

@@ -50,8 +50,8 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
   }
 
   /**
-   * Refuses a cluster of another shape where nodes have data: neither they nor the sentinels can
-   * spread them anew.
+   * Rejects a different cluster shape if the nodes have data, because neither the nodes nor the
+   * sentinels can redistribute it at startup.
    */
   void requireNoData(Shape wanted, Path dir) {
     if (hasData) {
@@ -67,7 +67,7 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
     }
   }
 
-  /** Reads the folder; empty where no cluster was laid out. */
+  /** Reads the directory; empty if no cluster has been configured there. */
   public static Optional<PreviousCluster> in(Path dir) {
     try {
       Map<String, Map<String, String>> configurations = configurations(dir.resolve("config"));
@@ -148,7 +148,7 @@ public record PreviousCluster(Shape shape, Map<String, ClusterMember> members, b
     return found;
   }
 
-  /** A shard's folder is made with its first file. */
+  /** Looks for files in the shard directories, which are created with their first file. */
   private static boolean hasData(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return false;

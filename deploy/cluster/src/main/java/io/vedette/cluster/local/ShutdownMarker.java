@@ -26,18 +26,18 @@ final class ShutdownMarker implements AutoCloseable {
       channel =
           FileChannel.open(
               file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      // Shared: a forced end does not wait for a patient one.
+      // A shared lock, so that a forced shutdown does not wait for a graceful one.
       channel.lock(0, Long.MAX_VALUE, true);
     } catch (IOException _) {
-      // Processes must be ended also where the folder is gone, or its disk full.
+      // The shutdown must proceed even if the directory is gone or the disk is full.
     }
   }
 
   /**
-   * Waits for whoever is ending the cluster.
+   * Waits for any command that is stopping the cluster.
    *
-   * @param beforeWaiting run if there is a mark
-   * @return whether that was left unfinished
+   * @param beforeWaiting runs if the marker file exists
+   * @return whether the shutdown was left unfinished
    */
   static boolean isAbandoned(Path dir, Runnable beforeWaiting) throws IOException {
     Path file = dir.resolve(FILE);

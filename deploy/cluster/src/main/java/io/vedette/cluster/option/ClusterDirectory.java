@@ -22,9 +22,9 @@ public final class ClusterDirectory {
   }
 
   /**
-   * The cluster of a folder.
+   * Returns the cluster in a directory.
    *
-   * @param dir null: the usual one
+   * @param dir null for the default directory
    */
   public static LocalCluster cluster(Path dir) {
     return new LocalCluster(dir != null ? dir : standard(), Launcher.ofCheckout());
@@ -36,7 +36,7 @@ public final class ClusterDirectory {
 
   private static Path standard() {
     Path home = Launcher.checkout();
-    // A package may be replaced by the next one, with all that is in its folder.
+    // An upgrade may replace a package's whole directory, so data is not stored there.
     if (Files.isWritable(home) && !Launcher.isPackage(home)) {
       return home.resolve(".vedette/default");
     }

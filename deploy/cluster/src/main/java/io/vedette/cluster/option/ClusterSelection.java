@@ -67,7 +67,7 @@ public final class ClusterSelection {
                                 + " HOST:PORT")));
   }
 
-  /** The folder, whether or not a cluster was made there. */
+  /** Returns the cluster directory, whether or not it contains a cluster. */
   public Path dir() {
     return directory.cluster().dir();
   }

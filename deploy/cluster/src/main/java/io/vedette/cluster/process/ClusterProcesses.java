@@ -26,7 +26,7 @@ public final class ClusterProcesses {
   /** A running process, by the name of its configuration file. */
   public record Found(ProcessRole role, String name, ProcessId id) {}
 
-  /** All that run with a configuration of this folder, in the order of their names. */
+  /** Returns the running processes that are configured in this directory, sorted by name. */
   public static List<Found> of(Path dir) {
     Path config = real(dir.resolve("config"));
     Map<String, Found> found = new TreeMap<>();
@@ -87,7 +87,7 @@ public final class ClusterProcesses {
     return absolute.normalize().getParent();
   }
 
-  /** The folder itself, whatever links lead to it; one that was deleted keeps its path. */
+  /** Resolves symbolic links. For a deleted directory, returns the normalized absolute path. */
   private static Path real(Path directory) {
     try {
       return directory.toRealPath();

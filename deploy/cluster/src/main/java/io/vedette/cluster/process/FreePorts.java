@@ -124,7 +124,7 @@ public final class FreePorts {
   }
 
   private boolean isFree(int port) {
-    // Claimed first: whoever gives a claim up listens by then.
+    // Reserve before probing: another owner releases its reservation only once it is listening.
     return !given.contains(port) && claim.test(port) && isSilent(port);
   }
 

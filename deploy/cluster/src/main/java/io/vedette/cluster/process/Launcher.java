@@ -61,7 +61,8 @@ public final class Launcher {
   }
 
   /**
-   * The checkout: where the launcher script says, else the nearest folder above with all modules.
+   * Returns the checkout directory: the one set by the launcher script, or else the nearest
+   * directory at or above the working directory that contains {@code deploy/vedette}.
    */
   public static Path checkout() {
     String told = System.getProperty("vedette.home");
@@ -76,7 +77,7 @@ public final class Launcher {
     throw new ClusterException("cannot find deploy/vedette above the working directory");
   }
 
-  /** Whether a folder is no checkout, but what {@code vedette package} made of one. */
+  /** Returns whether a directory was built by {@code vedette package} and is not a checkout. */
   public static boolean isPackage(Path home) {
     return Files.isRegularFile(home.resolve(PACKAGED));
   }

@@ -34,7 +34,7 @@ public final class ProgressDetector {
     moved(nowMs);
   }
 
-  /** How much processor time a process has used so far. */
+  /** Records the total CPU time that a process has used so far. */
   public void recordCpuTime(long pid, long cpuNs, long nowMs) {
     Mark mark = marks.putIfAbsent(pid, new Mark(nowMs, cpuNs));
     if (mark == null || nowMs - mark.atMs() < WINDOW_MS) {
@@ -49,7 +49,7 @@ public final class ProgressDetector {
     marks.put(pid, new Mark(nowMs, cpuNs));
   }
 
-  /** Lines of logs and reports. One that differs from an earlier one in its figures is no news. */
+  /** Records log and report lines. A line that differs only in its numbers is not progress. */
   public void said(Collection<String> lines, long nowMs) {
     for (String line : lines) {
       if (said.add(line.replaceAll("[0-9]+", "0"))) {

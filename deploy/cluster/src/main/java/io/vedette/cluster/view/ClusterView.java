@@ -76,9 +76,7 @@ public record ClusterView(
     members = Map.copyOf(members);
   }
 
-  /**
-   * Asks everybody, all at once: whoever does not answer costs the same time as all that do not.
-   */
+  /** Queries the processes in parallel, so that the timeouts of unresponsive ones overlap. */
   public static ClusterView look(ClusterInventory inventory) {
     List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
     List<SentinelReport> words =

@@ -50,7 +50,7 @@ public enum MasterFault {
     return this == SLOW_DISK || this == RESHARD || this == JOIN;
   }
 
-  /** Whether keys move, so that whoever speaks to a master directly loses them. */
+  /** Returns whether keys move to other shards, out of reach of a master's direct clients. */
   public boolean movesKeys() {
     return this == RESHARD;
   }
@@ -68,7 +68,7 @@ public enum MasterFault {
     return this != FREEZE_MASTER;
   }
 
-  /** Whether somebody is left who serves clients meanwhile. */
+  /** Returns whether some processes keep serving clients during the fault. */
   public boolean sparesClients() {
     return this != TOTAL_POWER_LOSS;
   }

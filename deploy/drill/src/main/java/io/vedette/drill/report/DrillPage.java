@@ -32,7 +32,7 @@ public final class DrillPage {
   }
 
   /**
-   * The page.
+   * Renders the report as HTML.
    *
    * @param at when the drill ended
    */

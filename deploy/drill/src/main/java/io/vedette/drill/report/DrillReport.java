@@ -51,7 +51,7 @@ public record DrillReport(
     return List.of(viaProxy, viaSentinels, atOldMaster);
   }
 
-  /** Ways to the shard's master, whoever it is, that clients took. */
+  /** Returns the write log of each route that clients used to reach the shard's current master. */
   public List<WriteLog> routes() {
     return Stream.of(viaProxy, viaSentinels).filter(one -> !one.pages().isEmpty()).toList();
   }
@@ -128,7 +128,7 @@ public record DrillReport(
     return failures().isEmpty();
   }
 
-  /** The report's figures by name, for JSON. */
+  /** Returns the results by name, for JSON output. */
   public Map<String, Object> stats() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("drill", options.fault().command());

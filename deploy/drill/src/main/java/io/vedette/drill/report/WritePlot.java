@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * number of acknowledged writes. The scalable graphics are SVG, and the labels are HTML.
  */
 final class WritePlot {
-  /** Dots that fall on one point of this grid are drawn once, so that a page stays small. */
+  /** The plot's grid. Dots on the same grid point are drawn once, to keep the HTML small. */
   private static final int WIDTH = 1_000;
 
   private static final int HEIGHT = 160;

@@ -75,7 +75,7 @@ public final class UserReplication {
     try {
       users.set(name, List.of(("reset " + rules).split(" ")));
     } catch (AccessRuleException e) {
-      // Rules of a later release: whoever cannot judge by them lets nobody in.
+      // The rules come from a later release. Fail closed: the user cannot log in here.
       users.delete(name);
     }
   }

@@ -30,10 +30,10 @@ public final class Users {
   }
 
   /**
-   * Whoever has these rights, and is none of the users here; nobody who may do anything if they are
-   * not understood.
+   * Creates an unregistered account with these permissions. If they cannot be parsed, the account
+   * has no permissions.
    *
-   * @param rights as {@link User#rights} tells them
+   * @param rights ACL rules in the format of {@link User#rights}
    */
   public static Account with(String name, String rights) {
     User nobody = User.create(name, false);

@@ -58,7 +58,7 @@ public final class AccessGuard {
     logDenial(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
   }
 
-  /** Somebody tried to log in as a user with a wrong password. */
+  /** Adds a failed authentication attempt to the ACL log. */
   void logAuthFailure(ClientState client, String command, String user) {
     logDenial(client, new DenialLog.Event("auth", client.context(), command, user));
   }

@@ -59,7 +59,10 @@ public final class Authenticator {
     return !users.defaultUser().user().needsNoPassword();
   }
 
-  /** The same for somebody who gives this one: a member needs no such user. */
+  /**
+   * Like {@link #hasPassword}, but also true for a cluster member's password, which works even if
+   * the default user has none.
+   */
   boolean expects(byte[] password) {
     return hasPassword() || members.test(password);
   }

@@ -40,7 +40,7 @@ final class ControlFrames {
   static final int ASK = 3;
   static final int ANSWER = 4;
 
-  /** Says nothing; that it could be sealed proves its sender a member. */
+  /** Has no payload. Its valid encryption proves that the sender is a member. */
   static final int PROOF = 5;
 
   /** What a process knows of the database's users. */
@@ -61,13 +61,13 @@ final class ControlFrames {
   /** What there is to say to a {@link #QUESTION}. */
   static final int REPLY = 11;
 
-  /** Asks for something on behalf of somebody who is no member yet; a {@link #REPLY} follows. */
+  /** A request from a process that is not a member yet, answered by a {@link #REPLY}. */
   static final int INQUIRY = 12;
 
   /** Why a greeting is refused, for those who ask for it there. */
   static final int REFUSED = 13;
 
-  /** Longest frame of somebody who has not proven to be a member. */
+  /** The maximum frame size for a peer that has not authenticated. */
   static final int MAX_GREETING_BYTES = 1 << 10;
 
   /**
@@ -131,7 +131,7 @@ final class ControlFrames {
     return out.toByteArray();
   }
 
-  /** The same of somebody who wants to be told if he is refused. */
+  /** Extends a greeting to ask the peer for the reason if it rejects the connection. */
   static byte[] visitorsGreeting(byte[] greeting, long lineId) {
     return ByteBuffer.allocate(greeting.length + Long.BYTES).put(greeting).putLong(lineId).array();
   }
@@ -178,10 +178,10 @@ final class ControlFrames {
   }
 
   /**
-   * A process wants to follow another.
+   * Builds the request of a new process to take over from a running one.
    *
-   * @param pid its own
-   * @param door where it takes connections of clients; empty if it does not
+   * @param pid the process id of the new process
+   * @param door the path of its socket for client connection handoff; empty if it has none
    */
   static byte[] succeed(long pid, String door) {
     WireWriter out = start(SUCCEED);

@@ -42,17 +42,18 @@ final class ControlPort {
     void onPeerFrame(int kind, Endpoint peer, WireReader in);
 
     /**
-     * Somebody who is about to be a member asks something.
+     * Handles a request from a process that is about to join.
      *
-     * @param isEncrypted whether he has proven the secret, and nobody else can read the answer
-     * @param reply to be called on the event loop
+     * @param isEncrypted whether the caller has proven that it knows the secret, and only it can
+     *     read the reply
+     * @param reply must be called on the event loop
      */
     void onInquiry(String subject, boolean isEncrypted, Consumer<byte[]> reply);
 
     /**
-     * A new process of this machine, configured like this one, wants to take its place.
+     * Handles a takeover request from a new local process with the same configuration.
      *
-     * @param door where it takes connections of clients; empty if it does not
+     * @param door the path of its socket for client connection handoff; empty if it has none
      */
     void onSuccessor(Channel successor, long pid, String door);
   }
@@ -124,7 +125,7 @@ final class ControlPort {
     remoting = Optional.of(address);
   }
 
-  /** Somebody has connected. */
+  /** Handles a new inbound connection. */
   void accept(Channel caller) {
     unauthenticated.add(caller);
     caller.pipeline().addLast(new Preface());
@@ -227,7 +228,7 @@ final class ControlPort {
     }
   }
 
-  /** Somebody who speaks our way: has no effect before it is known to be a member. */
+  /** An inbound connection that uses the control protocol. Has no effect until authenticated. */
   private final class Caller extends FrameHandler {
     private ControlFrames.Greeting peer;
     private boolean isMember;
@@ -240,7 +241,7 @@ final class ControlPort {
         return;
       }
       if (!isMember) {
-        // It was sealed, by somebody who knows the secret.
+        // The frame was decrypted successfully, so the peer knows the secret.
         join(channel);
       }
       WireReader in = new WireReader(frame);
@@ -269,7 +270,7 @@ final class ControlPort {
       }
     }
 
-    /** Whoever connects to an address of his own machine does so from the same address. */
+    /** A connection to a local address has that same address as its source. */
     private static boolean isOfThisMachine(Channel channel) {
       return channel.remoteAddress() instanceof InetSocketAddress there
           && channel.localAddress() instanceof InetSocketAddress here

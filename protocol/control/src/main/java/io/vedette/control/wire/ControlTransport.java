@@ -189,11 +189,12 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   /**
-   * Lets a new process of this machine that has the same control address take this one's place.
-   * From then on nothing but users and settings leaves this wire, unless that process ends.
+   * Allows a new local process with the same control address to take over from this one. After a
+   * takeover, this transport sends only users and settings, unless the new process exits.
    *
-   * @param sharePorts lets that process listen where this one does, given the {@linkplain
-   *     io.vedette.transport.SocketHandoffChannel.Door door} where it takes connections, or nothing
+   * @param sharePorts lets the new process listen on this one's ports. It receives the path of that
+   *     process's {@linkplain io.vedette.transport.SocketHandoffChannel.Listener handoff socket},
+   *     or an empty string
    */
   public void allowTakeover(Consumer<String> sharePorts) {
     takeover.allowTakeover(sharePorts);
@@ -282,7 +283,7 @@ public final class ControlTransport implements AutoCloseable {
     boolean isDue =
         Math.floorDiv(nowMs, SettingsReplication.COMPARE_MS)
             != Math.floorDiv(comparedMs, SettingsReplication.COMPARE_MS);
-    // Somebody may be waiting for this process to know whom to let in.
+    // Retry on every tick until the users are synchronized: clients may be waiting to log in.
     if (!users.hasCompared() || isDue) {
       comparedMs = nowMs;
       if (takeover.hasYielded()) {

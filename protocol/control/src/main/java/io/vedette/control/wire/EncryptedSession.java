@@ -23,7 +23,7 @@ final class EncryptedSession {
   private final SecretKeySpec outward;
   private final SecretKeySpec inward;
 
-  /** Finding a cipher among the providers takes longer than sealing a frame with it. */
+  /** Reused, because looking up a cipher takes longer than encrypting a frame. */
   private final Cipher encryptor = cipher();
 
   private final Cipher decryptor = cipher();
@@ -67,9 +67,9 @@ final class EncryptedSession {
   }
 
   /**
-   * The frame that the other end sealed.
+   * Decrypts a frame from the peer.
    *
-   * @throws GeneralSecurityException if it is not the next one of that end
+   * @throws GeneralSecurityException if it is not the peer's next authentic frame
    */
   byte[] decrypt(byte[] frame) throws GeneralSecurityException {
     begin(decryptor, Cipher.DECRYPT_MODE, inward, opened++);

@@ -16,7 +16,7 @@ final class FrameDecoder extends LengthFieldBasedFrameDecoder {
     super(ControlFrames.MAX_BYTES, 0, ControlFrames.LENGTH_BYTES, 0, ControlFrames.LENGTH_BYTES);
   }
 
-  /** Whoever writes here may take part. */
+  /** Lifts the handshake frame size limit after the peer has authenticated. */
   void markAuthenticated() {
     isKnown = true;
   }

@@ -31,7 +31,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
     pipeline.addLast(this);
   }
 
-  /** Has all further frames of the connection sealed, both ways. */
+  /** Encrypts all further frames on the connection, in both directions. */
   final void startEncryption(Channel channel, EncryptedSession session) {
     channel.pipeline().addAfter(decoder(channel).name(), null, new FrameEncryptionHandler(session));
   }

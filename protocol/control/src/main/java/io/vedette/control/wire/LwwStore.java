@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** Persists the entries of an {@link LwwMap}, so that runtime changes survive a restart. */
 public interface LwwStore {
-  /** For processes without a folder: they ask the others. */
+  /** Stores nothing. A process without a data directory gets the entries from its peers. */
   LwwStore NONE =
       new LwwStore() {
         @Override
@@ -31,7 +31,9 @@ public interface LwwStore {
   /** Keeps these lines in place of all others; does not wait for the disk. */
   void save(List<String> lines);
 
-  /** In a file in a folder of the process's own, readable by its owner alone. */
+  /**
+   * Returns a store backed by a file in the process's own directory, readable only by its owner.
+   */
   static LwwStore in(Path file) {
     return new InFile(file);
   }

@@ -54,7 +54,7 @@ final class MemberCertificate {
             .generateCertificate(new ByteArrayInputStream(certificate));
   }
 
-  /** Whether somebody who knows one of the secrets made it. */
+  /** Returns whether the certificate was created with one of the secrets. */
   static boolean isOfMember(X509Certificate certificate, MemberSecrets secrets) {
     String name = certificate.getSubjectX500Principal().getName();
     boolean found = false;

@@ -14,7 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
  * presents the first secret and accepts any of them, which allows secret rotation without downtime.
  */
 record MemberSecrets(List<Secret> all) {
-  /** Shorter ones could be found by trying, from a single greeting that somebody has heard. */
+  /** A shorter secret could be brute-forced from a single captured handshake. */
   static final int MIN_CHARS = 32;
 
   private static final String ALGORITHM = "HmacSHA256";

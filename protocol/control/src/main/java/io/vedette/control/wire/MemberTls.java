@@ -105,7 +105,7 @@ public final class MemberTls {
     return start[0] == RECORD[0] && start[1] == RECORD[1];
   }
 
-  /** Whether a first record is that of somebody who knows a secret of this database. */
+  /** Returns whether a connection's first TLS record names a secret of this database. */
   boolean isMembers(byte[] record) {
     String text = new String(record, StandardCharsets.ISO_8859_1);
     return file.secrets().all().stream().anyMatch(secret -> text.contains(caller(secret)));
@@ -168,7 +168,9 @@ public final class MemberTls {
     }
   }
 
-  /** Whoever knows a secret that the file holds now, and nobody else: there are no authorities. */
+  /**
+   * Trusts only certificates created with a secret that is currently in the file. No CA is used.
+   */
   private static final class TrustedCertificates extends X509ExtendedTrustManager {
     private final SecretFile file;
 

@@ -136,7 +136,7 @@ public final class PeerAuthentication {
     return new Offer(greeting(self, secret), secret);
   }
 
-  /** The same of somebody who wants to hear the reason if he is refused. */
+  /** Like {@link #offer}, but asks the peer for the reason if it rejects the connection. */
   Offer visit(ProcessIdentity self) {
     Offer offer = offer(self);
     return offer.secret() == null
@@ -187,7 +187,7 @@ public final class PeerAuthentication {
     return isOpen() && !answer.isProving();
   }
 
-  /** The session of a caller whose offer was answered by somebody who says to know the secret. */
+  /** Returns the caller's session if the peer's answer claims to know the offered secret. */
   static Optional<EncryptedSession> session(Offer offer, byte[] answer) {
     return offer.secret() != null && Greeting.of(answer).secretId() == offer.secret().id()
         ? Optional.of(EncryptedSession.ofCaller(offer.secret(), offer.greeting(), answer))

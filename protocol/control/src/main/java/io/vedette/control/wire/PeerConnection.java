@@ -281,7 +281,7 @@ final class PeerConnection {
   private final class Answers extends FrameHandler {
     private final PeerAuthentication.Offer offer;
 
-    /** What arrives from now on was sealed by somebody who knows the secret. */
+    /** Whether incoming frames are now encrypted, which proves that the peer knows the secret. */
     private boolean isEncrypted;
 
     Answers(PeerAuthentication.Offer offer) {

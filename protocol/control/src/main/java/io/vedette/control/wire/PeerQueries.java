@@ -31,7 +31,7 @@ public final class PeerQueries {
   private final Map<String, Function<String, CompletionStage<String>>> subjects =
       new ConcurrentHashMap<>();
 
-  /** What only somebody hears who has proven the secret, and nobody else with him. */
+  /** Queries answered only over an encrypted connection to a peer that knows the secret. */
   private final Map<String, Supplier<CompletionStage<String>>> confidential =
       new ConcurrentHashMap<>();
 

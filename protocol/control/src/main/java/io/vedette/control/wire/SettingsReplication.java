@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class SettingsReplication {
   static final int COMPARE_MS = 2_000;
 
-  /** Whoever has not compared for so long is not told any more. */
+  /** A peer that has not compared its entries for this long no longer receives updates. */
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final LwwMap entries = new LwwMap();
@@ -139,7 +139,7 @@ public final class SettingsReplication {
     sentinels.forEach(sentinel -> sender.accept(sentinel, question));
   }
 
-  /** Tells all that is known, whoever has heard it before. */
+  /** Sends all entries to every sentinel, including entries that were sent before. */
   void rebroadcast() {
     byte[] all = everything();
     sentinels.forEach(sentinel -> sender.accept(sentinel, all));

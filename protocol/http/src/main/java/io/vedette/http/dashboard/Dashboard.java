@@ -25,7 +25,9 @@ public final class Dashboard {
   private static final CommandSpec RESHARD = CommandTable.standard().find("sentinel|reshard");
   private static final CommandSpec SLOW_LOG = CommandTable.standard().find("slowlog|get");
 
-  /** Nothing but the page's own files runs or is fetched, whatever text the figures hold. */
+  /**
+   * Lets the browser run and fetch only the dashboard's own files, whatever text the data holds.
+   */
   private static final Map<String, String> POLICY =
       Map.of(
           "Content-Security-Policy",
@@ -37,9 +39,9 @@ public final class Dashboard {
   private Dashboard() {}
 
   /**
-   * Adds the page.
+   * Registers the dashboard's routes.
    *
-   * @param at name of this process
+   * @param at the name of this process
    */
   public static void register(WebRoutes routes, String at, DashboardSource source) {
     add(routes, "/", "index.html", "text/html; charset=utf-8");
@@ -88,7 +90,7 @@ public final class Dashboard {
     routes.get(path, WebRoutes.Audience.READERS, _ -> CompletableFuture.completedFuture(answer));
   }
 
-  /** Its style, for other pages that shall look alike. */
+  /** Returns the dashboard's style sheet, for HTML reports that should look the same. */
   public static String style() {
     return new String(read("page.css"), StandardCharsets.UTF_8);
   }
@@ -106,7 +108,7 @@ public final class Dashboard {
         200, "application/json; charset=utf-8", text.getBytes(StandardCharsets.UTF_8), POLICY);
   }
 
-  /** Whoever may read need not log in, but may want to do more. */
+  /** Prompts for credentials. Reading may not require a login, but admin actions can. */
   private static CompletionStage<WebResponse> login(WebRequest request) {
     return CompletableFuture.completedFuture(
         request.user().isEmpty()

@@ -30,7 +30,9 @@ public final class DashboardQueries implements DashboardSource {
     this.sentinel = sentinel;
   }
 
-  /** The page of a process that is no sentinel. */
+  /**
+   * Returns the dashboard source for a process that is not a sentinel; it queries the sentinels.
+   */
   public static DashboardSource to(List<Endpoint> sentinels, PeerQueries queries) {
     return new DashboardQueries(new SentinelClient(queries, sentinels));
   }
@@ -66,7 +68,7 @@ public final class DashboardQueries implements DashboardSource {
         .thenApply(DashboardQueries::ofChange);
   }
 
-  /** What the page is told of an answer to {@link DatabaseSize#CHANGE}. */
+  /** Converts the reply to {@link DatabaseSize#CHANGE} into a response for the dashboard. */
   public static WebResponse ofChange(String answer) {
     return answer.equals("OK")
         ? WebResponse.text(200, "change started")

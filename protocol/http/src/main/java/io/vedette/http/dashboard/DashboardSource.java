@@ -15,12 +15,12 @@ public interface DashboardSource {
   CompletionStage<String> slowCommands();
 
   /**
-   * Changes how large the database is; for whoever may do that.
+   * Changes the size of the database. The caller must have checked the user's permission.
    *
-   * @param name one of {@link io.vedette.protocol.topology.DatabaseSize}
+   * @param name one of the settings in {@link io.vedette.protocol.topology.DatabaseSize}
    */
   CompletionStage<WebResponse> resize(String name, String value);
 
-  /** Gives a shard another master; for whoever may do that. */
+  /** Starts a handover of a shard's master. The caller must have checked the user's permission. */
   CompletionStage<WebResponse> handOver(String shard);
 }

@@ -32,7 +32,7 @@ final class DirectorySync {
 
   private DirectorySync() {}
 
-  /** Whether an fsync of the folder, which has just failed, can never succeed there. */
+  /** Returns whether an fsync of the directory, which has just failed, can never succeed there. */
   static boolean isImpossible(Path directory) {
     if (!System.getProperty("os.name").equals("Linux")
         || !DirectorySync.class.getModule().isNativeAccessEnabled()) {

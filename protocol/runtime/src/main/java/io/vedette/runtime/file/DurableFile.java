@@ -55,8 +55,8 @@ public final class DurableFile {
   }
 
   /**
-   * The same, but until {@link #syncDirectory} a power cut may still bring the older file back: for
-   * whoever has to know whether it came so far.
+   * Like {@link #install}, but a power loss can restore the old file until {@link #syncDirectory}
+   * is called. For callers that need to know whether the rename itself succeeded.
    */
   public static void rename(Path temporary, Path target) throws IOException {
     Files.move(

@@ -25,9 +25,9 @@ public final class SharedFile {
   }
 
   /**
-   * Gives it a new text. Readers see the old one or the new one: a temporary file takes its place.
-   * Where that is impossible (a file that is mounted cannot be replaced, its folder may be
-   * read-only) the text is written in place, and permissions stay. Nothing else is left behind.
+   * Replaces the file's content atomically by renaming a temporary file. If that is impossible (the
+   * file is a mount point, or its directory is read-only), writes in place and keeps the existing
+   * permissions. Leaves no temporary file behind.
    */
   public static void write(Path file, byte[] text, Set<PosixFilePermission> permissions)
       throws IOException {

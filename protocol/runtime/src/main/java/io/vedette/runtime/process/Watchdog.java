@@ -85,7 +85,7 @@ public final class Watchdog {
         .start(() -> lookForEver(threads.stream().map(Watched::new).toList(), ends));
   }
 
-  /** Whether somebody starts this process again when it has ended by a fault. */
+  /** Returns whether a supervisor (systemd or Kubernetes) restarts this process after a failure. */
   static boolean isStartedAgain(Map<String, String> environment, long pid) {
     return Long.toString(pid).equals(environment.get(SYSTEMD))
         || environment.containsKey(KUBERNETES);

@@ -27,11 +27,11 @@ import java.util.Optional;
  */
 public final class Dialer {
   /**
-   * Whom to connect to, and how.
+   * The target and options of a connection.
    *
-   * @param source the local address; empty: any
-   * @param muxLogin present if a trunk is to be asked for: the command that gives leave for that,
-   *     or no bytes
+   * @param source the local address; empty for any
+   * @param muxLogin present to request a multiplexed connection: the command that authenticates for
+   *     it, or an empty array
    */
   public record Call(Endpoint to, int timeoutMs, String source, Optional<byte[]> muxLogin) {}
 
@@ -57,7 +57,7 @@ public final class Dialer {
     private final Call call;
     private final OutboundHandler caller;
 
-    /** The socket at first; the branch, once there is one. */
+    /** Initially the socket; the multiplexed stream once there is one. */
     private Channel channel;
 
     private boolean hasFailed;
@@ -99,7 +99,7 @@ public final class Dialer {
                   : caller);
     }
 
-    /** What a trunk reads is not the caller's alone. */
+    /** Null for a multiplexed stream, because its socket also reads data for other streams. */
     private PagedBytes incomplete() {
       return channel instanceof MuxStream ? null : caller.incomplete();
     }

@@ -27,31 +27,31 @@ import org.slf4j.LoggerFactory;
 abstract class MuxConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(MuxConnection.class);
 
-  /** Unsent bytes at which branches go on, and at which they wait for their turn. */
+  /** Backpressure thresholds in unsent bytes: streams resume at the first, pause at the second. */
   private static final WriteBufferWaterMark UNSENT =
       new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
-  /** Frames gather in buffers of this size. */
+  /** The size of the buffers in which outgoing frames are collected. */
   private static final int BUFFER_BYTES = 32 * 1024;
 
-  /** Less room than that is not worth a frame of its own. */
+  /** A buffer with less free space than this is written out instead of taking another frame. */
   private static final int MIN_ROOM_BYTES = 256;
 
   final Channel socket;
 
   private final IntObjectMap<MuxStream> muxStreams = new IntObjectHashMap<>();
 
-  /** Those that have something to send while the socket takes nothing, each once. */
+  /** The streams that wait for the socket to become writable, each listed once. */
   private final ArrayDeque<MuxStream> waiting = new ArrayDeque<>();
 
   private final Runnable flushTask = this::flush;
   private boolean flushScheduled;
   private ByteBuf out;
 
-  /** The beginning of a frame, as far as it has come. */
+  /** The part of the current frame header that has been received. */
   private final ByteBuf head = Unpooled.wrappedBuffer(new byte[MuxFrame.HEAD_BYTES]).clear();
 
-  /** Whose bytes are coming, and how many; null if that branch is closed already. */
+  /** The stream that receives the current DATA frame; null if it is already closed. */
   private MuxStream receiver;
 
   private int missingBytes;
@@ -61,10 +61,10 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     socket.config().setWriteBufferWaterMark(UNSENT).setAutoRead(true);
   }
 
-  /** The other side wants a new branch. */
+  /** Called when the peer opens a new stream. */
   abstract void onOpen(int id, int muxPort) throws ProtocolException;
 
-  /** The last branch has closed. */
+  /** Called when the last stream has closed. */
   abstract void onBare();
 
   // ---- input
@@ -130,15 +130,15 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  // ---- for branches
+  // ---- for streams
 
-  /** Makes a branch's handlers hear of it, and it of its frames. */
+  /** Routes frames to the stream and registers it with the event loop, activating its handlers. */
   final void add(MuxStream muxStream) {
     muxStreams.put(muxStream.number(), muxStream);
     socket.eventLoop().register(muxStream);
   }
 
-  /** A branch is closed; the other side is told. */
+  /** Removes a closed stream and notifies the peer. */
   final void remove(MuxStream muxStream) {
     muxStreams.remove(muxStream.number());
     waiting.remove(muxStream);
@@ -148,7 +148,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Whether a branch may send now; if not, it is told when. */
+  /** Returns whether a stream may send now. If not, it is resumed when the socket is writable. */
   final boolean isTurnOf(MuxStream muxStream) {
     if (!socket.isWritable() && !waiting.contains(muxStream)) {
       waiting.add(muxStream);
@@ -162,7 +162,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Takes a copy of the first bytes, at most so many; answers how many. */
+  /** Copies up to {@code maxBytes} leading bytes into a DATA frame and returns their number. */
   final int sendData(int id, ByteBuf bytes, int maxBytes) {
     ByteBuf to = writeBuffer();
     int n = Math.min(maxBytes, to.writableBytes() - MuxFrame.HEAD_BYTES);
@@ -171,7 +171,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     return n;
   }
 
-  /** Closes the socket behind all that was sent. */
+  /** Closes the socket after all pending output has been written. */
   final void close() {
     writeOut();
     socket.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
@@ -214,7 +214,7 @@ abstract class MuxConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  // ---- the end
+  // ---- closing
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {

@@ -7,13 +7,13 @@ import io.netty.buffer.ByteBuf;
  * stream id, and a 32-bit argument whose meaning depends on the type.
  */
 enum MuxFrame {
-  /** From the side that dialled: a new branch, to the door with that number. */
+  /** Sent by the connecting side: opens a new stream to the port with this number. */
   OPEN,
-  /** So many bytes of the branch follow. */
+  /** This many bytes of the stream follow. */
   DATA,
-  /** So many of its bytes were read, and as many more may come. */
+  /** Flow control: this many bytes of the stream were read, so as many more may be sent. */
   CREDIT,
-  /** The branch is closed: nothing more comes, and nothing is read. */
+  /** The stream is closed in both directions. */
   END;
 
   static final int HEAD_BYTES = 9;

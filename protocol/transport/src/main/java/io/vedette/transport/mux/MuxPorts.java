@@ -14,16 +14,16 @@ import java.util.function.Consumer;
  * addresses. Confined to that loop.
  */
 public final class MuxPorts {
-  /** No loop with fewer copies takes trunks: next to nothing would leave together. */
+  /** An event loop with fewer copies does not multiplex, because few writes would be batched. */
   public static final int MIN_COPIES = 4;
 
-  /** Tells this loop from all others, those of earlier processes too; 0 until somebody asks. */
+  /** A random id for this loop, distinct even from earlier processes; 0 until first needed. */
   private long loop;
 
   private final Map<Integer, Consumer<Channel>> open = new HashMap<>();
   private volatile boolean acceptsMuxes;
 
-  /** Says whether trunks are wanted from now on. From any thread. */
+  /** Sets whether new multiplexed connections are accepted. May be called from any thread. */
   public void setAcceptsMuxes(boolean wanted) {
     acceptsMuxes = wanted;
   }
@@ -33,24 +33,24 @@ public final class MuxPorts {
   }
 
   /**
-   * Branches may come to a port from now on.
+   * Starts accepting streams for a port.
    *
-   * @param accept gives each its handlers
+   * @param accept installs the handlers of each new stream
    */
   public void open(int port, Consumer<Channel> accept) {
     open.put(port, accept);
   }
 
-  /** No more of them may; those that are there stay. */
+  /** Stops accepting streams for a port. Existing streams stay open. */
   public void close(int port) {
     open.remove(port);
   }
 
   /**
-   * Makes a trunk of a connection that asks for it.
+   * Upgrades a connection to a multiplexed connection at the peer's request.
    *
-   * @param former its handler so far, which may still send the answer
-   * @return the answer; empty if it stays what it is
+   * @param former the connection's current handler, which may still send the reply
+   * @return the reply; empty if the connection is not upgraded
    */
   public Optional<String> upgradeToMux(Channel socket, ChannelHandler former) {
     if (!acceptsMuxes
@@ -91,7 +91,7 @@ public final class MuxPorts {
 
     @Override
     void onBare() {
-      // Another one may be on its way: who has dialled closes.
+      // A new stream may be in flight, so only the connecting side closes the socket.
     }
   }
 }

@@ -114,7 +114,7 @@ final class MuxStream extends AbstractChannel {
     closeIfOver();
   }
 
-  /** The peer has closed, or the trunk is lost. */
+  /** Called when the peer has closed the stream or the multiplexed connection is lost. */
   void onEnd() {
     isEnded = true;
     resumeWrites();

@@ -72,7 +72,7 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
         .toList();
   }
 
-  /** Whether somebody can connect to who has this key. */
+  /** Returns whether these protocols and ciphers allow a handshake with this server key. */
   boolean suit(PrivateKey key) {
     boolean rsa = key.getAlgorithm().startsWith("RSA");
     return protocols.contains(NEWER)

@@ -119,7 +119,7 @@ final class HandshakeThrottle<H extends ChannelHandler> extends ChannelDuplexHan
     }
   }
 
-  /** Whoever is refused at once is told so before he has said anything. */
+  /** Starts TLS early for a client that is rejected before it has sent anything. */
   @Override
   public void write(ChannelHandlerContext from, Object message, ChannelPromise promise) {
     if (encryption == null) {

@@ -89,7 +89,7 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
       PrivateKey proof =
           own ? key(TlsDirectives.CLIENT_KEY_FILE, TlsDirectives.CLIENT_KEY_PASS, shown[0]) : key;
       return common(SslContextBuilder.forClient().keyManager(proof, shown), authorities, ciphers)
-          // As with Redis: whoever has a certificate of these authorities is trusted.
+          // As in Redis, any certificate signed by these CAs is trusted, whatever its host name.
           .endpointIdentificationAlgorithm(null)
           .build();
     }
@@ -101,7 +101,7 @@ record TlsContexts(SslContext server, SslContext client, FileFingerprints files)
           config.get(TlsDirectives.CIPHERSUITES));
     }
 
-    /** They are not needed, but whoever names a file wants to know that it is none. */
+    /** The DH parameters are not used, but an invalid file is still reported to the operator. */
     private void checkParameters() throws IOException {
       if (!config.get(TlsDirectives.DH_PARAMETERS).isEmpty()) {
         PemFile.checkParameters(file(TlsDirectives.DH_PARAMETERS));

@@ -16,7 +16,7 @@ final class MasterMonitor {
   /** A master that calls itself a replica is down so many INFOs later than one that is silent. */
   private static final int WRONG_ROLE_INFOS = 10;
 
-  /** So long nothing is found out after a reset: whoever asked for it can see that it was done. */
+  /** How long discovery pauses after a reset, so that the client can observe the reset state. */
   private static final long BLANK_MS = 200;
 
   /** So long the first connections of a process may take on a busy machine. */
@@ -35,7 +35,7 @@ final class MasterMonitor {
   private long blankUntilMs;
 
   /**
-   * @param byLink where all vigils enter their connections
+   * @param byLink the map, shared by all monitors, from connection id to the owning monitor
    */
   MasterMonitor(SentinelContext context, MonitoredMaster master, Map<Long, MasterMonitor> byLink) {
     this.context = context;
@@ -71,7 +71,7 @@ final class MasterMonitor {
     return peer;
   }
 
-  /** Makes the connections to the servers anew, with the settings that hold now. */
+  /** Reconnects to the servers with the current settings. */
   void reconnectServers() {
     master
         .servers()
@@ -88,7 +88,7 @@ final class MasterMonitor {
     byLink.put(link.id, this);
   }
 
-  /** Forgets all but the master's address, to find out anew. */
+  /** Forgets everything except the master's address, and restarts discovery. */
   void reset() {
     master.replicas.values().forEach(this::drop);
     master.replicas.clear();
@@ -167,8 +167,8 @@ final class MasterMonitor {
   }
 
   /**
-   * Judges anew by all that is known, and acts. After an absence of this sentinel silence proves
-   * nothing, but a refusal still does.
+   * Reevaluates the state of all instances and acts on it. In tilt mode, a missing reply is no
+   * evidence of failure, but a refused connection still is.
    */
   void evaluate(boolean isTilted) {
     for (Instance instance : instances()) {
@@ -198,7 +198,10 @@ final class MasterMonitor {
     return master.server.isDown() && (!isTilted || master.server.link.isProvenDead());
   }
 
-  /** Somebody asks about the master, so one that had not noticed its end may have by now. */
+  /**
+   * Asks again the peers that have not reported the master down. Called when another sentinel asks
+   * about the master, because they may have noticed the failure by now.
+   */
   void askDoubters() {
     for (PeerSentinel peer : master.peers.values()) {
       if (master.agreedDownMs < 0 && !peer.reportsMasterDown) {

@@ -11,7 +11,7 @@ import java.util.Set;
 final class MonitorCommands {
   private static final String OK = "OK";
 
-  /** After these the servers are to be greeted anew. */
+  /** The options whose change requires a new handshake with the servers. */
   private static final Set<String> GREETINGS = Set.of("auth-pass", "auth-user", "rename-command");
 
   private static final Set<String> SCRIPTS =

@@ -40,9 +40,9 @@ final class RedisElection {
   }
 
   /**
-   * Asks whoever has not been asked lately.
+   * Queries the peers that have not been queried recently.
    *
-   * @param epoch in which this sentinel stands for election; -1 if it does not
+   * @param epoch the epoch in which this sentinel is a candidate; -1 if it is not one
    */
   void ask(MonitoredMaster master, long epoch) {
     long nowMs = context.nowMs;

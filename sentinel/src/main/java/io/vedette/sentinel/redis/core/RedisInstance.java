@@ -25,12 +25,12 @@ final class RedisInstance extends Instance {
   /** Since when it says that it is what it says. */
   long roleSinceMs;
 
-  /** Since when it follows somebody else than it should; -1 if it does not. */
+  /** Since when it has been replicating from the wrong master; -1 if it is not. */
   long astraySinceMs = -1;
 
   /**
-   * Whether this process was seen as a replica. A master that was not has come back from its end;
-   * one that was has been promoted by somebody.
+   * Whether this process has been seen as a replica. If it now reports being a master, true means
+   * that it was promoted, and false that it is an old master that has come back.
    */
   boolean hasFollowed;
 

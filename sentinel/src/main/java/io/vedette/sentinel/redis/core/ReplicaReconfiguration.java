@@ -138,7 +138,7 @@ final class ReplicaReconfiguration {
     context.publishEvent(event, master.describe(replica));
   }
 
-  /** Brings back a server that is master beside the master, or follows somebody else. */
+  /** Reconfigures a replica that claims to be a master or replicates from the wrong master. */
   void correct(RedisInstance replica) {
     if (isReconfiguring || master.leads(replica) || !replica.link.isOpen()) {
       replica.astraySinceMs = -1;

@@ -16,10 +16,10 @@ public enum SentinelPeriod {
   TILT_TRIGGER(2_000),
   TILT_PERIOD(5_000),
 
-  /** After so long a replica that was told to follow and does not is told anew. */
+  /** How long a replica may take to follow the new master before the command is sent again. */
   SLAVE_RECONF_TIMEOUT(10_000),
 
-  /** A connection that has gone silent is made anew, but no more often than so. */
+  /** The minimum interval between reconnects of an unresponsive connection. */
   MIN_LINK_RECONNECT_PERIOD(15_000),
 
   /** The longest election, and how long a failover is left to another sentinel. */
