@@ -26,11 +26,11 @@ import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.effect.WriteAhead;
 import io.vedette.sentinel.election.Election;
 import io.vedette.sentinel.election.ElectionState;
-import io.vedette.sentinel.failover.Acceptor;
 import io.vedette.sentinel.failover.Leader;
-import io.vedette.sentinel.failover.Plan;
+import io.vedette.sentinel.failover.LeaderPlan;
 import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
+import io.vedette.sentinel.failover.TopologyAcceptor;
 import io.vedette.sentinel.failover.TopologyPublisher;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
@@ -67,7 +67,7 @@ public final class SentinelCore {
   private final TickScheduler tickScheduler;
   private final HealthMonitor monitor;
   private final Election election;
-  private final Acceptor acceptor;
+  private final TopologyAcceptor acceptor;
   private final Reconciler reconciler;
   private final MasterRebalancer masterRebalancer;
   private final SlotRebalancer slotRebalancer;
@@ -92,7 +92,7 @@ public final class SentinelCore {
     LeaseGrants promises = new LeaseGrants(nowMs, config.downAfterMs());
     monitor = new HealthMonitor(config, ledger, promises, nowMs);
     election = new Election(config, ledger, monitor, promises, random);
-    acceptor = new Acceptor(config, ledger, monitor, promises);
+    acceptor = new TopologyAcceptor(config, ledger, monitor, promises);
     reconciler = new Reconciler(config, ledger, monitor);
     masterRebalancer = new MasterRebalancer(config, ledger, monitor, nowMs);
     slotRebalancer = new SlotRebalancer(config, ledger, monitor, nowMs);
@@ -337,7 +337,7 @@ public final class SentinelCore {
   }
 
   private void standAndLead(long nowMs) {
-    Plan plan = reconciler.assess(nowMs);
+    LeaderPlan plan = reconciler.assess(nowMs);
     if (!plan.isEmpty()) {
       tickScheduler.alert(nowMs);
     }
@@ -367,13 +367,13 @@ public final class SentinelCore {
     }
   }
 
-  private void lead(long epoch, Plan plan, long nowMs) {
+  private void lead(long epoch, LeaderPlan plan, long nowMs) {
     if (leader.isEmpty() || leader.get().epoch() != epoch) {
       endLeadership();
       leader = Optional.of(new Leader(config, ledger, monitor, acceptor, reconciler, epoch, nowMs));
     }
     Leader leading = leader.get();
-    Plan now = plan;
+    LeaderPlan now = plan;
     Optional<Topology> committed = leading.advance(now, nowMs, out);
     while (committed.isPresent()) {
       publisher.sendToAll(committed.get(), nowMs, out);

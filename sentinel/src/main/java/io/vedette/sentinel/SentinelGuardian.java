@@ -66,8 +66,8 @@ final class SentinelGuardian {
   }
 
   /**
-   * @param loop the event loop for the API and the liveness connections; must belong to
-   *     {@code transport}
+   * @param loop the event loop for the API and the liveness connections; must belong to {@code
+   *     transport}
    * @param ready completed when the process is serving, or with the reason why it cannot start
    * @param wire the transport to the other processes
    * @param routes the routes of the HTTP port

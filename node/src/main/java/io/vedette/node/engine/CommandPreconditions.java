@@ -1,6 +1,6 @@
 package io.vedette.node.engine;
 
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.protocol.command.CommandFlag;
@@ -27,7 +27,7 @@ public final class CommandPreconditions {
   public static final String OOM = "OOM command not allowed when used memory > 'maxmemory'.";
 
   private static final String NO_MULTI = "ERR Command not allowed inside a transaction";
-  private static final String LOST_LEAVE =
+  private static final String PERMISSION_REVOKED =
       "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
           + " call. This command is no longer allowed for the following reason: ";
   private static final String LOADING = "LOADING Redis is loading the dataset in memory";
@@ -97,7 +97,7 @@ public final class CommandPreconditions {
     if (transaction != null && spec.has(CommandFlag.NO_MULTI)) {
       return NO_MULTI;
     }
-    Denial denial = access.checkAndLog(session, spec, batch, command);
+    AclDenial denial = access.checkAndLog(session, spec, batch, command);
     if (denial != null) {
       return denial.toClient(session.account().user().name());
     }
@@ -116,15 +116,15 @@ public final class CommandPreconditions {
    * Returns the error for a queued command that its user is no longer permitted to run, or null.
    */
   String refusalAtExec(CommandSpec spec, Session session, CommandBatch batch, int command) {
-    Denial denial = access.denial(session, spec, batch, command);
+    AclDenial denial = access.denial(session, spec, batch, command);
     if (denial == null) {
       return null;
     }
     access.logDenial(session, denial, DenialLog.Context.MULTI);
-    return LOST_LEAVE + lost(denial);
+    return PERMISSION_REVOKED + lost(denial);
   }
 
-  private static String lost(Denial denial) {
+  private static String lost(AclDenial denial) {
     return switch (denial.reason()) {
       case COMMAND -> "no permission to execute the command or subcommand";
       case KEY -> "no permission to touch the specified keys";

@@ -22,8 +22,8 @@ public interface CopyState {
   String readRefusal(Session client);
 
   /**
-   * Returns the error with which clients' writes are refused ({@code READONLY ...},
-   * {@code NOREPLICAS ...}), or null if they are accepted.
+   * Returns the error with which clients' writes are refused ({@code READONLY ...}, {@code
+   * NOREPLICAS ...}), or null if they are accepted.
    *
    * @param client the requesting client; null for one with default settings
    */
@@ -38,8 +38,8 @@ public interface CopyState {
   }
 
   /**
-   * Returns the error with which writes and PING are refused after a disk error
-   * ({@code MISCONF ...}), or null.
+   * Returns the error with which writes and PING are refused after a disk error ({@code MISCONF
+   * ...}), or null.
    */
   default String diskRefusal() {
     return null;

@@ -77,8 +77,8 @@ public final class HeldReplies {
   }
 
   /**
-   * Returns the offset that a reply must wait for. The parameters are those of
-   * {@link #requiredPolicy}.
+   * Returns the offset that a reply must wait for. The parameters are those of {@link
+   * #requiredPolicy}.
    */
   static long offset(boolean wrote, long shown, long writtenOffset) {
     return wrote ? writtenOffset : Math.min(shown, writtenOffset);

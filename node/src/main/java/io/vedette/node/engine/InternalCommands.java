@@ -26,7 +26,7 @@ public final class InternalCommands {
   private final ClientPause pause;
   private final ScriptScheduler scriptScheduler;
   private final BlockedClientHandler blocking;
-  private final StreamExecutor replayer;
+  private final ReplicationStreamExecutor replayer;
   private final ReplyBuffer reply = ReplyBuffer.limited();
   private final Execution execution;
 
@@ -47,7 +47,7 @@ public final class InternalCommands {
     this.pause = pause;
     this.scriptScheduler = scriptScheduler;
     this.blocking = pipeline.blocking();
-    this.replayer = new StreamExecutor(keyspace, copy.commands(), copy.server(), clock);
+    this.replayer = new ReplicationStreamExecutor(keyspace, copy.commands(), copy.server(), clock);
     this.execution = new Execution(keyspace, copy.server(), reply, _ -> {});
     execution.events(copy.events());
   }

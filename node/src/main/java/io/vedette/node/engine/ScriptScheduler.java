@@ -39,7 +39,7 @@ public final class ScriptScheduler {
   private boolean running;
 
   public ScriptScheduler(
-      RunningScripts scripts, CommandInvoker invoker, ShardClock clock, ShardPorts ports) {
+      RunningScripts scripts, CommandInvoker invoker, ShardClock clock, ShardRuntime ports) {
     this.scripts = scripts;
     this.invoker = invoker;
     this.clock = clock;

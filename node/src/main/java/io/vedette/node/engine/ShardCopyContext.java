@@ -19,7 +19,7 @@ public final class ShardCopyContext {
   private final CopySettings settings;
   private final ShardClock clock;
   private final RandomGenerator random;
-  private final ShardPorts ports;
+  private final ShardRuntime ports;
   private final Keyspace keyspace;
   private final Commands commands = new Commands(CommandTable.standard());
   private final CopyStats stats = new CopyStats(commands.table());
@@ -45,7 +45,7 @@ public final class ShardCopyContext {
       CopySettings settings,
       ShardClock clock,
       RandomGenerator random,
-      ShardPorts ports,
+      ShardRuntime ports,
       Keyspace keyspace,
       Authenticator authenticator) {
     this.settings = settings;
@@ -103,7 +103,7 @@ public final class ShardCopyContext {
   }
 
   /** Returns the interfaces to the runtime that hosts the copy. */
-  public ShardPorts ports() {
+  public ShardRuntime ports() {
     return ports;
   }
 

@@ -54,7 +54,7 @@ public final class ShardCore {
   private final PushMessages pushes;
   private final CommandObserver observation;
   private final ClientPause pause;
-  private final Evictor evictor;
+  private final EvictionHook evictor;
   private final ShardClock clock;
   private final CommandInvoker invoker;
   private final BlockedClientHandler blocking;
@@ -81,7 +81,7 @@ public final class ShardCore {
       WriteStream stream,
       CommandObserver observation,
       ClientPause pause,
-      Evictor evictor,
+      EvictionHook evictor,
       ScriptScheduler scriptScheduler) {
     this.keyspace = of.keyspace();
     this.commands = of.commands();

@@ -15,7 +15,7 @@ public final class ShardRunner implements ShardInbox {
   private static final long TICK_EVERY_NS = 100_000_000;
 
   private final ScheduledExecutorService loop;
-  private final ChildrenAdapter children;
+  private final ChildActorsAdapter children;
   private volatile ShardInbox way = this::tellLoop;
   // Of the shard's thread.
   private ShardMessageHandler handler;
@@ -31,11 +31,11 @@ public final class ShardRunner implements ShardInbox {
    */
   public ShardRunner(
       ScheduledExecutorService loop,
-      Function<ShardPorts, ShardMessageHandler> assembly,
+      Function<ShardRuntime, ShardMessageHandler> assembly,
       Consumer<Throwable> failed,
       Runnable actorWanted) {
     this.loop = loop;
-    this.children = new ChildrenAdapter(actorWanted);
+    this.children = new ChildActorsAdapter(actorWanted);
     loop.execute(
         () -> {
           try {
@@ -46,9 +46,9 @@ public final class ShardRunner implements ShardInbox {
         });
   }
 
-  private void begin(Function<ShardPorts, ShardMessageHandler> assembly) {
-    ShardPorts ports =
-        new ShardPorts(
+  private void begin(Function<ShardRuntime, ShardMessageHandler> assembly) {
+    ShardRuntime ports =
+        new ShardRuntime(
             children,
             loop,
             this,
@@ -100,7 +100,7 @@ public final class ShardRunner implements ShardInbox {
    * @param adoption makes it the one who starts those who work for the copy; runs in its turn
    * @return what it does about each message
    */
-  ShardMessageHandler handOver(ShardInbox actor, Consumer<ChildrenAdapter> adoption) {
+  ShardMessageHandler handOver(ShardInbox actor, Consumer<ChildActorsAdapter> adoption) {
     // What the loop was told before comes first, and an actor may start others only in its turn.
     loop.execute(
         () -> {

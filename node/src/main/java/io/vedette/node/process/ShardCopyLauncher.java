@@ -13,8 +13,8 @@ import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardMessageHandler;
-import io.vedette.node.engine.ShardPorts;
 import io.vedette.node.engine.ShardRunner;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.engine.socket.ShardPort;
@@ -113,8 +113,8 @@ public final class ShardCopyLauncher {
   }
 
   /**
-   * Starts a copy. It serves clients before its actor starts; see
-   * {@link io.vedette.node.engine.ShardActor}.
+   * Starts a copy. It serves clients before its actor starts; see {@link
+   * io.vedette.node.engine.ShardActor}.
    *
    * @param loop the index of its event loop
    * @param port the port that it listens on and announces to masters
@@ -152,7 +152,7 @@ public final class ShardCopyLauncher {
   }
 
   /** Builds and starts the copy, on its own thread. */
-  private ShardMessageHandler assemble(ShardPorts ports) {
+  private ShardMessageHandler assemble(ShardRuntime ports) {
     ConfigSet config = host.config();
     CopySettings settings = new CopySettings(config, host.loops().executor(loop));
     ShardCopyContext copy =
@@ -217,7 +217,7 @@ public final class ShardCopyLauncher {
   }
 
   /** Tells of failures on the copy's thread. */
-  private record Shutdowns(GracefulShutdown gracefulShutdown, ShardPorts ports)
+  private record Shutdowns(GracefulShutdown gracefulShutdown, ShardRuntime ports)
       implements ProcessCommands.Shutdowns {
     @Override
     public void request(ShutdownRequest request, Runnable failed) {

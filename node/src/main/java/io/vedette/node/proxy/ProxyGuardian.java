@@ -42,7 +42,7 @@ public final class ProxyGuardian {
   private static final Config END =
       ConfigFactory.parseString(
           "akka.coordinated-shutdown.phases.service-unbind.timeout = "
-              + 2 * ProxyPort.FAREWELL_MS
+              + 2 * ProxyPort.HANDOFF_TIMEOUT_MS
               + "ms");
 
   private ProxyGuardian() {}

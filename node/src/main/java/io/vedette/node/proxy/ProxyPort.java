@@ -56,7 +56,7 @@ public final class ProxyPort implements AutoCloseable {
    * How long clients have to receive their outstanding replies when the proxy stops and a successor
    * already accepts new connections.
    */
-  static final long FAREWELL_MS = 10_000;
+  static final long HANDOFF_TIMEOUT_MS = 10_000;
 
   /** Then idle clients are closed one after the other, since many come back at once. */
   private static final long IDLE_OVER_MS = 1_000;
@@ -314,7 +314,7 @@ public final class ProxyPort implements AutoCloseable {
     group.schedule(() -> {}, LATE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     if (!door.isEmpty()) {
       try (SocketHandoffChannel way = SocketHandoffChannel.to(Path.of(door))) {
-        close(FAREWELL_MS, IDLE_OVER_MS, way);
+        close(HANDOFF_TIMEOUT_MS, IDLE_OVER_MS, way);
         return;
       } catch (IOException e) {
         LOG.warn(
@@ -322,7 +322,7 @@ public final class ProxyPort implements AutoCloseable {
             e.getMessage());
       }
     }
-    close(FAREWELL_MS, IDLE_OVER_MS, null);
+    close(HANDOFF_TIMEOUT_MS, IDLE_OVER_MS, null);
   }
 
   private void close(long lastAnswersMs, long idleOverMs, SocketHandoffChannel way) {

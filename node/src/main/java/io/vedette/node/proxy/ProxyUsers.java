@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
@@ -82,7 +82,7 @@ final class ProxyUsers {
     if (user.isUnlimited()) {
       return null;
     }
-    Denial denial = access.checkAndLog(client, spec, batch, command);
+    AclDenial denial = access.checkAndLog(client, spec, batch, command);
     return denial == null ? null : denial.toClient(user.name());
   }
 

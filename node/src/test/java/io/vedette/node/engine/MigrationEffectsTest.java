@@ -256,8 +256,8 @@ class MigrationEffectsTest {
   private final class Reader {
     final Keyspace keyspace = new Keyspace(16, new Random(1), (database, key) -> {});
     private final SlotStreamFilter filter;
-    private final StreamExecutor executor =
-        new StreamExecutor(keyspace, rig.commands, rig.server, rig.copy.clock());
+    private final ReplicationStreamExecutor executor =
+        new ReplicationStreamExecutor(keyspace, rig.commands, rig.server, rig.copy.clock());
 
     Reader(boolean filters) {
       filter = filters ? new SlotStreamFilter(LEAVING) : null;

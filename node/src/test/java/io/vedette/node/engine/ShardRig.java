@@ -129,7 +129,7 @@ public final class ShardRig {
             new CopySettings(config, Runnable::run),
             new RigClock(),
             new Random(shard == null ? 3 : shard.hashCode()),
-            new ShardPorts(
+            new ShardRuntime(
                 null,
                 null,
                 this::on,

@@ -58,7 +58,7 @@ public final class MembershipAdapter {
   private static final String LEAVES = " leaves";
 
   /** For the word that this process leaves. */
-  private static final int FAREWELL_MS = 500;
+  private static final int HANDOFF_TIMEOUT_MS = 500;
 
   /**
    * A member that is unreachable for this long is removed if it blocks others from joining. It must
@@ -286,7 +286,7 @@ public final class MembershipAdapter {
                 .filter(sentinel -> !sentinel.equals(wire.control()))
                 .map(sentinel -> wire.queries().ask(sentinel, subject(), handoff))
                 .toArray(CompletableFuture[]::new))
-        .orTimeout(FAREWELL_MS, TimeUnit.MILLISECONDS)
+        .orTimeout(HANDOFF_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .handle((heard, failure) -> Done.getInstance());
   }
 }

@@ -28,7 +28,7 @@ public final class DumpPayload {
   /** The same, with long strings compressed or not. */
   public static byte[] of(int type, boolean compresses, Consumer<RdbWriter> value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), compresses);
+    RdbWriter out = new RdbWriter(SynchronousDraftSink.ofValue(bytes::write), compresses);
     out.writeByte(type);
     value.accept(out);
     out.flush();

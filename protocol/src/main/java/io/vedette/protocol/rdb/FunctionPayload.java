@@ -13,7 +13,7 @@ public final class FunctionPayload {
   /** The payload of these sources. */
   public static byte[] of(Collection<byte[]> sources) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbWriter out = new RdbWriter(ImmediateDrafts.ofValue(bytes::write), true);
+    RdbWriter out = new RdbWriter(SynchronousDraftSink.ofValue(bytes::write), true);
     sources.forEach(out::writeFunction);
     out.flush();
     return DumpPayload.withFooter(bytes.toByteArray(), RdbFormat.WRITTEN_VERSION);

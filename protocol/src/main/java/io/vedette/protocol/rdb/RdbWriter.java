@@ -34,7 +34,7 @@ public final class RdbWriter {
    * @param compress whether long strings are compressed, {@code rdbcompression}
    */
   public RdbWriter(RdbSink sink, boolean compress) {
-    this(new ImmediateDrafts(sink), compress);
+    this(new SynchronousDraftSink(sink), compress);
   }
 
   /**

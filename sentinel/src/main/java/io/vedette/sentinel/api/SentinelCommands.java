@@ -1,6 +1,6 @@
 package io.vedette.sentinel.api;
 
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
 import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -131,7 +131,7 @@ final class SentinelCommands {
     if (session.mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
       return "NOAUTH Authentication required.";
     }
-    Denial denial = context.users().access().checkAndLog(session, spec, batch, 0);
+    AclDenial denial = context.users().access().checkAndLog(session, spec, batch, 0);
     if (denial != null) {
       return denial.toClient(session.account().user().name());
     }

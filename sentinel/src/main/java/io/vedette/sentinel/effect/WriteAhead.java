@@ -95,8 +95,8 @@ public final class WriteAhead {
   }
 
   /**
-   * Returns the messages that the last write unblocked, and the next write. Call after
-   * {@link #onPersisted}.
+   * Returns the messages that the last write unblocked, and the next write. Call after {@link
+   * #onPersisted}.
    */
   public List<Effect> release(long nowMs) {
     List<Effect> ready = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class FailoverStateMachine {
   /** How long after the first reply to keep waiting for more copies, if enough have replied. */
   static final int LATECOMERS_MS = 300;
 
-  private static final int RESEAL_MS = 20;
+  private static final int REFENCE_MS = 20;
   private static final int GIVE_UP_MS = 1_500;
 
   private final SentinelConfig config;
@@ -121,7 +121,7 @@ public final class FailoverStateMachine {
   }
 
   public void onFenceAck(FenceAck ack, long nowMs, Outbox out) {
-    if (!(state instanceof Fencing sealing) || ack.asked() != epoch) {
+    if (!(state instanceof Fencing fencing) || ack.asked() != epoch) {
       return;
     }
     if (ack.epoch() > epoch) {
@@ -131,10 +131,10 @@ public final class FailoverStateMachine {
     if (shard.copy(ack.node()).isEmpty() || isReplacedProcess(ack)) {
       return;
     }
-    Map<String, FenceAck> answers = new HashMap<>(sealing.answers());
+    Map<String, FenceAck> answers = new HashMap<>(fencing.answers());
     answers.put(ack.node(), ack);
-    long first = sealing.firstAnswerMs() < 0 ? nowMs : sealing.firstAnswerMs();
-    state = new Fencing(sealing.sinceMs(), sealing.sentMs(), first, answers);
+    long first = fencing.firstAnswerMs() < 0 ? nowMs : fencing.firstAnswerMs();
+    state = new Fencing(fencing.sinceMs(), fencing.sentMs(), first, answers);
     decide(nowMs, out);
   }
 
@@ -144,29 +144,29 @@ public final class FailoverStateMachine {
 
   public void tick(long nowMs, Outbox out) {
     decide(nowMs, out);
-    if (!(state instanceof Fencing sealing)) {
+    if (!(state instanceof Fencing fencing)) {
       return;
     }
-    if (nowMs - sealing.sinceMs() >= GIVE_UP_MS) {
+    if (nowMs - fencing.sinceMs() >= GIVE_UP_MS) {
       giveUp(out);
-    } else if (nowMs - sealing.sentMs() >= RESEAL_MS) {
+    } else if (nowMs - fencing.sentMs() >= REFENCE_MS) {
       sendFences(out);
-      state = new Fencing(sealing.sinceMs(), nowMs, sealing.firstAnswerMs(), sealing.answers());
+      state = new Fencing(fencing.sinceMs(), nowMs, fencing.firstAnswerMs(), fencing.answers());
     }
   }
 
   private void decide(long nowMs, Outbox out) {
-    if (state instanceof Fencing sealing) {
+    if (state instanceof Fencing fencing) {
       if (planned) {
-        decideHandover(sealing, out);
+        decideHandover(fencing, out);
       } else {
-        decideFailover(sealing, nowMs, out);
+        decideFailover(fencing, nowMs, out);
       }
     }
   }
 
-  private void decideFailover(Fencing sealing, long nowMs, Outbox out) {
-    Collection<FenceAck> answers = sealing.answers().values();
+  private void decideFailover(Fencing fencing, long nowMs, Outbox out) {
+    Collection<FenceAck> answers = fencing.answers().values();
     int expected = 0;
     int dead = 0;
     int asleep = 0;
@@ -174,7 +174,7 @@ public final class FailoverStateMachine {
       Optional<CopyObservation> seen = monitor.copy(shard.name(), copy.node());
       boolean refused = seen.map(CopyObservation::isRefused).orElse(false);
       boolean down = seen.map(CopyObservation::isDown).orElse(false);
-      boolean answered = sealing.answers().containsKey(copy.node());
+      boolean answered = fencing.answers().containsKey(copy.node());
       boolean gone = refused && !answered;
       boolean leftFiles = gone && seen.get().isPersistent();
       dead += gone && !leftFiles ? 1 : 0;
@@ -183,7 +183,7 @@ public final class FailoverStateMachine {
     }
     long downSince = monitor.failureDetector().sinceMs(shard);
     boolean patient = downSince >= 0 && nowMs - downSince >= config.failoverTimeoutMs();
-    boolean late = sealing.firstAnswerMs() >= 0 && nowMs - sealing.firstAnswerMs() >= LATECOMERS_MS;
+    boolean late = fencing.firstAnswerMs() >= 0 && nowMs - fencing.firstAnswerMs() >= LATECOMERS_MS;
     boolean ready =
         switch (FenceQuorum.judge(
             answers, shard.copies().size(), expected, dead, asleep, patient)) {
@@ -199,13 +199,13 @@ public final class FailoverStateMachine {
     }
   }
 
-  private void decideHandover(Fencing sealing, Outbox out) {
-    FenceAck master = sealing.answers().get(shard.master());
+  private void decideHandover(Fencing fencing, Outbox out) {
+    FenceAck master = fencing.answers().get(shard.master());
     if (master == null || master.incarnation() != shard.masterIncarnation()) {
       return;
     }
     List<FenceAck> caughtUp =
-        sealing.answers().values().stream()
+        fencing.answers().values().stream()
             .filter(answer -> !answer.node().equals(shard.master()))
             .filter(answer -> successor.isEmpty() || successor.get().equals(answer.node()))
             .filter(answer -> hasAllOf(master.progress(), answer.progress()))

@@ -25,7 +25,8 @@ import java.util.Optional;
 
 /**
  * Does the work of an elected sentinel during its epoch. It first completes any change that a
- * previous leader left unfinished, then executes the {@link Plan} for several shards concurrently.
+ * previous leader left unfinished, then executes the {@link LeaderPlan} for several shards
+ * concurrently.
  *
  * <p>Proposals are sequential, each based on the previous one. A shard changes at most once per
  * epoch; its next change needs a new epoch.
@@ -36,14 +37,14 @@ public final class Leader {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
-  private final Acceptor acceptor;
+  private final TopologyAcceptor acceptor;
   private final Reconciler reconciler;
   private final long epoch;
   private final Map<String, FailoverStateMachine> machines = new LinkedHashMap<>();
   private final List<SlotHandover> slotHandovers = new ArrayList<>();
   private final List<CopyRemoval> removals = new ArrayList<>();
   private long revision;
-  private Optional<Proposal> proposal = Optional.empty();
+  private Optional<TopologyProposal> proposal = Optional.empty();
   private boolean failed;
   private boolean adopted;
 
@@ -54,7 +55,7 @@ public final class Leader {
       SentinelConfig config,
       VoteLedger ledger,
       HealthMonitor monitor,
-      Acceptor acceptor,
+      TopologyAcceptor acceptor,
       Reconciler reconciler,
       long epoch,
       long nowMs) {
@@ -81,7 +82,7 @@ public final class Leader {
   }
 
   /** Returns whether no work is in progress and none can be started in this epoch. */
-  public boolean isIdle(Plan plan) {
+  public boolean isIdle(LeaderPlan plan) {
     return machines.values().stream().noneMatch(FailoverStateMachine::isActive)
         && awaitsNoAnswer()
         && !hasStartable(plan);
@@ -95,7 +96,7 @@ public final class Leader {
     return proposal.isEmpty() && machinesRest && slotsRest && copiesRest;
   }
 
-  private boolean hasStartable(Plan plan) {
+  private boolean hasStartable(LeaderPlan plan) {
     return plan.placement()
         || isUncommitted()
         || plan.failovers().stream().anyMatch(this::isStartable)
@@ -136,7 +137,7 @@ public final class Leader {
   }
 
   /** Advances all work as far as possible. Returns a topology if one has just been committed. */
-  public Optional<Topology> advance(Plan plan, long nowMs, Outbox out) {
+  public Optional<Topology> advance(LeaderPlan plan, long nowMs, Outbox out) {
     // Give up when blocked for longer than any lease lasts. A new epoch can restart all the work.
     if (!awaitsNoAnswer()) {
       workedMs = nowMs;
@@ -167,7 +168,7 @@ public final class Leader {
     return proposeWhatIsReady(plan, nowMs, out);
   }
 
-  private void handOverSlots(Plan plan, long nowMs, Outbox out) {
+  private void handOverSlots(LeaderPlan plan, long nowMs, Outbox out) {
     Topology committed = ledger.committed();
     for (SlotMove move : plan.ready()) {
       if (isStartable(move, committed)) {
@@ -185,7 +186,7 @@ public final class Leader {
     }
   }
 
-  private void removeCopies(Plan plan, long nowMs, Outbox out) {
+  private void removeCopies(LeaderPlan plan, long nowMs, Outbox out) {
     plan.dropped()
         .filter(this::isStartable)
         .ifPresent(
@@ -225,7 +226,7 @@ public final class Leader {
     }
   }
 
-  private Optional<Topology> proposeWhatIsReady(Plan plan, long nowMs, Outbox out) {
+  private Optional<Topology> proposeWhatIsReady(LeaderPlan plan, long nowMs, Outbox out) {
     Topology base = ledger.committed();
     if (base.isNone()) {
       return plan.placement() ? propose(place(nowMs), List.of(), nowMs, out) : Optional.empty();
@@ -264,7 +265,7 @@ public final class Leader {
     return next.equals(base) ? Optional.empty() : propose(next, released, nowMs, out);
   }
 
-  private static Topology place(Topology topology, Plan plan) {
+  private static Topology place(Topology topology, LeaderPlan plan) {
     Topology next = topology;
     for (Map.Entry<String, List<CopyLocation>> placed : plan.placed().entrySet()) {
       Shard shard = next.shard(placed.getKey()).orElseThrow();
@@ -293,8 +294,9 @@ public final class Leader {
       return Optional.empty();
     }
     revision++;
-    Proposal next =
-        new Proposal(config, topology.at(new TopologyVersion(epoch, revision)), released, nowMs);
+    TopologyProposal next =
+        new TopologyProposal(
+            config, topology.at(new TopologyVersion(epoch, revision)), released, nowMs);
     out.persist(ledger.accept(next.topology()));
     next.send(nowMs, out);
     proposal = Optional.of(next);
@@ -309,7 +311,7 @@ public final class Leader {
     }
   }
 
-  private Optional<Topology> awaitAcceptance(Proposal pending, long nowMs, Outbox out) {
+  private Optional<Topology> awaitAcceptance(TopologyProposal pending, long nowMs, Outbox out) {
     if (ledger.isAcceptanceDurable(pending.topology().version())) {
       pending.grant(config.control());
     }

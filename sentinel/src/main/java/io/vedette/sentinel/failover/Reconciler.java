@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the observed state of the cluster with the desired state and computes the {@link Plan}.
+ * Compares the observed state of the cluster with the desired state and computes the {@link
+ * LeaderPlan}.
  */
 public final class Reconciler {
   /** How long an unfinished change is left to the leader that began it. */
@@ -109,11 +110,11 @@ public final class Reconciler {
     handovers.remove(shard);
   }
 
-  public Plan assess(long nowMs) {
+  public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
     boolean adoption = isUnfinished(nowMs);
     if (committed.isNone()) {
-      return new Plan(
+      return new LeaderPlan(
           List.of(),
           List.of(),
           List.of(),
@@ -139,7 +140,7 @@ public final class Reconciler {
         reappointments.add(shard);
       }
     }
-    return new Plan(
+    return new LeaderPlan(
         failovers,
         planned,
         reappointments,
@@ -172,7 +173,7 @@ public final class Reconciler {
    * What decides whether an election for this agenda can lead to anything: equal to the last one
    * while another try would end as the last did.
    */
-  public Object circumstances(Plan plan, long nowMs) {
+  public Object circumstances(LeaderPlan plan, long nowMs) {
     if (plan.isEmpty()) {
       return plan;
     }

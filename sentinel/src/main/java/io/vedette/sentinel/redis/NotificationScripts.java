@@ -1,7 +1,7 @@
 package io.vedette.sentinel.redis;
 
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.sentinel.redis.core.SentinelPeriod;
+import io.vedette.sentinel.redis.core.SentinelInterval;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class NotificationScripts {
   }
 
   private final File folder;
-  private final ToLongFunction<SentinelPeriod> periodsMs;
+  private final ToLongFunction<SentinelInterval> periodsMs;
 
   /** A start takes tens of milliseconds on a busy machine, and a failover has a dozen of them. */
   private final Executor starter =
@@ -58,7 +58,7 @@ final class NotificationScripts {
   /**
    * @param folder the working directory of the scripts
    */
-  NotificationScripts(File folder, ToLongFunction<SentinelPeriod> periodsMs) {
+  NotificationScripts(File folder, ToLongFunction<SentinelInterval> periodsMs) {
     this.folder = folder;
     this.periodsMs = periodsMs;
   }
@@ -104,7 +104,7 @@ final class NotificationScripts {
       if (!job.process.isAlive()) {
         running.remove(job);
         ended(job, nowMs);
-      } else if (nowMs - job.atMs > periodsMs.applyAsLong(SentinelPeriod.SCRIPT_MAX_RUNTIME)) {
+      } else if (nowMs - job.atMs > periodsMs.applyAsLong(SentinelInterval.SCRIPT_MAX_RUNTIME)) {
         LOG.warn("Script {} timed out and is being killed", job.command);
         job.process.destroyForcibly();
       }
@@ -144,7 +144,7 @@ final class NotificationScripts {
     int status = job.process.exitValue();
     if (status == AGAIN && job.attempts < MAX_ATTEMPTS && queued.size() < MAX_QUEUED) {
       job.atMs =
-          nowMs + (periodsMs.applyAsLong(SentinelPeriod.SCRIPT_RETRY_DELAY) << job.attempts - 1);
+          nowMs + (periodsMs.applyAsLong(SentinelInterval.SCRIPT_RETRY_DELAY) << job.attempts - 1);
       queued.add(job);
     } else if (status != 0) {
       LOG.warn("Script {} exited with status {}", job.command, status);

@@ -28,8 +28,8 @@ public final class LoopDisk implements AutoCloseable {
   }
 
   /**
-   * Creates a disk image in this directory and mounts it. If that is not possible, throws a
-   * {@link ClusterException} that names the requirements.
+   * Creates a disk image in this directory and mounts it. If that is not possible, throws a {@link
+   * ClusterException} that names the requirements.
    */
   public static LoopDisk mount(Path directory) {
     LoopDisk disk = new LoopDisk(directory.resolve("disk.img"), directory.resolve("disk"));

@@ -1,14 +1,14 @@
 package io.vedette.node.engine.blocking;
 
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Watcher;
+import io.vedette.store.keyspace.WatchListener;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** A key and the clients blocked on it, in arrival order. */
-final class AwaitedKey implements Watcher {
+final class AwaitedKey implements WatchListener {
   final Database database;
   final byte[] key;
   private final Set<BlockedClient> clients = new LinkedHashSet<>();

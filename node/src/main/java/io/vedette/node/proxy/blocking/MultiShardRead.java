@@ -32,8 +32,8 @@ final class MultiShardRead {
     int shardOf(int stream);
 
     /**
-     * Reads some of the streams on one shard, or blocks on them. The result is passed to
-     * {@code part}.
+     * Reads some of the streams on one shard, or blocks on them. The result is passed to {@code
+     * part}.
      *
      * @return an action that makes the shard reply if it is blocked
      */

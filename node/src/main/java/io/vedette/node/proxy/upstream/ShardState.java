@@ -35,7 +35,7 @@ public final class ShardState {
   private final ArrayDeque<UpstreamConnection> idleWatchUpstreams = new ArrayDeque<>();
   private final Set<UpstreamConnection> watchUpstreams = new LinkedHashSet<>();
   private final SubscriptionConnection subscriptions;
-  private final List<CopyRequest> questions = new ArrayList<>();
+  private final List<DirectRequest> questions = new ArrayList<>();
   private ShardTarget target;
 
   /** What confirms the writes of some users, as its master has said. */
@@ -273,7 +273,7 @@ public final class ShardState {
    * @param requester gets the reply, or {@link #UNREACHED} and why there is none
    */
   public void ask(Endpoint copy, int protocol, byte[] request, Consumer<byte[]> requester) {
-    CopyRequest question = new CopyRequest(core, this, copy, protocol, request, requester);
+    DirectRequest question = new DirectRequest(core, this, copy, protocol, request, requester);
     questions.add(question);
     question.ask();
   }

@@ -47,7 +47,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private final ResendBuffer resendBuffer = new ResendBuffer();
   private final UpstreamWaits waits;
   private final InFlightCommands inFlightCommands;
-  private final UpstreamBufferQuota bufferQuota;
+  private final FailoverBuffer bufferQuota;
   private final MisroutedCommands misrouted;
 
   /** The commands that await a reply, followed by the unsent commands. */
@@ -103,7 +103,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
     this.waits = new UpstreamWaits(core, this);
     this.inFlightCommands = new InFlightCommands(core, this, resendBuffer);
-    this.bufferQuota = new UpstreamBufferQuota(core.bufferLimit());
+    this.bufferQuota = new FailoverBuffer(core.bufferLimit());
     this.misrouted = new MisroutedCommands(core, this);
   }
 

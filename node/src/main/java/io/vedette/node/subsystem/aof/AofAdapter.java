@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.aof;
 
 import akka.actor.typed.DispatcherSelector;
 import io.vedette.control.LoopDispatchers;
-import io.vedette.node.engine.ChildrenAdapter;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.ShardRuntime;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 public final class AofAdapter implements AofDisk {
   private final Path directory;
   private final String fileName;
-  private final ChildrenAdapter children;
+  private final ChildActorsAdapter children;
   private final ScheduledExecutorService loop;
   private final Consumer<AofTaskResult> answers;
   private final Runnable wake;
   private final DiskWait wait = new DiskWait();
-  private ChildrenAdapter.Child<AofActor.Message> disk;
+  private ChildActorsAdapter.Child<AofActor.Message> disk;
 
   /**
    * Creates the disk adapter for one AOF directory.
@@ -33,7 +33,7 @@ public final class AofAdapter implements AofDisk {
   AofAdapter(
       Path directory,
       String fileName,
-      ShardPorts ports,
+      ShardRuntime ports,
       Consumer<AofTaskResult> answers,
       Runnable wake) {
     this.directory = directory;
@@ -57,7 +57,7 @@ public final class AofAdapter implements AofDisk {
     return wait.await(maxNs);
   }
 
-  private ChildrenAdapter.Child<AofActor.Message> disk() {
+  private ChildActorsAdapter.Child<AofActor.Message> disk() {
     if (disk == null) {
       disk =
           children.spawn(

@@ -52,9 +52,9 @@ public final class AppendOnlyFile implements Durability {
   // ---- startup
 
   /**
-   * Starts after the data is loaded, when there is no existing AOF to continue. From now on
-   * {@code appendonly} decides whether one is written. The directory's contents are replaced as
-   * soon as the new file is durable.
+   * Starts after the data is loaded, when there is no existing AOF to continue. From now on {@code
+   * appendonly} decides whether one is written. The directory's contents are replaced as soon as
+   * the new file is durable.
    */
   public void start() {
     life.start();

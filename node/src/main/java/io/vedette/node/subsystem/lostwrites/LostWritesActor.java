@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.lostwrites;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.lostwrites.DivergedLogTail.Piece;
@@ -77,7 +77,7 @@ final class LostWritesActor {
    * @param failed hears there why nothing did
    */
   static void start(
-      ShardPorts ports,
+      ShardRuntime ports,
       Loss loss,
       LostWritesDirectory directory,
       Consumer<LostWritesDirectory.Kept> kept,

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.memory;
 
 import io.vedette.node.engine.Clients;
-import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  * needs memory, for as long as the eviction tenacity allows, and continues between later commands.
  * Confined to the shard's thread.
  */
-public final class MaxMemoryEnforcer implements Evictor {
+public final class MaxMemoryEnforcer implements EvictionHook {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.AofReplayer;
+import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.subsystem.aof.AofDirectives;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
@@ -88,7 +88,7 @@ public final class CopyRecovery {
     ServerContext nobody = new NoClients();
     // The file is the replication stream, in which messages are as well.
     PubSubCommands.register(commands, new PubSub(nobody));
-    return new StreamExecutor(keyspace, commands, nobody, ShardClock.SYSTEM);
+    return new ReplicationStreamExecutor(keyspace, commands, nobody, ShardClock.SYSTEM);
   }
 
   private record NoClients() implements ServerContext {

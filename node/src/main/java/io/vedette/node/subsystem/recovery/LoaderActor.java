@@ -4,7 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.node.engine.ShardMessage;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ShardRuntime;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ public final class LoaderActor {
   private LoaderActor() {}
 
   /** Starts one for a copy, which hears of it as soon as no script stands half way. */
-  static void start(ShardPorts ports, LoadRequest request, Consumer<LoadEvent> events) {
+  static void start(ShardRuntime ports, LoadRequest request, Consumer<LoadEvent> events) {
     ports
         .children()
         .spawn(

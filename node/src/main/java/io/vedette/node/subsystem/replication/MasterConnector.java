@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import java.util.function.Consumer;
 
 /** Opens replication connections for a copy that runs without actors, as in a simulation. */
@@ -11,6 +11,6 @@ public interface MasterConnector {
    *
    * @param listener receives the events of the connection on the shard's thread
    */
-  ChildrenAdapter.Child<MasterLink.Message> connect(
+  ChildActorsAdapter.Child<MasterLink.Message> connect(
       MasterTarget target, Consumer<LinkEvent> listener);
 }

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.replication;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 
 /**
@@ -21,7 +21,7 @@ public final class ReplicaLink {
 
   /** The shard's handle to a link. It skips a wake-up if one is already pending. */
   private static final class Handle implements ReplicationPort.Feed {
-    private ChildrenAdapter.Child<Message> link;
+    private ChildActorsAdapter.Child<Message> link;
     private boolean woken;
 
     @Override
@@ -42,7 +42,7 @@ public final class ReplicaLink {
 
   /** Starts a link on the shard's dispatcher. */
   public static ReplicationPort.Feed start(
-      ChildrenAdapter children, ReplicaProgress progress, ReplicaOutput output, byte[] first) {
+      ChildActorsAdapter children, ReplicaProgress progress, ReplicaOutput output, byte[] first) {
     Handle handle = new Handle();
     handle.link =
         children.spawn(

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.replication;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardMessage;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.subsystem.aof.backlog.BacklogActor;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 public final class ReplicationPortAdapter implements ReplicationPort {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
-  private final ShardPorts ports;
+  private final ShardRuntime ports;
   private final MasterLink.Environment links;
   private final Consumer<BacklogEvent> backlog;
   private final Runnable tick;
   private final Runnable synced;
-  private ChildrenAdapter.Child<MasterLink.Message> masterLink;
+  private ChildActorsAdapter.Child<MasterLink.Message> masterLink;
 
   /**
    * All that it is given is told on the shard's thread.
@@ -132,7 +132,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
 
   @Override
   public FileFeed readFiles(BacklogRange range) {
-    ChildrenAdapter.Child<BacklogActor.Command> reader =
+    ChildActorsAdapter.Child<BacklogActor.Command> reader =
         ports.children().spawn(BacklogActor.create(range, backlog), DispatcherSelector.blocking());
     return new FileFeed() {
       @Override

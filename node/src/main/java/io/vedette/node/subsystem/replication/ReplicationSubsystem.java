@@ -4,9 +4,9 @@ import io.vedette.node.engine.CommandObserver;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ScriptScheduler;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.log.ReplicationHistory;
@@ -55,8 +55,9 @@ public final class ReplicationSubsystem implements Subsystem {
     follow(copy.settings());
     this.snapshots =
         new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
-    StreamExecutor stream =
-        new StreamExecutor(copy.keyspace(), copy.commands(), copy.server(), copy.clock());
+    ReplicationStreamExecutor stream =
+        new ReplicationStreamExecutor(
+            copy.keyspace(), copy.commands(), copy.server(), copy.clock());
     stream.events(copy.events());
     stream.observe(copy.stats(), observer);
     stream.onMaster(copy.clients()::setMasterSession);

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.script;
 
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AccessGuard;
 import io.vedette.lua.runtime.LuaError;
@@ -177,7 +177,7 @@ final class ScriptCalls {
         && copy.readRefusal(session.client()) != null) {
       return "ERR Can not execute the command on a stale replica";
     }
-    Denial denial = access.denial(session.client(), spec, words, 0);
+    AclDenial denial = access.denial(session.client(), spec, words, 0);
     if (denial != null) {
       access.logDenial(session.client(), denial, DenialLog.Context.SCRIPT);
       String user = session.client().account().user().name();

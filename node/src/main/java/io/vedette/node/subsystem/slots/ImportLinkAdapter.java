@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.slots;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterConnector;
@@ -32,7 +32,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
   private final SlotMigrationState moving;
   private final Supplier<SlotImport> present;
   private final Runnable gotOn;
-  private ChildrenAdapter.Child<MasterLink.Message> link;
+  private ChildActorsAdapter.Child<MasterLink.Message> link;
 
   /**
    * @param present the import under way; null: none is
@@ -84,7 +84,7 @@ final class ImportLinkAdapter implements SlotImport.Surroundings {
             .orElseGet(() -> spawn(target, "slots-link-" + move.since() + "-" + number));
   }
 
-  private ChildrenAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
+  private ChildActorsAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
     MasterLink.Environment environment = ReplicationPortAdapter.links(copy, sockets, this::onLink);
     return copy.ports()
         .children()

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.slots;
 
 import io.vedette.node.engine.ChunkedWrite;
 import io.vedette.node.engine.KeyRestoreEffect;
+import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
@@ -30,7 +30,7 @@ final class ImportedKeys {
 
   private final Keyspace keyspace;
   private final WriteStream stream;
-  private final StreamExecutor executor;
+  private final ReplicationStreamExecutor executor;
 
   /** Imported writes count as changes, so that save points apply to them. */
   private final CopyStats stats;
@@ -39,7 +39,8 @@ final class ImportedKeys {
     this.keyspace = copy.keyspace();
     this.stats = copy.stats();
     this.stream = stream;
-    this.executor = new StreamExecutor(keyspace, copy.commands(), copy.server(), copy.clock());
+    this.executor =
+        new ReplicationStreamExecutor(keyspace, copy.commands(), copy.server(), copy.clock());
   }
 
   private static byte[] ascii(String word) {

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.snapshot;
 
 import akka.actor.typed.DispatcherSelector;
-import io.vedette.node.engine.ChildrenAdapter;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ChildActorsAdapter;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.protocol.rdb.RdbDraft;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * to the shard's thread.
  */
 final class SnapshotFileAdapter implements SnapshotPorts {
-  private final ChildrenAdapter children;
+  private final ChildActorsAdapter children;
   private final Consumer<SnapshotFileEvent> events;
   private final Runnable requestSlice;
 
@@ -23,7 +23,7 @@ final class SnapshotFileAdapter implements SnapshotPorts {
    * @param events hears, on the shard's thread, what becomes of the files
    * @param slice goes on with the walk there
    */
-  SnapshotFileAdapter(ShardPorts ports, Consumer<SnapshotFileEvent> events, Runnable slice) {
+  SnapshotFileAdapter(ShardRuntime ports, Consumer<SnapshotFileEvent> events, Runnable slice) {
     this.children = ports.children();
     this.events = event -> ports.shard().execute(() -> events.accept(event));
     this.requestSlice =
@@ -34,7 +34,7 @@ final class SnapshotFileAdapter implements SnapshotPorts {
   public SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings) {
     SnapshotFileWriter writer =
         new SnapshotFileWriter(target.path(), TemporaryFiles.nextBeside(target.path()), settings);
-    ChildrenAdapter.Child<SnapshotFileActor.Command> actor =
+    ChildActorsAdapter.Child<SnapshotFileActor.Command> actor =
         children.spawn(
             SnapshotFileActor.create(writer, number, events),
             "snapshot-file-" + number,

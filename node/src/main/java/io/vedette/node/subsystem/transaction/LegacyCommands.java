@@ -24,9 +24,9 @@ final class LegacyCommands {
   private static final int RESP2 = 2;
 
   private final TransactionContext context;
-  private final Participant participant;
+  private final TransactionParticipant participant;
 
-  LegacyCommands(TransactionContext context, Participant participant) {
+  LegacyCommands(TransactionContext context, TransactionParticipant participant) {
     this.context = context;
     this.participant = participant;
   }

@@ -1,6 +1,6 @@
 package io.vedette.node.subsystem.transaction;
 
-import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -20,10 +20,10 @@ final class OperationRunner {
 
   private final TransactionContext context;
   private final Commands commands;
-  private final Evictor evictor;
+  private final EvictionHook evictor;
   private final Session session = InternalCommands.newSession(0, "coordinator", "");
 
-  OperationRunner(TransactionContext context, Evictor evictor) {
+  OperationRunner(TransactionContext context, EvictionHook evictor) {
     this.context = context;
     this.commands = context.copy.commands();
     this.evictor = evictor;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.Durability;
-import io.vedette.node.engine.Evictor;
+import io.vedette.node.engine.EvictionHook;
 import io.vedette.node.engine.InternalCommands;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -12,7 +12,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.MasterLink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
-import io.vedette.node.subsystem.transaction.CoordinatedTransaction.Event;
+import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.Endpoint;
@@ -56,8 +56,8 @@ public final class TransactionSubsystem implements Subsystem {
   private final ProxyResults results = new ProxyResults();
   private final Runnable process = this::process;
   private final TransactionContext context;
-  private final Participant participant;
-  private final Coordinator coordinator;
+  private final TransactionParticipant participant;
+  private final RunningTransactions coordinator;
   private final CommitDelivery delivery;
   private final KeyReservations reservations;
   private boolean isScheduled;
@@ -77,7 +77,7 @@ public final class TransactionSubsystem implements Subsystem {
       Replication replication,
       Durability disk,
       WriteConfirmation confirmation,
-      Evictor evictor,
+      EvictionHook evictor,
       KeyIsolation isolation,
       InternalCommands commands,
       PeerConnector connector,
@@ -96,9 +96,9 @@ public final class TransactionSubsystem implements Subsystem {
         new TransactionContext(
             copy, shard, replication, disk, isolation, commands, peers, this::schedule);
     OperationRunner runner = new OperationRunner(context, evictor);
-    participant = new Participant(context, runner);
+    participant = new TransactionParticipant(context, runner);
     delivery = new CommitDelivery(context);
-    coordinator = new Coordinator(context, delivery, runner, results, confirmation);
+    coordinator = new RunningTransactions(context, delivery, runner, results, confirmation);
     reservations = new KeyReservations(context, results);
     PeerInput input = new PeerInput(context, this::onMessage, this::onUnreachable);
     copy.commands()

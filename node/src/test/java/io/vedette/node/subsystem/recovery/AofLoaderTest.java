@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vedette.node.engine.AofReplayer;
 import io.vedette.node.engine.RecoveredAof;
 import io.vedette.node.engine.RecoveredState;
+import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofBlock;
@@ -56,7 +56,7 @@ class AofLoaderTest {
     Commands commands = new Commands(CommandTable.standard());
     StringCommands.register(commands);
     KeyCommands.register(commands);
-    return new StreamExecutor(keyspace, commands, null, ShardClock.SYSTEM);
+    return new ReplicationStreamExecutor(keyspace, commands, null, ShardClock.SYSTEM);
   }
 
   private RecoveredState load(boolean truncated) throws LoadException {

@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.engine.ReplicationStreamExecutor;
 import io.vedette.node.engine.ShardClock;
-import io.vedette.node.engine.StreamExecutor;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
@@ -36,11 +36,11 @@ class NewerFilesTest {
     return new Keyspace(16, new Random(1), (database, key) -> {});
   }
 
-  private static StreamExecutor executor(Keyspace keyspace) {
+  private static ReplicationStreamExecutor executor(Keyspace keyspace) {
     Commands commands = new Commands(CommandTable.standard());
     Types.register(commands);
     KeyCommands.register(commands);
-    return new StreamExecutor(keyspace, commands, null, ShardClock.SYSTEM);
+    return new ReplicationStreamExecutor(keyspace, commands, null, ShardClock.SYSTEM);
   }
 
   private static String digest(Keyspace keyspace) {
@@ -70,7 +70,7 @@ class NewerFilesTest {
   })
   void payloadsAreRestored(String server, String digest) throws IOException {
     Keyspace keyspace = keyspace();
-    StreamExecutor executor = executor(keyspace);
+    ReplicationStreamExecutor executor = executor(keyspace);
     for (String line : Files.readAllLines(FILES.resolve(server).resolve("payloads.txt"))) {
       String[] words = line.split(" ");
       String lifeMs = words[0].equals("long") ? "1000000" : "0";

@@ -270,9 +270,9 @@ public final class Execution {
   }
 
   /**
-   * Stores a modified value from {@link #findForWrite} or {@link #findOrCreate}. A
-   * {@linkplain Value#isVoid void} value deletes its key. The caller must call {@link #markChanged}
-   * for this to count as a change.
+   * Stores a modified value from {@link #findForWrite} or {@link #findOrCreate}. A {@linkplain
+   * Value#isVoid void} value deletes its key. The caller must call {@link #markChanged} for this to
+   * count as a change.
    */
   public void putBack(int argument, Value value) {
     if (value.isVoid()) {

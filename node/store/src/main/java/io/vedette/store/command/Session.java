@@ -34,7 +34,7 @@ public final class Session extends ClientState {
 
   private CommandSpec lastCommand;
   private Transaction transaction;
-  private final Watches watches = new Watches();
+  private final WatchedKeys watches = new WatchedKeys();
   private final Subscriptions subscriptions = new Subscriptions();
   private Tracker tracker;
   private boolean unflushedPushes;
@@ -168,7 +168,7 @@ public final class Session extends ClientState {
   }
 
   /** The keys that WATCH named. */
-  public Watches watches() {
+  public WatchedKeys watches() {
     return watches;
   }
 

@@ -20,7 +20,7 @@ public final class Database {
 
   private final Keyspace keyspace;
   private final int index;
-  private final WatchedKeys watched = new WatchedKeys(this);
+  private final WatchIndex watched = new WatchIndex(this);
   private EntryTable table;
 
   Database(Keyspace keyspace, int index, EntryTable table) {
@@ -275,7 +275,7 @@ public final class Database {
 
   /** Sets a key to a value object; expiry as for {@link #putString}. */
   public void putValue(byte[] key, int offset, int length, Value value, long expiresAtMs) {
-    putUntold(key, offset, length, value, expiresAtMs);
+    putSilently(key, offset, length, value, expiresAtMs);
     touch(key, offset, length, false);
   }
 
@@ -283,7 +283,7 @@ public final class Database {
    * Like {@link #putValue}, but does not notify watchers. For use when the content is unchanged.
    * Returns the entry.
    */
-  public Object putUntold(byte[] key, int offset, int length, Value value, long expiresAtMs) {
+  public Object putSilently(byte[] key, int offset, int length, Value value, long expiresAtMs) {
     keyspace.beforeAccess(this, key, offset, length, true);
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
@@ -315,11 +315,11 @@ public final class Database {
     } else if (old instanceof ObjectEntry object && object.value() == value) {
       Value settled = value instanceof PartlyExpiring partly ? partly.settled() : value;
       if (settled != value) {
-        Entry.setAccessClock(putUntold(key, offset, length, settled, KEEP_EXPIRY), clock);
+        Entry.setAccessClock(putSilently(key, offset, length, settled, KEEP_EXPIRY), clock);
       }
       changed(settled == value ? object : table.get(key, offset, length));
     } else {
-      Entry.setAccessClock(putUntold(key, offset, length, value, KEEP_EXPIRY), clock);
+      Entry.setAccessClock(putSilently(key, offset, length, value, KEEP_EXPIRY), clock);
       touch(key, offset, length, false);
     }
   }
@@ -486,7 +486,7 @@ public final class Database {
   }
 
   /** Returns the registry of watchers of this database's keys. */
-  public WatchedKeys watchedKeys() {
+  public WatchIndex watchedKeys() {
     return watched;
   }
 

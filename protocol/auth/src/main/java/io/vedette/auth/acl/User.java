@@ -17,7 +17,7 @@ public record User(
     boolean needsNoPassword,
     boolean skipsSanitizing,
     List<PasswordHash> passwords,
-    List<Selector> selectors) {
+    List<AclSelector> selectors) {
   /** Whom a connection belongs to before it says otherwise. */
   public static final String DEFAULT = "default";
 
@@ -28,9 +28,9 @@ public record User(
 
   /** A user that may do nothing: disabled, without passwords, keys and commands. */
   public static User create(String name, boolean allChannels) {
-    SelectorRules none = new SelectorRules();
+    AclSelectorRules none = new AclSelectorRules();
     none.channels(allChannels);
-    return new User(name, false, false, false, List.of(), List.of(new Selector(none)));
+    return new User(name, false, false, false, List.of(), List.of(new AclSelector(none)));
   }
 
   /** Whether it may do everything, so that commands need no look. */
@@ -48,10 +48,10 @@ public record User(
   }
 
   /** Why it may not run a command; null if it may. */
-  public Denial denial(CommandSpec spec, CommandBatch batch, int command) {
-    Denial nearest = null;
-    for (Selector selector : selectors) {
-      Denial denial = selector.denial(spec, batch, command);
+  public AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
+    AclDenial nearest = null;
+    for (AclSelector selector : selectors) {
+      AclDenial denial = selector.denial(spec, batch, command);
       if (denial == null) {
         return null;
       }
@@ -87,7 +87,7 @@ public record User(
   /** The part of its rules that says what it may do. */
   public String rights() {
     StringBuilder line = new StringBuilder(selectors.getFirst().rules());
-    for (Selector each : selectors.subList(1, selectors.size())) {
+    for (AclSelector each : selectors.subList(1, selectors.size())) {
       line.append(" (").append(each.rules()).append(')');
     }
     return line.toString();

@@ -12,8 +12,8 @@ public final class UserRules {
   private boolean needsNoPassword;
   private boolean skipsSanitizing;
   private final List<PasswordHash> passwords;
-  private final SelectorRules own;
-  private final List<Selector> others;
+  private final AclSelectorRules own;
+  private final List<AclSelector> others;
 
   private UserRules(User user, boolean allChannelsByDefault) {
     this.allChannelsByDefault = allChannelsByDefault;
@@ -73,8 +73,8 @@ public final class UserRules {
   }
 
   private User user() {
-    List<Selector> selectors = new ArrayList<>(others);
-    selectors.addFirst(new Selector(own));
+    List<AclSelector> selectors = new ArrayList<>(others);
+    selectors.addFirst(new AclSelector(own));
     return new User(name, enabled, needsNoPassword, skipsSanitizing, passwords, selectors);
   }
 
@@ -124,18 +124,18 @@ public final class UserRules {
     }
   }
 
-  private Selector selector(String text) throws AccessRuleException {
+  private AclSelector selector(String text) throws AccessRuleException {
     if (!text.endsWith(")")) {
-      throw new AccessRuleException(SelectorRules.SYNTAX);
+      throw new AccessRuleException(AclSelectorRules.SYNTAX);
     }
-    SelectorRules rules = new SelectorRules();
+    AclSelectorRules rules = new AclSelectorRules();
     rules.channels(allChannelsByDefault);
     for (String rule : text.substring(0, text.length() - 1).split(" +")) {
       if (!rule.isEmpty()) {
         rules.apply(rule);
       }
     }
-    return new Selector(rules);
+    return new AclSelector(rules);
   }
 
   private void reset() throws AccessRuleException {

@@ -3,7 +3,7 @@
  * ACL SETUSER}. The package does no I/O. A {@link io.vedette.auth.acl.User} is immutable, so every
  * change creates a new one.
  *
- * <p>Start with {@link io.vedette.auth.acl.User} and {@link io.vedette.auth.acl.Selector}, which
+ * <p>Start with {@link io.vedette.auth.acl.User} and {@link io.vedette.auth.acl.AclSelector}, which
  * check whether a command is allowed. {@link io.vedette.auth.acl.UserRules} applies rules to a
  * user, {@link io.vedette.auth.acl.Users} holds the users of a server, and {@link
  * io.vedette.auth.acl.DenialLog} backs {@code ACL LOG}.

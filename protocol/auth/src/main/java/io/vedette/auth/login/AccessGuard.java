@@ -1,7 +1,7 @@
 package io.vedette.auth.login;
 
 import io.vedette.auth.acl.Account;
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
@@ -36,7 +36,7 @@ public final class AccessGuard {
   }
 
   /** Why the client's user may not run a command; null if it may. */
-  public Denial denial(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+  public AclDenial denial(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
     Account account = client.account();
     return account == null || account.user().isUnlimited()
         ? null
@@ -44,8 +44,9 @@ public final class AccessGuard {
   }
 
   /** The same, and keeps it. */
-  public Denial checkAndLog(ClientState client, CommandSpec spec, CommandBatch batch, int command) {
-    Denial denial = denial(client, spec, batch, command);
+  public AclDenial checkAndLog(
+      ClientState client, CommandSpec spec, CommandBatch batch, int command) {
+    AclDenial denial = denial(client, spec, batch, command);
     if (denial != null) {
       logDenial(client, denial, client.context());
     }
@@ -53,7 +54,7 @@ public final class AccessGuard {
   }
 
   /** Keeps why a client's user may not do something. */
-  public void logDenial(ClientState client, Denial denial, DenialLog.Context context) {
+  public void logDenial(ClientState client, AclDenial denial, DenialLog.Context context) {
     String user = client.account().user().name();
     logDenial(client, new DenialLog.Event(denial.reason().text(), context, denial.object(), user));
   }

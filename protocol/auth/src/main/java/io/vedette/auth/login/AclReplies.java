@@ -2,9 +2,9 @@ package io.vedette.auth.login;
 
 import io.vedette.auth.acl.AccessRuleException;
 import io.vedette.auth.acl.Account;
-import io.vedette.auth.acl.Denial;
+import io.vedette.auth.acl.AclDenial;
+import io.vedette.auth.acl.AclSelector;
 import io.vedette.auth.acl.PasswordHash;
-import io.vedette.auth.acl.Selector;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
 import io.vedette.protocol.command.CommandCategory;
@@ -185,7 +185,7 @@ public final class AclReplies {
     if (!spec.accepts(command.argumentCount(0))) {
       throw new ErrorReply("ERR wrong number of arguments for '" + spec.name() + "' command");
     }
-    Denial denial = account.user().denial(spec, command, 0);
+    AclDenial denial = account.user().denial(spec, command, 0);
     if (denial == null) {
       x.reply().ok();
     } else {
@@ -226,7 +226,7 @@ public final class AclReplies {
       return;
     }
     User user = account.user();
-    List<Selector> selectors = user.selectors();
+    List<AclSelector> selectors = user.selectors();
     reply.map(6);
     reply.bulk("flags");
     reply.set(user.flags().size());
@@ -236,13 +236,13 @@ public final class AclReplies {
     selector(reply, selectors.getFirst());
     reply.bulk("selectors");
     reply.array(selectors.size() - 1);
-    for (Selector each : selectors.subList(1, selectors.size())) {
+    for (AclSelector each : selectors.subList(1, selectors.size())) {
       reply.map(3);
       selector(reply, each);
     }
   }
 
-  private static void selector(ReplyBuffer reply, Selector selector) {
+  private static void selector(ReplyBuffer reply, AclSelector selector) {
     reply.bulk("commands");
     bulk(reply, selector.commandRules());
     reply.bulk("keys");

@@ -124,7 +124,7 @@ class UserRulesTest {
     if (spec.isContainer()) {
       spec = CommandTable.standard().find(words[0] + "|" + words[1]);
     }
-    Denial found = user(rules).denial(spec, batch, 0);
+    AclDenial found = user(rules).denial(spec, batch, 0);
     assertThat(found == null ? null : found.toAdministrator("ann")).isEqualTo(denial);
   }
 

@@ -144,9 +144,9 @@ final class MasterMonitor {
       return;
     }
     long downAfterMs = master.settings.downAfterMs;
-    long pingMs = context.ms(SentinelPeriod.PING_PERIOD);
+    long pingMs = context.ms(SentinelInterval.PING_PERIOD);
     if (link.silentMs(nowMs) > downAfterMs / 2
-            && link.isOpenFor(context.ms(SentinelPeriod.MIN_LINK_RECONNECT_PERIOD), nowMs)
+            && link.isOpenFor(context.ms(SentinelInterval.MIN_LINK_RECONNECT_PERIOD), nowMs)
         || link.needsNewLogin() && link.isOpenFor(pingMs, nowMs)) {
       context.order(new RedisSentinelEffect.Renew(link.id));
       link.closed();
@@ -155,10 +155,10 @@ final class MasterMonitor {
     if (nowMs - link.pingedMs >= Math.min(pingMs, Math.max(MIN_PING_MS, downAfterMs / 4))) {
       commands.ping(instance);
     }
-    if (nowMs - instance.helloSentMs >= context.ms(SentinelPeriod.PUBLISH_PERIOD)) {
+    if (nowMs - instance.helloSentMs >= context.ms(SentinelInterval.PUBLISH_PERIOD)) {
       commands.hello(instance);
     }
-    long infoMs = context.ms(SentinelPeriod.INFO_PERIOD);
+    long infoMs = context.ms(SentinelInterval.INFO_PERIOD);
     boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
     if (instance instanceof RedisInstance server
         && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
@@ -239,7 +239,7 @@ final class MasterMonitor {
     MasterSettings settings = master.settings;
     return !server.info.isMaster()
             && context.nowMs - server.roleSinceMs
-                > settings.downAfterMs + WRONG_ROLE_INFOS * context.ms(SentinelPeriod.INFO_PERIOD)
+                > settings.downAfterMs + WRONG_ROLE_INFOS * context.ms(SentinelInterval.INFO_PERIOD)
         || server.rebootedMs >= 0
             && settings.rebootDownAfterMs > 0
             && context.nowMs - server.rebootedMs > settings.rebootDownAfterMs;

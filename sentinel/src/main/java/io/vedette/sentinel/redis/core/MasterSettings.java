@@ -28,8 +28,8 @@ final class MasterSettings {
 
   MasterSettings(int quorum, SentinelContext context) {
     this.quorum = quorum;
-    downAfterMs = context.ms(SentinelPeriod.DEFAULT_DOWN_AFTER);
-    failoverTimeoutMs = context.ms(SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT);
+    downAfterMs = context.ms(SentinelInterval.DEFAULT_DOWN_AFTER);
+    failoverTimeoutMs = context.ms(SentinelInterval.DEFAULT_FAILOVER_TIMEOUT);
   }
 
   String commandName(String command) {
@@ -104,12 +104,12 @@ final class MasterSettings {
         lines,
         "down-after-milliseconds",
         downAfterMs,
-        SentinelPeriod.DEFAULT_DOWN_AFTER.standardMs);
+        SentinelInterval.DEFAULT_DOWN_AFTER.standardMs);
     add(
         lines,
         "failover-timeout",
         failoverTimeoutMs,
-        SentinelPeriod.DEFAULT_FAILOVER_TIMEOUT.standardMs);
+        SentinelInterval.DEFAULT_FAILOVER_TIMEOUT.standardMs);
     add(lines, "parallel-syncs", parallelSyncs, 1);
     add(lines, "master-reboot-down-after-period", rebootDownAfterMs, 0);
     add(lines, NOTIFICATION_SCRIPT, notificationScript);

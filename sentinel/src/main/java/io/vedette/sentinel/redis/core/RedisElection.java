@@ -47,7 +47,7 @@ final class RedisElection {
   void ask(MonitoredMaster master, long epoch) {
     long nowMs = context.nowMs;
     boolean isEager = nowMs - master.server.downSinceMs() < EAGER_FOR_MS;
-    long patientMs = context.ms(SentinelPeriod.ASK_PERIOD);
+    long patientMs = context.ms(SentinelInterval.ASK_PERIOD);
     long againMs = Math.min(patientMs, epoch >= 0 ? VOTE_AGAIN_MS : isEager ? EAGER_MS : patientMs);
     for (PeerSentinel peer : master.peers.values()) {
       boolean hasReported = epoch >= 0 ? peer.answeredEpoch == epoch : peer.reportsMasterDown;
@@ -101,7 +101,7 @@ final class RedisElection {
                 peer ->
                     peer.reportsMasterDown
                         && context.nowMs - peer.reportedMs
-                            <= context.validMs(SentinelPeriod.ASK_PERIOD))
+                            <= context.validMs(SentinelInterval.ASK_PERIOD))
             .count();
     return 1 + (int) others;
   }

@@ -110,7 +110,7 @@ final class RedisFailover {
 
   /** The rules were changed while the master was down: it may be back, and nobody knows yet. */
   void requireRecheck() {
-    notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelPeriod.PING_PERIOD));
+    notBeforeMs = Math.max(notBeforeMs, context.nowMs + context.ms(SentinelInterval.PING_PERIOD));
   }
 
   /** Another sentinel got this one's vote. */
@@ -124,7 +124,7 @@ final class RedisFailover {
   private void standBack() {
     notBeforeMs =
         context.nowMs
-            + context.ms(SentinelPeriod.ELECTION_TIMEOUT)
+            + context.ms(SentinelInterval.ELECTION_TIMEOUT)
             + context.random.nextLong(MAX_TURN_MS);
   }
 
@@ -208,7 +208,7 @@ final class RedisFailover {
       notBeforeMs =
           ownTurnMs(
               peer -> peer.leaderEpoch == epoch && peer.runId().equals(peer.leader), MAX_TURN_MS);
-    } else if (context.nowMs - stepMs >= context.ms(SentinelPeriod.ELECTION_TIMEOUT)) {
+    } else if (context.nowMs - stepMs >= context.ms(SentinelInterval.ELECTION_TIMEOUT)) {
       lostElections++;
       abort(NOT_ELECTED);
       notBeforeMs = context.nowMs + context.random.nextLong(MAX_TURN_MS);

@@ -37,8 +37,8 @@ final class RedisReplicaSelector {
         && server.info.priority() != 0
         && server.infoMs >= 0
         && server.hasFollowed
-        && nowMs - server.infoMs <= context.validMs(SentinelPeriod.INFO_PERIOD)
-        && nowMs - server.link.wellMs <= context.validMs(SentinelPeriod.PING_PERIOD)
+        && nowMs - server.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD)
+        && nowMs - server.link.wellMs <= context.validMs(SentinelInterval.PING_PERIOD)
         && server.info.linkDownMs() <= masterDownMs + DOWN_TIMES * master.settings.downAfterMs;
   }
 }

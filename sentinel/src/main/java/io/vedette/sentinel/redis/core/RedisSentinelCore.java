@@ -32,7 +32,7 @@ public final class RedisSentinelCore {
 
   public RedisSentinelCore(LocalSentinel self, RandomGenerator random, long nowMs) {
     context = new SentinelContext(self, random, nowMs);
-    tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
+    tilt = new Tilt((int) SentinelInterval.TILT_PERIOD.standardMs, nowMs);
     replies = new RedisSentinelReplies(this);
   }
 
@@ -55,14 +55,14 @@ public final class RedisSentinelCore {
     if (!hasBegun) {
       // The process may have taken long to start.
       hasBegun = true;
-      tilt = new Tilt((int) SentinelPeriod.TILT_PERIOD.standardMs, nowMs);
+      tilt = new Tilt((int) SentinelInterval.TILT_PERIOD.standardMs, nowMs);
       context.begunMs = nowMs;
     }
     if (nowMs - context.nowMs > AWAY_MS) {
       forgive(nowMs - context.nowMs - AWAY_MS);
     }
     boolean wasActive = tilt.isActive();
-    tilt.onInput(nowMs, ms(SentinelPeriod.TILT_TRIGGER), ms(SentinelPeriod.TILT_PERIOD));
+    tilt.onInput(nowMs, ms(SentinelInterval.TILT_TRIGGER), ms(SentinelInterval.TILT_PERIOD));
     context.nowMs = nowMs;
     if (tilt.isActive() && !wasActive) {
       context.publishEvent("+tilt", "#tilt mode entered");
@@ -170,7 +170,7 @@ public final class RedisSentinelCore {
     }
   }
 
-  public long ms(SentinelPeriod period) {
+  public long ms(SentinelInterval period) {
     return context.ms(period);
   }
 

@@ -17,17 +17,17 @@ final class RedisSentinelDebugCommands {
   /** Shows the periods, or changes all that are named, or none. */
   void debug(List<String> words, ReplyBuffer out) {
     if (words.isEmpty()) {
-      out.map(SentinelPeriod.values().length);
-      for (SentinelPeriod period : SentinelPeriod.values()) {
+      out.map(SentinelInterval.values().length);
+      for (SentinelInterval period : SentinelInterval.values()) {
         out.bulk(period.text());
         out.bulkLong(context.ms(period));
       }
       return;
     }
-    Map<SentinelPeriod, Long> wanted = new EnumMap<>(SentinelPeriod.class);
+    Map<SentinelInterval, Long> wanted = new EnumMap<>(SentinelInterval.class);
     for (int i = 0; i < words.size(); i += 2) {
       String option = "SENTINEL DEBUG '" + words.get(i) + "'";
-      Optional<SentinelPeriod> period = SentinelPeriod.named(words.get(i));
+      Optional<SentinelInterval> period = SentinelInterval.named(words.get(i));
       if (period.isEmpty() || i + 1 == words.size()) {
         out.error("ERR Unknown option or number of arguments for " + option);
         return;

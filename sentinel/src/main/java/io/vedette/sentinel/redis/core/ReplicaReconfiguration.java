@@ -118,7 +118,7 @@ final class ReplicaReconfiguration {
       replica.rewiring = RedisInstance.Rewiring.NONE;
       context.publishEvent("+slave-reconf-done", master.describe(replica));
     } else if (replica.rewiring == RedisInstance.Rewiring.SENT
-        && context.nowMs - replica.rewiredMs > context.ms(SentinelPeriod.SLAVE_RECONF_TIMEOUT)) {
+        && context.nowMs - replica.rewiredMs > context.ms(SentinelInterval.SLAVE_RECONF_TIMEOUT)) {
       replica.rewiring = RedisInstance.Rewiring.NONE;
       context.publishEvent("-slave-reconf-sent-timeout", master.describe(replica));
     } else if (context.nowMs - replica.infoAskedMs >= ASK_MS) {
@@ -156,7 +156,7 @@ final class ReplicaReconfiguration {
     if (isMasterSane()
         && (hasComeBack && isAgreed()
             || context.nowMs - replica.astraySinceMs
-                >= ASTRAY_HELLOS * context.ms(SentinelPeriod.PUBLISH_PERIOD))) {
+                >= ASTRAY_HELLOS * context.ms(SentinelInterval.PUBLISH_PERIOD))) {
       command(replica, replica.info.isMaster() ? "+convert-to-slave" : "+fix-slave-config");
     }
   }
@@ -167,7 +167,7 @@ final class ReplicaReconfiguration {
         && server.link.isOpen()
         && server.info.isMaster()
         && server.infoMs >= 0
-        && context.nowMs - server.infoMs <= context.validMs(SentinelPeriod.INFO_PERIOD);
+        && context.nowMs - server.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD);
   }
 
   /** Whether a majority has just told of this very appointment. */
@@ -177,7 +177,8 @@ final class ReplicaReconfiguration {
             .filter(peer -> peer.configEpoch == master.configEpoch)
             .filter(
                 peer ->
-                    context.nowMs - peer.helloMs <= context.validMs(SentinelPeriod.PUBLISH_PERIOD))
+                    context.nowMs - peer.helloMs
+                        <= context.validMs(SentinelInterval.PUBLISH_PERIOD))
             .count();
     return others + 1 > master.sentinels() / 2;
   }

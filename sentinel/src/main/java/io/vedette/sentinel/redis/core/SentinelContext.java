@@ -24,7 +24,7 @@ final class SentinelContext {
   final HostNameCache names = new HostNameCache(this);
 
   /** Those that SENTINEL DEBUG has changed. */
-  final Map<SentinelPeriod, Long> periodsMs = new EnumMap<>(SentinelPeriod.class);
+  final Map<SentinelInterval, Long> periodsMs = new EnumMap<>(SentinelInterval.class);
 
   final Set<CrashPoint> crashPoints = EnumSet.noneOf(CrashPoint.class);
   long epoch;
@@ -48,12 +48,12 @@ final class SentinelContext {
     this.nowMs = nowMs;
   }
 
-  long ms(SentinelPeriod period) {
+  long ms(SentinelInterval period) {
     return periodsMs.getOrDefault(period, period.standardMs);
   }
 
   /** For how long something counts that is heard once in such a period. */
-  long validMs(SentinelPeriod period) {
+  long validMs(SentinelInterval period) {
     return Math.max(MIN_VALID_MS, VALID_PERIODS * ms(period));
   }
 

@@ -8,7 +8,7 @@ import io.vedette.control.message.ToMember;
 import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.copy.CopyAssembly;
 import io.vedette.node.copy.CopyEnvironment;
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.CopyDescriptor;
 import io.vedette.node.engine.CopyHost;
 import io.vedette.node.engine.CopySettings;
@@ -17,7 +17,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.engine.ShardMessageHandler;
 import io.vedette.node.engine.ShardMessageHandlerAccess;
-import io.vedette.node.engine.ShardPorts;
+import io.vedette.node.engine.ShardRuntime;
 import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.stats.ProcessInfo;
@@ -91,9 +91,9 @@ final class SimCopy implements ShardClock, CopyHost {
     node.every(TICK_MS, () -> tell(ShardMessage.Tick.INSTANCE));
   }
 
-  private ShardPorts ports() {
-    return new ShardPorts(
-        new ChildrenAdapter(
+  private ShardRuntime ports() {
+    return new ShardRuntime(
+        new ChildActorsAdapter(
             () -> fail("A part starts an actor; the simulation needs a seam there")),
         loop(),
         this::tell,

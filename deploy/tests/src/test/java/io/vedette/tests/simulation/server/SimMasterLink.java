@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.subsystem.replication.LinkEvent;
 import io.vedette.node.subsystem.replication.MasterHandshake;
@@ -23,7 +23,9 @@ import java.util.function.Consumer;
  * stream parser. Replaces the {@link MasterLink} actor.
  */
 final class SimMasterLink
-    implements ChildrenAdapter.Child<MasterLink.Message>, SimSocket.Handler, MasterInput.Listener {
+    implements ChildActorsAdapter.Child<MasterLink.Message>,
+        SimSocket.Handler,
+        MasterInput.Listener {
   private final SimCopy copy;
   private final MasterTarget target;
   private final int number;

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.engine.ChildrenAdapter;
+import io.vedette.node.engine.ChildActorsAdapter;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReaderAccess;
@@ -20,7 +20,7 @@ import java.util.Optional;
 final class SimReplicationPort implements ReplicationPort {
   private final SimCopy copy;
   private final MasterConnector masters;
-  private Optional<ChildrenAdapter.Child<MasterLink.Message>> link = Optional.empty();
+  private Optional<ChildActorsAdapter.Child<MasterLink.Message>> link = Optional.empty();
 
   SimReplicationPort(SimCopy copy, MasterConnector masters) {
     this.copy = copy;

@@ -49,7 +49,7 @@ public final class WritableString {
     if (isPacked) {
       // Whether this changes anything is for the command to say.
       int at = x.offset(key);
-      entry = x.db().putUntold(x.bytes(), at, x.length(key), value, Database.KEEP_EXPIRY);
+      entry = x.db().putSilently(x.bytes(), at, x.length(key), value, Database.KEEP_EXPIRY);
     }
     boolean grown = value.length() > length;
     return new WritableString(value.bytes(), 0, value.length(), grown, entry);

@@ -1,9 +1,9 @@
 package io.vedette.node.subsystem.transaction;
 
 import io.vedette.node.engine.WriteConfirmation;
-import io.vedette.node.subsystem.transaction.CoordinatedTransaction.Event;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
+import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;
@@ -16,9 +16,9 @@ import java.util.Map;
 
 /**
  * The coordinator in two-phase commit: accepts cross-shard transactions from proxies and routes
- * events to each running {@link CoordinatedTransaction}. Confined to the shard's thread.
+ * events to each running {@link TransactionCoordinator}. Confined to the shard's thread.
  */
-final class Coordinator {
+final class RunningTransactions {
   private static final int WAIT_ID = 2;
   private static final int FIRST_CHUNK = 3;
 
@@ -28,14 +28,14 @@ final class Coordinator {
   final ProxyResults results;
   private final WriteConfirmation confirmation;
 
-  private final Map<String, CoordinatedTransaction> running = new LinkedHashMap<>();
+  private final Map<String, TransactionCoordinator> running = new LinkedHashMap<>();
 
   /** Makes ids unique across shards and restarts. */
   private final String idPrefix;
 
   private long lastId;
 
-  Coordinator(
+  RunningTransactions(
       TransactionContext context,
       CommitDelivery delivery,
       OperationRunner runner,
@@ -80,7 +80,7 @@ final class Coordinator {
             proxy.protocol(),
             steps.isWrite() ? confirmation.writePolicy(proxy) : confirmation.readPolicy(proxy),
             request);
-    CoordinatedTransaction transaction = new CoordinatedTransaction(this, call, steps);
+    TransactionCoordinator transaction = new TransactionCoordinator(this, call, steps);
     context.post(() -> transaction.on(new Event.Start()));
     x.reply().simple(ProxyCommands.WAITING);
   }
@@ -98,7 +98,7 @@ final class Coordinator {
   }
 
   /** Registers an attempt and returns its id. */
-  String register(CoordinatedTransaction transaction) {
+  String register(TransactionCoordinator transaction) {
     String id = idPrefix + Long.toString(++lastId, Character.MAX_RADIX);
     running.put(id, transaction);
     return id;
@@ -114,7 +114,7 @@ final class Coordinator {
 
   /** Handles a participant's message. */
   void on(String participant, PeerMessage message) {
-    CoordinatedTransaction transaction = running.get(message.id());
+    TransactionCoordinator transaction = running.get(message.id());
     if (message instanceof Acknowledged) {
       delivery.onAcknowledged(participant, message.id());
     }

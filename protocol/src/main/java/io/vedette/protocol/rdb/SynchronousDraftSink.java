@@ -4,7 +4,7 @@ package io.vedette.protocol.rdb;
  * Completes each draft as soon as it is filled, on the thread that fills it; one draft is used
  * again and again.
  */
-final class ImmediateDrafts implements RdbDraftSink {
+final class SynchronousDraftSink implements RdbDraftSink {
   /** The sink gets chunks of at most about this size, single long strings excepted. */
   private static final int DRAFT_BYTES = 64 * 1024;
 
@@ -14,19 +14,19 @@ final class ImmediateDrafts implements RdbDraftSink {
   private final RdbDraft draft;
   private final RdbFinisher finisher;
 
-  ImmediateDrafts(RdbSink sink) {
+  SynchronousDraftSink(RdbSink sink) {
     draft = new RdbDraft(DRAFT_BYTES);
     finisher = new RdbFinisher(sink, true);
   }
 
-  private ImmediateDrafts(RdbSink sink, int draftBytes) {
+  private SynchronousDraftSink(RdbSink sink, int draftBytes) {
     draft = new RdbDraft(draftBytes);
     finisher = new RdbFinisher(sink, false, draftBytes);
   }
 
   /** For a value alone, without checksum. */
-  static ImmediateDrafts ofValue(RdbSink sink) {
-    return new ImmediateDrafts(sink, VALUE_DRAFT_BYTES);
+  static SynchronousDraftSink ofValue(RdbSink sink) {
+    return new SynchronousDraftSink(sink, VALUE_DRAFT_BYTES);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The intervals and timeouts that SENTINEL DEBUG lists, in its order. Changes are not persisted.
  */
-public enum SentinelPeriod {
+public enum SentinelInterval {
   INFO_PERIOD(2_000),
   PING_PERIOD(1_000),
   ASK_PERIOD(1_000),
@@ -29,7 +29,7 @@ public enum SentinelPeriod {
 
   final long standardMs;
 
-  SentinelPeriod(long standardMs) {
+  SentinelInterval(long standardMs) {
     this.standardMs = standardMs;
   }
 
@@ -37,7 +37,7 @@ public enum SentinelPeriod {
     return name().replace('_', '-');
   }
 
-  static Optional<SentinelPeriod> named(String text) {
+  static Optional<SentinelInterval> named(String text) {
     return Arrays.stream(values()).filter(each -> each.text().equalsIgnoreCase(text)).findFirst();
   }
 }

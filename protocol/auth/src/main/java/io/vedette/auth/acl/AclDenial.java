@@ -8,7 +8,7 @@ import io.vedette.protocol.command.CommandSpec;
  * @param object the command name, key or channel that the user may not access
  * @param argument the index of that argument in the command
  */
-public record Denial(Reason reason, CommandSpec spec, String object, int argument) {
+public record AclDenial(Reason reason, CommandSpec spec, String object, int argument) {
   /** What was refused, in the order in which one reason counts more than another. */
   public enum Reason {
     COMMAND("command"),
@@ -28,7 +28,7 @@ public record Denial(Reason reason, CommandSpec spec, String object, int argumen
   }
 
   /** Whether it tells better than another why nothing allows a command: that one came further. */
-  boolean isNearerThan(Denial other) {
+  boolean isNearerThan(AclDenial other) {
     int byReason = reason.compareTo(other.reason);
     return byReason > 0 || byReason == 0 && argument > other.argument;
   }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class AcceptorTest {
+class TopologyAcceptorTest {
   private static final int DOWN_AFTER_MS = 1_000;
   private static final Endpoint OWN = new Endpoint("h", 1);
   private static final Endpoint LEADER = new Endpoint("h", 2);
@@ -59,11 +59,12 @@ class AcceptorTest {
 
   private final VoteLedger ledger = new VoteLedger(LedgerState.EMPTY);
   private final LeaseGrants promises = new LeaseGrants(0, DOWN_AFTER_MS);
-  private final Acceptor acceptor =
-      new Acceptor(CONFIG, ledger, new HealthMonitor(CONFIG, ledger, promises, 0), promises);
+  private final TopologyAcceptor acceptor =
+      new TopologyAcceptor(
+          CONFIG, ledger, new HealthMonitor(CONFIG, ledger, promises, 0), promises);
   private final Outbox out = new Outbox();
 
-  AcceptorTest() {
+  TopologyAcceptorTest() {
     ledger.accept(new Topology(new TopologyVersion(6, 1), List.of(BEFORE)));
     ledger.commit(ledger.accepted());
   }

@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class WatchedKeysTest {
+class WatchIndexTest {
   private final Keyspace keyspace = Keys.keyspace();
   private final Database database = keyspace.database(0);
   private int changes;
-  private final Watcher watcher = () -> changes++;
+  private final WatchListener watcher = () -> changes++;
 
   @Test
   void everyKindOfChangeIsNoticed() {
@@ -63,7 +63,7 @@ class WatchedKeysTest {
     assertThat(database.watchedKeys().hasExpiredSinceWatch(watcher, bytes("k"))).isFalse();
     keyspace.advanceTo(START_MS + 1);
     assertThat(database.watchedKeys().hasExpiredSinceWatch(watcher, bytes("k"))).isTrue();
-    Watcher late = () -> changes += 100;
+    WatchListener late = () -> changes += 100;
     database.watchedKeys().watch(late, bytes("k"));
     assertThat(database.watchedKeys().hasExpiredSinceWatch(late, bytes("k"))).isFalse();
     assertThat(get(database, "k")).isNull();

@@ -40,7 +40,7 @@ import java.util.Set;
  * {@link CommitDelivery} delivers independently of this object. A read-only transaction has no
  * record and can still be retried. Confined to the shard's thread.
  */
-final class CoordinatedTransaction {
+final class TransactionCoordinator {
   /** How often scripts may turn out to need more keys. */
   private static final int MAX_ROUNDS = 100;
 
@@ -85,7 +85,7 @@ final class CoordinatedTransaction {
     record Tick() implements Event {}
   }
 
-  private final Coordinator coordinator;
+  private final RunningTransactions coordinator;
   private final TransactionContext context;
   private final ClientCall call;
   private final TransactionSteps steps;
@@ -104,7 +104,7 @@ final class CoordinatedTransaction {
   private int rounds;
   private long deadlineMs;
 
-  CoordinatedTransaction(Coordinator coordinator, ClientCall call, TransactionSteps steps) {
+  TransactionCoordinator(RunningTransactions coordinator, ClientCall call, TransactionSteps steps) {
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.call = call;

@@ -16,7 +16,7 @@ import java.util.Map;
  * user has at least one. A command is allowed if a single selector allows the command and all of
  * its keys and channels.
  */
-public final class Selector {
+public final class AclSelector {
   private final BitSet commands;
   private final Map<Integer, List<String>> firstArguments;
   private final boolean futureCommands;
@@ -27,7 +27,7 @@ public final class Selector {
   private final List<String> channels;
   private final boolean unlimited;
 
-  Selector(SelectorRules rules) {
+  AclSelector(AclSelectorRules rules) {
     commands = (BitSet) rules.commands.clone();
     firstArguments = Map.copyOf(rules.firstArguments);
     futureCommands = rules.futureCommands;
@@ -78,8 +78,8 @@ public final class Selector {
     return (keyRules.isEmpty() ? "" : keyRules + " ") + channelRules + " " + commandRules();
   }
 
-  SelectorRules change() {
-    SelectorRules rules = new SelectorRules();
+  AclSelectorRules change() {
+    AclSelectorRules rules = new AclSelectorRules();
     rules.commands.or(commands);
     rules.firstArguments.putAll(firstArguments);
     rules.futureCommands = futureCommands;
@@ -94,17 +94,17 @@ public final class Selector {
   }
 
   /** Why it does not allow a command; null if it does. */
-  Denial denial(CommandSpec spec, CommandBatch batch, int command) {
+  AclDenial denial(CommandSpec spec, CommandBatch batch, int command) {
     if (unlimited) {
       return null;
     }
     if (!allowsCommand(spec, batch, command)) {
-      return new Denial(Denial.Reason.COMMAND, spec, spec.name(), 0);
+      return new AclDenial(AclDenial.Reason.COMMAND, spec, spec.name(), 0);
     }
     int useOfFirst = KeyAccess.ofFirstArgument(spec);
     if (useOfFirst > 0 && !allKeys) {
       if (!allowsKey(useOfFirst, batch, command, 1)) {
-        return new Denial(Denial.Reason.KEY, spec, AclArguments.text(batch, command, 1), 1);
+        return new AclDenial(AclDenial.Reason.KEY, spec, AclArguments.text(batch, command, 1), 1);
       }
     } else if (!allKeys) {
       List<KeySpec> keySpecs = spec.keySpecs();
@@ -115,8 +115,8 @@ public final class Selector {
                 ? -1
                 : firstDenied(keySpecs.get(i).place(), use, batch, command);
         if (denied >= 0) {
-          return new Denial(
-              Denial.Reason.KEY, spec, AclArguments.text(batch, command, denied), denied);
+          return new AclDenial(
+              AclDenial.Reason.KEY, spec, AclArguments.text(batch, command, denied), denied);
         }
       }
     }
@@ -183,7 +183,7 @@ public final class Selector {
     return false;
   }
 
-  private Denial channelDenial(CommandSpec spec, CommandBatch batch, int command) {
+  private AclDenial channelDenial(CommandSpec spec, CommandBatch batch, int command) {
     ChannelAccess use = ChannelAccess.of(spec);
     if (use == ChannelAccess.NONE) {
       return null;
@@ -197,7 +197,7 @@ public final class Selector {
     for (int i = 1; i < count; i++) {
       String channel = AclArguments.text(batch, command, i);
       if (!allowsChannel(channel, use == ChannelAccess.PATTERNS)) {
-        return new Denial(Denial.Reason.CHANNEL, spec, channel, i);
+        return new AclDenial(AclDenial.Reason.CHANNEL, spec, channel, i);
       }
     }
     return null;

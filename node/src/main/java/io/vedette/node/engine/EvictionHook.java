@@ -1,7 +1,7 @@
 package io.vedette.node.engine;
 
 /** Frees memory before a command adds data. Confined to the shard's thread. */
-public interface Evictor {
+public interface EvictionHook {
   /** Makes room before a command, as far as time allows. */
   void evictIfNeeded();
 

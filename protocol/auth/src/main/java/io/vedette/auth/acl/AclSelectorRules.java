@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A mutable builder that applies ACL rules to a {@link Selector}. */
-final class SelectorRules {
+/** A mutable builder that applies ACL rules to a {@link AclSelector}. */
+final class AclSelectorRules {
   private static final CommandTable TABLE = CommandTable.standard();
   static final String UNKNOWN = "Unknown command or category name in ACL";
   static final String SYNTAX = "Syntax error";

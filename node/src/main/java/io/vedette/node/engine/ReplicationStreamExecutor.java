@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * Executes the commands of a master's replication stream without precondition checks, replies or
  * propagation. The received stream is itself the record of their effects.
  */
-public final class StreamExecutor implements ReplicatedCommandExecutor, AofReplayer {
+public final class ReplicationStreamExecutor implements ReplicatedCommandExecutor, AofReplayer {
   private final Commands commands;
   private final ShardClock clock;
   private final Session nobody = new Session(0, "", "", 0, NullSocket.INSTANCE);
@@ -46,7 +46,7 @@ public final class StreamExecutor implements ReplicatedCommandExecutor, AofRepla
 
   private final KeyPrefetcher prefetcher = new KeyPrefetcher();
 
-  public StreamExecutor(
+  public ReplicationStreamExecutor(
       Keyspace keyspace, Commands commands, ServerContext server, ShardClock clock) {
     this.keyspace = keyspace;
     this.commands = commands;

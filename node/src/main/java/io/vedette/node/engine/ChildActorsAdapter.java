@@ -13,7 +13,7 @@ import java.util.function.Function;
  * requested until then start when the actor does, and their messages are buffered. Confined to the
  * shard's thread.
  */
-public final class ChildrenAdapter {
+public final class ChildActorsAdapter {
   /**
    * An actor at work.
    *
@@ -31,7 +31,7 @@ public final class ChildrenAdapter {
   /**
    * @param wanted called when a child has to wait because the copy's actor has not started yet
    */
-  public ChildrenAdapter(Runnable wanted) {
+  public ChildActorsAdapter(Runnable wanted) {
     this.wanted = wanted;
   }
 

@@ -12,18 +12,19 @@ import java.util.Map;
  * <p>A watch records whether the key had already expired when it began. If so, the physical
  * deletion does not count as a change. A key that expires while it is watched counts as changed.
  */
-public final class WatchedKeys {
+public final class WatchIndex {
   private final Database database;
 
   /** For each key, its watchers and whether the key had expired when they began. */
-  private final Map<HashedBytes, IdentityHashMap<Watcher, Boolean>> watchers = new HashMap<>();
+  private final Map<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watchers =
+      new HashMap<>();
 
   private ChangeListener listener;
 
   /** One look tells every write that nobody is to hear of it. */
   private boolean deaf = true;
 
-  WatchedKeys(Database database) {
+  WatchIndex(Database database) {
     this.database = database;
   }
 
@@ -45,7 +46,7 @@ public final class WatchedKeys {
    * @param key kept, not copied
    * @return whether the watch is new
    */
-  public boolean watch(Watcher watcher, byte[] key) {
+  public boolean watch(WatchListener watcher, byte[] key) {
     deaf = false;
     return watchers
             .computeIfAbsent(new HashedBytes(key), k -> new IdentityHashMap<>())
@@ -54,9 +55,9 @@ public final class WatchedKeys {
   }
 
   /** Ends a {@link #watch}; must not be called while the watcher is being told of a change. */
-  public void unwatch(Watcher watcher, byte[] key) {
+  public void unwatch(WatchListener watcher, byte[] key) {
     HashedBytes wrapped = new HashedBytes(key);
-    IdentityHashMap<Watcher, Boolean> ofKey = watchers.get(wrapped);
+    IdentityHashMap<WatchListener, Boolean> ofKey = watchers.get(wrapped);
     if (ofKey != null && ofKey.remove(watcher) != null && ofKey.isEmpty()) {
       watchers.remove(wrapped);
       deaf = listener == null && watchers.isEmpty();
@@ -64,8 +65,8 @@ public final class WatchedKeys {
   }
 
   /** Whether a key ran out since its watch began, which EXEC must treat as a change. */
-  public boolean hasExpiredSinceWatch(Watcher watcher, byte[] key) {
-    IdentityHashMap<Watcher, Boolean> ofKey = watchers.get(new HashedBytes(key));
+  public boolean hasExpiredSinceWatch(WatchListener watcher, byte[] key) {
+    IdentityHashMap<WatchListener, Boolean> ofKey = watchers.get(new HashedBytes(key));
     return ofKey != null && !ofKey.getOrDefault(watcher, true) && isExpired(key);
   }
 
@@ -82,11 +83,12 @@ public final class WatchedKeys {
     if (watchers.isEmpty()) {
       return;
     }
-    IdentityHashMap<Watcher, Boolean> ofKey = watchers.get(new HashedBytes(key, offset, length));
+    IdentityHashMap<WatchListener, Boolean> ofKey =
+        watchers.get(new HashedBytes(key, offset, length));
     if (ofKey == null) {
       return;
     }
-    for (Map.Entry<Watcher, Boolean> watch : ofKey.entrySet()) {
+    for (Map.Entry<WatchListener, Boolean> watch : ofKey.entrySet()) {
       if (deleted && watch.getValue()) {
         watch.setValue(false);
       } else {
@@ -97,10 +99,11 @@ public final class WatchedKeys {
 
   /** The keys of these slots count as changed, whatever was done to them. */
   void touch(SlotSet slots) {
-    for (Map.Entry<HashedBytes, IdentityHashMap<Watcher, Boolean>> watched : watchers.entrySet()) {
+    for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :
+        watchers.entrySet()) {
       HashedBytes key = watched.getKey();
       if (slots.contains(Slots.slotOf(key.bytes, key.offset, key.length))) {
-        watched.getValue().keySet().forEach(Watcher::watchedKeyChanged);
+        watched.getValue().keySet().forEach(WatchListener::watchedKeyChanged);
       }
     }
   }
@@ -113,7 +116,8 @@ public final class WatchedKeys {
    * @param now what it holds instead, or null
    */
   void touchAll(EntryTable emptied, EntryTable now) {
-    for (Map.Entry<HashedBytes, IdentityHashMap<Watcher, Boolean>> watched : watchers.entrySet()) {
+    for (Map.Entry<HashedBytes, IdentityHashMap<WatchListener, Boolean>> watched :
+        watchers.entrySet()) {
       HashedBytes key = watched.getKey();
       Object before = emptied.get(key.bytes, key.offset, key.length);
       Object after = now == null ? null : now.get(key.bytes, key.offset, key.length);
@@ -121,7 +125,7 @@ public final class WatchedKeys {
         continue;
       }
       boolean isExpired = after != null && database.isExpired(after);
-      for (Map.Entry<Watcher, Boolean> watch : watched.getValue().entrySet()) {
+      for (Map.Entry<WatchListener, Boolean> watch : watched.getValue().entrySet()) {
         boolean wasGone = before == null || watch.getValue();
         if (wasGone && (after == null || isExpired)) {
           watch.setValue(isExpired);

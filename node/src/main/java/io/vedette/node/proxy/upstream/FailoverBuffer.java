@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.upstream;
 
 /** Accounts for one upstream connection's share of the {@link FailoverBufferLimit}. */
-final class UpstreamBufferQuota {
+final class FailoverBuffer {
   private final FailoverBufferLimit parking;
   private long bytes;
 
-  UpstreamBufferQuota(FailoverBufferLimit parking) {
+  FailoverBuffer(FailoverBufferLimit parking) {
     this.parking = parking;
   }
 

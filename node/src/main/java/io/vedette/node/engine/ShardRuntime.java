@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  * @param shard runs tasks on the shard's thread, each as a message of its own; any thread
  * @param timer runs tasks on the shard's thread after a delay
  */
-public record ShardPorts(
-    ChildrenAdapter children,
+public record ShardRuntime(
+    ChildActorsAdapter children,
     ScheduledExecutorService loop,
     ShardInbox inbox,
     Consumer<ClientInputQueue> resume,

@@ -37,7 +37,7 @@ import java.util.function.Predicate;
  * finds it LOCKED. Only the coordinator can release it. A read lock exists only in memory; if it is
  * lost, the transaction retries. Confined to the shard's thread.
  */
-final class Participant {
+final class TransactionParticipant {
   /** A lock of this age is in doubt, and the coordinator is asked at this interval. */
   private static final int INQUIRE_TICKS = 3;
 
@@ -61,7 +61,7 @@ final class Participant {
   private final SequencedMap<String, Decision> decisions = new LinkedHashMap<>();
   private long inquiries;
 
-  Participant(TransactionContext context, OperationRunner runner) {
+  TransactionParticipant(TransactionContext context, OperationRunner runner) {
     this.context = context;
     this.runner = runner;
   }

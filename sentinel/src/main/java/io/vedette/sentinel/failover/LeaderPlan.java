@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param placed copies to add or whose address has changed, by shard
  * @param dropped a copy to remove from its shard
  */
-public record Plan(
+public record LeaderPlan(
     List<Shard> failovers,
     List<Shard> handovers,
     List<Shard> reappointments,
@@ -33,8 +33,8 @@ public record Plan(
     List<SlotMove> ready,
     Map<String, List<CopyLocation>> placed,
     Optional<CopyPlacement.Drop> dropped) {
-  public static final Plan EMPTY =
-      new Plan(
+  public static final LeaderPlan EMPTY =
+      new LeaderPlan(
           List.of(),
           List.of(),
           List.of(),

@@ -26,7 +26,7 @@ import java.util.Optional;
  * an unfinished handover does not know that the master released its lease. If the sentinels that
  * have not yet accepted kept renewing the lease, no leader could finish that handover.
  */
-public final class Acceptor {
+public final class TopologyAcceptor {
   /** Extra time without lease renewal after a blocking grant expires, for the leader to retry. */
   private static final int PROPOSE_AGAIN_MS = 1_000;
 
@@ -36,7 +36,7 @@ public final class Acceptor {
   private final LeaseGrants leaseGrants;
   private final RejectionLog rejections = new RejectionLog();
 
-  public Acceptor(
+  public TopologyAcceptor(
       SentinelConfig config, VoteLedger ledger, HealthMonitor monitor, LeaseGrants leaseGrants) {
     this.config = config;
     this.ledger = ledger;

@@ -1,12 +1,12 @@
 package io.vedette.store.command;
 
 import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Watcher;
+import io.vedette.store.keyspace.WatchListener;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The keys that one client watches, and whether one of them has changed. */
-public final class Watches implements Watcher {
+public final class WatchedKeys implements WatchListener {
   private record WatchedKey(Database database, byte[] key) {}
 
   private final List<WatchedKey> keys = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.vedette.sentinel.election.VoteTally;
 import java.util.List;
 
 /** A proposed topology, which is resent until a majority accepts it. */
-final class Proposal {
+final class TopologyProposal {
   private static final int RESEND_MS = 20;
 
   private final SentinelConfig config;
@@ -19,7 +19,7 @@ final class Proposal {
   private final VoteTally accepted;
   private long sentMs;
 
-  Proposal(SentinelConfig config, Topology topology, List<String> released, long nowMs) {
+  TopologyProposal(SentinelConfig config, Topology topology, List<String> released, long nowMs) {
     this.config = config;
     this.topology = topology;
     this.released = List.copyOf(released);

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * Sends one request to one shard copy, master or replica, over a dedicated connection. Does no I/O
  * itself; confined to its event loop.
  */
-final class CopyRequest implements SocketOwner {
+final class DirectRequest implements SocketOwner {
   /** How long a copy may take, connecting included. */
   static final long TIMEOUT_MS = 5000;
 
@@ -25,7 +25,7 @@ final class CopyRequest implements SocketOwner {
 
   private UpstreamSocket socket;
 
-  CopyRequest(
+  DirectRequest(
       UpstreamContext core,
       ShardState shard,
       Endpoint copy,
