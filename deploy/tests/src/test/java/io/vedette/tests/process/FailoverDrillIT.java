@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The main job: a master dies or falls silent under load, and no confirmed write is lost. */
+@Tag("quick")
 class FailoverDrillIT {
   private static final int WRITES_PER_SECOND = 500;
   private static final int SECONDS = 9;

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * Assertions on a cluster's monitoring endpoints: health, readiness, metrics and dashboard data.
  */
 final class MonitoringAssertions {
-  private static final Path FILES = Path.of("monitoring");
+  private static final Path FILES = Launcher.checkout().resolve("deploy/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(redis|vedette|jvm|process)_\\w+");
 
   private MonitoringAssertions() {}

@@ -26,9 +26,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replication between Vedette and a real Redis, in both directions and in chains. */
+@Tag("quick")
 class ReplicationIT {
   private static final String[] DEBUG = {"--enable-debug-command", "yes"};
   private static final int KEYS = 2_000;
