@@ -40,7 +40,7 @@ import picocli.CommandLine.ParameterException;
       "  node|proxy|sentinel --config FILE      Run one process of a cluster.",
       "  ping [PORT]                            Check that a local server responds.",
       "For developers:",
-      "  test [MAVEN ARGUMENTS]                 Build and run the tests.",
+      "  test [--full] [MAVEN_OPTION...]        Run the quick or the full test suite.",
       "  package [DIR]                          Build self-contained packages.",
     })
 public final class VedetteCommand implements Runnable {
