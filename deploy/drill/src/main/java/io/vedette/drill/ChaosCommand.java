@@ -25,8 +25,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "chaos",
     description =
-        "Run cross-shard transactions under a random mix of faults, and check that none is torn,"
-            + " lost or applied twice. The faults affect every client of the cluster.",
+        "Run cross-shard transactions under a random mix of faults, and check that none is"
+            + " partially applied, lost or applied twice. The faults affect every client of the"
+            + " cluster.",
     mixinStandardHelpOptions = true)
 final class ChaosCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -184,7 +184,7 @@ public final class ChaosDrill {
   private static Map<ChaosFault, String> skipped(ChaosPlan plan, List<Event> events) {
     Map<ChaosFault, String> skipped = new EnumMap<>(ChaosFault.class);
     skipped.putAll(plan.impossible());
-    plan.faults().forEach(kind -> skipped.put(kind, "the drill ended before its turn"));
+    plan.faults().forEach(kind -> skipped.put(kind, "the drill ended before this fault"));
     events.forEach(event -> skipped.put(event.kind(), event.error()));
     events.stream().filter(Event::wasInjected).forEach(event -> skipped.remove(event.kind()));
     return skipped;

@@ -395,7 +395,7 @@ public final class Drill {
     if (isReady) {
       return OptionalLong.of(System.nanoTime());
     }
-    progress.accept("the cluster did not return to sync: " + String.join("; ", missing.get()));
+    progress.accept("the cluster is still not in sync: " + String.join("; ", missing.get()));
     return OptionalLong.empty();
   }
 

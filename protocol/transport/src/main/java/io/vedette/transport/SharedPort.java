@@ -78,7 +78,7 @@ public final class SharedPort {
     } catch (RuntimeException e) {
       LoggerFactory.getLogger("Server")
           .warn(
-              "Cannot steer all new connections to this process; the previous process"
+              "Cannot direct all new connections to this process; the previous process"
                   + " still receives some: {}",
               e.getMessage());
     }

@@ -150,7 +150,7 @@ public final class SentinelMetrics {
                   labels);
               out.gauge(
                   "vedette_shard_commands_per_second",
-                  "Commands with keys per second on the shard, averaged over the last few"
+                  "Commands per second that access keys on the shard, averaged over the last few"
                       + " minutes",
                   weight.commandsPerSecond(),
                   labels);

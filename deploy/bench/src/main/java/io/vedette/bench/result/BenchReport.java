@@ -98,8 +98,8 @@ public record BenchReport(int rounds, List<Row> server, List<Row> proxy) {
     }
     return String.format(
             Locale.ROOT,
-            "vedette server compared with redis-server: medians of %d rounds and of their"
-                + " ratios%n%n",
+            "vedette server compared with redis-server: each value and each ratio is the"
+                + " median of %d rounds%n%n",
             rounds)
         + TextTable.draw(rows)
         + "\n"

@@ -40,8 +40,8 @@ final class JoinCommand implements Callable<Integer> {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Configuration directory (default: /etc/vedette). Without MEMBER, the directory"
-              + " of the local cluster.")
+          "Configuration directory (default: /etc/vedette). If MEMBER is omitted, DIR is"
+              + " the directory of the local cluster.")
   private Path dir;
 
   @Option(

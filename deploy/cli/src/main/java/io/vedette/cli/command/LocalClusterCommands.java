@@ -110,7 +110,7 @@ public final class LocalClusterCommands {
       System.out.println("a cluster is already running in " + cluster.dir() + ":");
       if (Stream.of(nodes, shards, replicas, sentinels, port).anyMatch(Objects::nonNull)
           || !settings.isEmpty()) {
-        tell("the options are ignored; to change them, run 'vedette down' first");
+        tell("ignoring the cluster options; to change them, run 'vedette down' first");
       }
       ClusterStateFile state = cluster.restartStopped(timeout(), Up::tell);
       System.out.println();

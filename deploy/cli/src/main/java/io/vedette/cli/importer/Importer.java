@@ -351,7 +351,7 @@ public final class Importer implements AutoCloseable {
             Locale.ROOT,
             "verified: %,d sampled keys match%s",
             compared - busy,
-            busy == 0 ? "" : ", " + busy + " change too often to compare"));
+            busy == 0 ? "" : ", " + busy + " keys change too often to compare"));
     return true;
   }
 

@@ -4,7 +4,7 @@ package io.vedette.drill.check;
 public enum Check {
   ATOMICITY("atomicity", "no torn transaction"),
   DURABILITY("durability", "no lost confirmed write"),
-  AT_MOST_ONCE("at_most_once", "no write applied twice, or applied although refused"),
+  AT_MOST_ONCE("at_most_once", "no write applied twice, no refused write applied"),
   KEYS_WRITABLE("keys_writable", "every key is readable and writable at the end"),
   LOCK_TABLES("lock_tables", "no lock or commit record is left at a master"),
   RECOVERY("recovery", "the cluster recovers from every fault"),

@@ -48,7 +48,7 @@ public final class Invariants {
       return torn(rename + " left " + (hasOldName ? "both keys" : "neither key"));
     }
     if (outcome == Outcome.CONFIRMED && hasOldName) {
-      return Optional.of(new Violation(Check.DURABILITY, rename + " was confirmed and is lost"));
+      return Optional.of(new Violation(Check.DURABILITY, rename + " was confirmed but then lost"));
     }
     if (outcome == Outcome.REFUSED && hasNewName) {
       return Optional.of(new Violation(Check.AT_MOST_ONCE, rename + " was refused but applied"));

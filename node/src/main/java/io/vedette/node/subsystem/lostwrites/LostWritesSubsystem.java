@@ -145,8 +145,8 @@ public final class LostWritesSubsystem implements Subsystem {
     long bytes = head.reachedBytes() - head.sharedBytes();
     missingBytes += bytes;
     LOG.warn(
-        "{} bytes of the replication stream that the new master does not have are lost"
-            + " because they could not be saved to a file: {}",
+        "Lost {} bytes of the replication stream: the new master does not have them,"
+            + " and they could not be saved to a file: {}",
         bytes,
         reason);
   }

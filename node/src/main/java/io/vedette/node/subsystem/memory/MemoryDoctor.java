@@ -58,8 +58,8 @@ final class MemoryDoctor {
       found.add(
           "Client buffers hold "
               + InfoText.human(now.clients() / now.clientCount())
-              + " on average. In CLIENT LIST, a large omem shows a client that does not read"
-              + " its replies, and a large qbuf one with much unprocessed input. Use"
+              + " on average. In CLIENT LIST, a large omem means that the client does not"
+              + " read its replies. A large qbuf means that it has much unprocessed input. Use"
               + " client-output-buffer-limit to limit omem.");
     }
     if (now.replicas() > MANY_BYTES_OF_REPLICAS) {

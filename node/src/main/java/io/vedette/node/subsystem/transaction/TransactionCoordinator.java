@@ -214,7 +214,9 @@ final class TransactionCoordinator {
       case Event.Tick _ when context.nowMs() >= deadlineMs ->
           fail(
               TransactionErrors.retry(
-                  "keys on " + locks.awaited() + " stayed locked, or its replicas did not answer"));
+                  "keys on "
+                      + locks.awaited()
+                      + " stayed locked, or that shard's replicas did not answer"));
       default -> {}
     }
   }

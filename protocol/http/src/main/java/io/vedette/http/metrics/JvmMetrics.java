@@ -20,8 +20,8 @@ public final class JvmMetrics {
       // ZGC tells its pauses, in which nothing runs, apart from its cycles, beside which all does.
       out.summary(
           "jvm_gc_collection_seconds",
-          "Time spent in garbage collection; collectors other than the concurrent cycles"
-              + " pause the process",
+          "Time spent in garbage collection. Concurrent cycles do not pause the process;"
+              + " all other collections do",
           Math.max(0, collector.getCollectionCount()),
           Math.max(0, collector.getCollectionTime()) / MILLIS,
           "gc",
