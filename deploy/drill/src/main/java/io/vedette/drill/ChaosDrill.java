@@ -67,7 +67,7 @@ public final class ChaosDrill {
     // Fails at once, without retries, if there is no such cluster.
     cluster.roster().get();
     ClusterView view = cluster.awaitReady(READY_TIMEOUT);
-    ChaosPlan plan = ChaosPlan.of(view, cluster.local().isPresent(), options);
+    ChaosCapabilities plan = ChaosCapabilities.of(view, cluster.local().isPresent(), options);
     ChaosKeys keys =
         new ChaosKeys(
             "drill:chaos:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":",
@@ -181,7 +181,7 @@ public final class ChaosDrill {
     return gaps;
   }
 
-  private static Map<ChaosFault, String> skipped(ChaosPlan plan, List<Event> events) {
+  private static Map<ChaosFault, String> skipped(ChaosCapabilities plan, List<Event> events) {
     Map<ChaosFault, String> skipped = new EnumMap<>(ChaosFault.class);
     skipped.putAll(plan.impossible());
     plan.faults().forEach(kind -> skipped.put(kind, "the drill ended before this fault"));

@@ -158,7 +158,7 @@ class ServingStateTest {
         Proxy.newProxyInstance(
             SlotGuard.class.getClassLoader(),
             new Class<?>[] {SlotGuard.class},
-            (proxy, method, arguments) -> method.getName().equals("guidesClients"));
+            (proxy, method, arguments) -> method.getName().equals("redirectsClients"));
   }
 
   /** Does nothing. */

@@ -9,7 +9,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.placement.CopyPlacement;
@@ -125,7 +125,7 @@ final class CopyRemoval {
   /** What a copy that is down had is known by its master, from when it had lost it. */
   private void useMasterReportIfDown() {
     boolean isDown =
-        monitor.copy(shard.name(), copy.node()).map(CopyObservation::isDown).orElse(true);
+        monitor.copy(shard.name(), copy.node()).map(CopyFailureDetector::isDown).orElse(true);
     Optional<HealthReport> master = report(shard.masterCopy());
     if (isDown
         && master.isPresent()
@@ -141,7 +141,7 @@ final class CopyRemoval {
     return monitor
         .copy(shard.name(), of.node())
         .filter(seen -> !seen.isDown())
-        .flatMap(CopyObservation::report);
+        .flatMap(CopyFailureDetector::report);
   }
 
   /** What it had of an older epoch was settled when that one's master was replaced. */

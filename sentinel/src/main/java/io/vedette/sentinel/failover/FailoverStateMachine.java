@@ -12,7 +12,7 @@ import io.vedette.sentinel.failover.FailoverState.Aborted;
 import io.vedette.sentinel.failover.FailoverState.Fencing;
 import io.vedette.sentinel.failover.FailoverState.Promoted;
 import io.vedette.sentinel.failover.FailoverState.Selected;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.MemberNames;
 import java.util.Collection;
@@ -171,9 +171,9 @@ public final class FailoverStateMachine {
     int dead = 0;
     int asleep = 0;
     for (CopyLocation copy : shard.copies()) {
-      Optional<CopyObservation> seen = monitor.copy(shard.name(), copy.node());
-      boolean refused = seen.map(CopyObservation::isRefused).orElse(false);
-      boolean down = seen.map(CopyObservation::isDown).orElse(false);
+      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
+      boolean refused = seen.map(CopyFailureDetector::isRefused).orElse(false);
+      boolean down = seen.map(CopyFailureDetector::isDown).orElse(false);
       boolean answered = fencing.answers().containsKey(copy.node());
       boolean gone = refused && !answered;
       boolean leftFiles = gone && seen.get().isPersistent();
@@ -181,7 +181,7 @@ public final class FailoverStateMachine {
       asleep += leftFiles ? 1 : 0;
       expected += answered || (isAsked(copy) && !down) ? 1 : 0;
     }
-    long downSince = monitor.failureDetector().sinceMs(shard);
+    long downSince = monitor.downQuorum().sinceMs(shard);
     boolean patient = downSince >= 0 && nowMs - downSince >= config.failoverTimeoutMs();
     boolean late = fencing.firstAnswerMs() >= 0 && nowMs - fencing.firstAnswerMs() >= LATECOMERS_MS;
     boolean ready =
@@ -246,10 +246,10 @@ public final class FailoverStateMachine {
 
   private boolean isMasterAlive() {
     Optional<HealthReport> master =
-        monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::report);
+        monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::report);
     return master.isPresent()
         && master.get().incarnation() == shard.masterIncarnation()
-        && !monitor.failureDetector().isDown(shard);
+        && !monitor.downQuorum().isDown(shard);
   }
 
   /** Reappoints the live master, which lifts the fences that are no longer needed. */

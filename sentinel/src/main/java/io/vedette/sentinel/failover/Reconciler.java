@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.VoteLedger;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
@@ -131,7 +131,7 @@ public final class Reconciler {
     List<Shard> planned = new ArrayList<>();
     List<Shard> reappointments = new ArrayList<>();
     for (Shard shard : committed.shards()) {
-      if (monitor.failureDetector().isDown(shard)) {
+      if (monitor.downQuorum().isDown(shard)) {
         failovers.add(shard);
         fencedSinceMs.remove(shard.name());
       } else if (isToHandOver(shard)) {
@@ -180,7 +180,7 @@ public final class Reconciler {
     List<Object> seen = new ArrayList<>();
     seen.add(plan);
     for (Shard shard : plan.failovers()) {
-      seen.add(nowMs - monitor.failureDetector().sinceMs(shard) >= config.failoverTimeoutMs());
+      seen.add(nowMs - monitor.downQuorum().sinceMs(shard) >= config.failoverTimeoutMs());
       for (CopyLocation copy : shard.copies()) {
         monitor.copy(shard.name(), copy.node()).ifPresent(c -> seen.add(c.condition()));
       }
@@ -212,7 +212,7 @@ public final class Reconciler {
     boolean fenced = false;
     boolean masterUp = false;
     for (CopyLocation copy : shard.copies()) {
-      Optional<CopyObservation> seen = monitor.copy(shard.name(), copy.node());
+      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
       if (seen.isPresent() && seen.get().report().isPresent() && !seen.get().isDown()) {
         fenced |= seen.get().report().get().epoch() > shard.epoch();
         masterUp |= copy.node().equals(shard.master());

@@ -5,7 +5,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.effect.Outbox;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.MemberNames;
 import java.util.HashMap;
@@ -77,7 +77,7 @@ public final class ReplicaResyncTracker {
     Shard shard = progress.shard;
     boolean all = true;
     for (CopyLocation replica : shard.replicas()) {
-      Optional<CopyObservation> seen = monitor.copy(shard.name(), replica.node());
+      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), replica.node());
       if (progress.done.contains(replica.node()) || seen.isEmpty() || seen.get().isDown()) {
         continue;
       }

@@ -41,7 +41,7 @@ final class DownVoteSender {
   }
 
   void send(
-      Collection<Map<String, CopyObservation>> copies,
+      Collection<Map<String, CopyFailureDetector>> copies,
       Collection<Endpoint> peers,
       long nowMs,
       Outbox out) {
@@ -69,10 +69,10 @@ final class DownVoteSender {
     peers.forEach(peer -> out.toSentinel(peer, votes));
   }
 
-  private List<DownVote> down(Collection<Map<String, CopyObservation>> copies) {
+  private List<DownVote> down(Collection<Map<String, CopyFailureDetector>> copies) {
     List<DownVote> down = new ArrayList<>();
-    for (Map<String, CopyObservation> byNode : copies) {
-      for (CopyObservation copy : byNode.values()) {
+    for (Map<String, CopyFailureDetector> byNode : copies) {
+      for (CopyFailureDetector copy : byNode.values()) {
         Optional<Shard> shard =
             copy.isDown() ? ledger.committed().shard(copy.shard()) : Optional.empty();
         if (shard.isPresent()) {

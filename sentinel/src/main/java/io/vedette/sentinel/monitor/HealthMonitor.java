@@ -46,8 +46,8 @@ public final class HealthMonitor {
   private final AwakeClock awake;
   private final Members members = new Members();
   private final Map<Endpoint, PeerObservation> peers = new LinkedHashMap<>();
-  private final Map<String, Map<String, CopyObservation>> copies = new HashMap<>();
-  private final FailureDetector detector;
+  private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
+  private final DownQuorum detector;
   private final DownVoteSender downVoteSender;
   private final AdvertisedProxy advertisedProxy;
   private final Set<Endpoint> downedMembers = new HashSet<>();
@@ -60,7 +60,7 @@ public final class HealthMonitor {
     this.leaseGrants = leaseGrants;
     this.awake = new AwakeClock(nowMs);
     this.advertisedProxy = new AdvertisedProxy(config.database());
-    this.detector = new FailureDetector(config.quorum());
+    this.detector = new DownQuorum(config.quorum());
     this.downVoteSender = new DownVoteSender(config, ledger);
     this.desiredState = new DesiredState(config);
     config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
@@ -93,11 +93,11 @@ public final class HealthMonitor {
     return peers.values();
   }
 
-  public FailureDetector failureDetector() {
+  public DownQuorum downQuorum() {
     return detector;
   }
 
-  public Optional<CopyObservation> copy(String shard, String node) {
+  public Optional<CopyFailureDetector> copy(String shard, String node) {
     return Optional.ofNullable(copies.getOrDefault(shard, Map.of()).get(node));
   }
 
@@ -143,12 +143,12 @@ public final class HealthMonitor {
   }
 
   public void onReport(HealthReport report, long nowMs, Outbox out) {
-    Optional<CopyObservation> known = copy(report.shard(), report.node());
+    Optional<CopyFailureDetector> known = copy(report.shard(), report.node());
     Optional<Shard> shard = ledger.committed().shard(report.shard());
     if (known.isEmpty() || shard.isEmpty()) {
       return;
     }
-    CopyObservation copy = known.get();
+    CopyFailureDetector copy = known.get();
     Optional<HealthReport> before = copy.report();
     if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
       return;
@@ -195,13 +195,13 @@ public final class HealthMonitor {
   }
 
   public void onLivenessConnectionOpened(Endpoint endpoint) {
-    at(endpoint).forEach(CopyObservation::onOpened);
+    at(endpoint).forEach(CopyFailureDetector::onOpened);
   }
 
   /** Records a refused connection, and returns whether that changes the state of any copy. */
   public boolean onLivenessConnectionRefused(Endpoint endpoint) {
     boolean isNews = false;
-    for (CopyObservation copy : at(endpoint)) {
+    for (CopyFailureDetector copy : at(endpoint)) {
       isNews |= copy.onRefused();
     }
     return isNews;
@@ -209,15 +209,15 @@ public final class HealthMonitor {
 
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
   public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
-    for (CopyObservation copy : at(endpoint)) {
+    for (CopyFailureDetector copy : at(endpoint)) {
       ledger.committed().shard(copy.shard()).ifPresent(shard -> check(shard, copy, nowMs, out));
     }
   }
 
-  private List<CopyObservation> at(Endpoint endpoint) {
-    List<CopyObservation> found = new ArrayList<>(1);
-    for (Map<String, CopyObservation> byNode : copies.values()) {
-      for (CopyObservation copy : byNode.values()) {
+  private List<CopyFailureDetector> at(Endpoint endpoint) {
+    List<CopyFailureDetector> found = new ArrayList<>(1);
+    for (Map<String, CopyFailureDetector> byNode : copies.values()) {
+      for (CopyFailureDetector copy : byNode.values()) {
         if (copy.copy().endpoint().equals(endpoint)) {
           found.add(copy);
         }
@@ -231,7 +231,7 @@ public final class HealthMonitor {
     Set<String> names = new HashSet<>();
     for (Shard shard : topology.shards()) {
       names.add(shard.name());
-      Map<String, CopyObservation> byNode =
+      Map<String, CopyFailureDetector> byNode =
           copies.computeIfAbsent(shard.name(), name -> new LinkedHashMap<>());
       byNode.values().stream()
           .filter(copy -> shard.copy(copy.copy().node()).isEmpty())
@@ -248,12 +248,12 @@ public final class HealthMonitor {
   private void follow(
       Shard shard,
       CopyLocation place,
-      Map<String, CopyObservation> byNode,
+      Map<String, CopyFailureDetector> byNode,
       long nowMs,
       Outbox out) {
-    CopyObservation copy = byNode.get(place.node());
+    CopyFailureDetector copy = byNode.get(place.node());
     if (copy == null) {
-      copy = new CopyObservation(shard.name(), place, awake.ms(), nowMs);
+      copy = new CopyFailureDetector(shard.name(), place, awake.ms(), nowMs);
       byNode.put(place.node(), copy);
       out.add(new Effect.OpenLivenessConnection(place.endpoint()));
     } else if (!copy.copy().equals(place)) {
@@ -286,7 +286,7 @@ public final class HealthMonitor {
       members.forgetNodes(node -> isLeaving(node) && topology.shardsOn(node).isEmpty(), nowMs);
     }
     for (Shard shard : ledger.committed().shards()) {
-      for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+      for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
         areWell &= copy.isWell(config.checkIntervalMs(), nowMs);
         if (copy.isCheckDue(config.checkIntervalMs(), nowMs)) {
           check(shard, copy, nowMs, out);
@@ -296,7 +296,7 @@ public final class HealthMonitor {
     return areWell;
   }
 
-  private void check(Shard shard, CopyObservation copy, long nowMs, Outbox out) {
+  private void check(Shard shard, CopyFailureDetector copy, long nowMs, Outbox out) {
     long echoMs = -1;
     if (mayGrant(shard, copy, nowMs)) {
       echoMs = copy.report().orElseThrow().clockMs();
@@ -318,7 +318,7 @@ public final class HealthMonitor {
    * Returns whether to grant a lease to this copy. It must be the committed master, and no topology
    * that this sentinel has accepted may replace it.
    */
-  private boolean mayGrant(Shard shard, CopyObservation copy, long nowMs) {
+  private boolean mayGrant(Shard shard, CopyFailureDetector copy, long nowMs) {
     if (copy.report().isEmpty()
         || !leaseGrants.mayGrant(shard, ledger.committed().version().epoch(), nowMs)) {
       return false;
@@ -333,7 +333,7 @@ public final class HealthMonitor {
   public void evaluateHealth(boolean tilted, long nowMs, Outbox out) {
     if (!tilted) {
       for (Shard shard : ledger.committed().shards()) {
-        for (CopyObservation copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
+        for (CopyFailureDetector copy : copies.getOrDefault(shard.name(), Map.of()).values()) {
           if (copy.judge(copy.looksDown(shard, config.downAfterMs(), awake.ms()), nowMs)) {
             out.emit(copy.isDown() ? "+sdown" : "-sdown", MemberNames.copy(shard, copy.copy()));
             if (!copy.isDown()) {
@@ -341,7 +341,8 @@ public final class HealthMonitor {
             }
           }
         }
-        boolean own = copy(shard.name(), shard.master()).map(CopyObservation::isDown).orElse(false);
+        boolean own =
+            copy(shard.name(), shard.master()).map(CopyFailureDetector::isDown).orElse(false);
         detector.assess(shard, own, peers.values(), nowMs, out);
       }
       judgePeers(out);
@@ -373,8 +374,8 @@ public final class HealthMonitor {
    */
   private void downDeadMembers(Outbox out) {
     Map<Endpoint, Boolean> dead = new HashMap<>();
-    for (Map<String, CopyObservation> byNode : copies.values()) {
-      for (CopyObservation copy : byNode.values()) {
+    for (Map<String, CopyFailureDetector> byNode : copies.values()) {
+      for (CopyFailureDetector copy : byNode.values()) {
         dead.merge(copy.copy().control(), copy.isRefused(), Boolean::logicalAnd);
       }
     }

@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members.Member;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class CapacityCheck {
   }
 
   private Optional<CopyWeight> weight(Shard shard, CopyLocation copy) {
-    return monitor.copy(shard.name(), copy.node()).flatMap(CopyObservation::weight);
+    return monitor.copy(shard.name(), copy.node()).flatMap(CopyFailureDetector::weight);
   }
 
   /**

@@ -6,7 +6,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members.Member;
 import java.util.Comparator;
@@ -155,7 +155,7 @@ public final class CopyPlacement {
                       replica ->
                           monitor
                               .copy(shard.name(), replica.node())
-                              .filter(CopyObservation::isDown)
+                              .filter(CopyFailureDetector::isDown)
                               .isPresent())
                   .findFirst();
           if (copy.isPresent()) {
@@ -211,7 +211,7 @@ public final class CopyPlacement {
       return monitor
           .copy(shard.name(), copy.node())
           .filter(seen -> !seen.isDown())
-          .flatMap(CopyObservation::report)
+          .flatMap(CopyFailureDetector::report)
           .filter(told -> hasData(told, shard))
           .isPresent();
     }
@@ -285,7 +285,7 @@ public final class CopyPlacement {
     private boolean mayBeMaster(CopyLocation copy, Shard shard) {
       return monitor
           .copy(shard.name(), copy.node())
-          .flatMap(CopyObservation::report)
+          .flatMap(CopyFailureDetector::report)
           .filter(told -> told.linkUp() && told.priority() != 0)
           .isPresent();
     }

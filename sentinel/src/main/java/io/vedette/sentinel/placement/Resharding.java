@@ -10,7 +10,7 @@ import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
@@ -100,7 +100,7 @@ public final class Resharding {
   private Optional<SlotWeights> weights(Topology topology) {
     return SlotWeights.of(
         topology,
-        shard -> monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::weight));
+        shard -> monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::weight));
   }
 
   private static void addUnable(Member member, long nowMs, List<String> unable) {
@@ -281,7 +281,7 @@ public final class Resharding {
     return monitor
         .copy(name, shard.master())
         .filter(seen -> !seen.isDown())
-        .flatMap(CopyObservation::report)
+        .flatMap(CopyFailureDetector::report)
         .filter(told -> shard.isMaster(told.node(), told.incarnation()))
         .filter(told -> told.epoch() == shard.epoch());
   }

@@ -3,7 +3,7 @@ package io.vedette.sentinel.placement;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,7 +52,7 @@ record ShardImbalance(boolean isKnown, Most data, Most commands) {
     int shards = topology.shards().size();
     for (Shard shard : topology.shards()) {
       Optional<CopyWeight> weight =
-          monitor.copy(shard.name(), shard.master()).flatMap(CopyObservation::weight);
+          monitor.copy(shard.name(), shard.master()).flatMap(CopyFailureDetector::weight);
       isKnown &= weight.isPresent();
       if (weight.isPresent()) {
         data = data.with(shard.name(), weight.get().dataBytes(), shards);

@@ -7,7 +7,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.Comparator;
@@ -79,7 +79,7 @@ final class StabilityCheck {
     return monitor
         .copy(shard.name(), copy.node())
         .filter(seen -> !seen.isDown())
-        .flatMap(CopyObservation::report)
+        .flatMap(CopyFailureDetector::report)
         .filter(told -> told.epoch() == shard.epoch());
   }
 }

@@ -16,7 +16,7 @@ import io.vedette.sentinel.failover.FailoverStateMachine;
 import io.vedette.sentinel.failover.Leader;
 import io.vedette.sentinel.failover.Reconciler;
 import io.vedette.sentinel.failover.ReplicaResyncTracker;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
@@ -127,7 +127,7 @@ public final class CoreViews implements SentinelViews {
     return maps.master(
         shard,
         monitor.copy(shard.name(), shard.master()),
-        monitor.failureDetector().sinceMs(shard),
+        monitor.downQuorum().sinceMs(shard),
         failoverState(shard.name()),
         knownPeers());
   }
@@ -177,8 +177,8 @@ public final class CoreViews implements SentinelViews {
                     .replicas()
                     .forEach(
                         copy -> {
-                          Optional<CopyObservation> seen = monitor.copy(name, copy.node());
-                          if (seen.map(CopyObservation::isAnnounced).orElse(true)) {
+                          Optional<CopyFailureDetector> seen = monitor.copy(name, copy.node());
+                          if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
                             replicas.add(maps.replica(shard, copy, seen));
                           }
                         }));
@@ -205,12 +205,12 @@ public final class CoreViews implements SentinelViews {
   }
 
   private CopyView look(Shard shard, String node) {
-    Optional<CopyObservation> seen = monitor.copy(shard.name(), node);
+    Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), node);
     return new CopyView(
         node,
-        seen.map(CopyObservation::isDown).orElse(false),
-        seen.flatMap(CopyObservation::report),
-        seen.flatMap(CopyObservation::weight));
+        seen.map(CopyFailureDetector::isDown).orElse(false),
+        seen.flatMap(CopyFailureDetector::report),
+        seen.flatMap(CopyFailureDetector::weight));
   }
 
   @Override
@@ -254,7 +254,7 @@ public final class CoreViews implements SentinelViews {
     List<String> lines = new ArrayList<>();
     int sentinels = knownPeers() + 1;
     for (Shard shard : topology().shards()) {
-      boolean objectively = monitor.failureDetector().isDown(shard);
+      boolean objectively = monitor.downQuorum().isDown(shard);
       boolean down =
           monitor.copy(shard.name(), shard.master()).map(copy -> copy.isDown()).orElse(false);
       lines.add(

@@ -8,7 +8,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.sentinel.config.SentinelConfig;
-import io.vedette.sentinel.monitor.CopyObservation;
+import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.PeerObservation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ final class StateMaps {
    */
   SequencedMap<String, String> master(
       Shard shard,
-      Optional<CopyObservation> seen,
+      Optional<CopyFailureDetector> seen,
       long objectivelyDownSinceMs,
       Optional<String> failoverState,
       int otherSentinels) {
@@ -126,7 +126,7 @@ final class StateMaps {
   }
 
   SequencedMap<String, String> replica(
-      Shard shard, CopyLocation copy, Optional<CopyObservation> seen) {
+      Shard shard, CopyLocation copy, Optional<CopyFailureDetector> seen) {
     SequencedMap<String, String> map = new LinkedHashMap<>();
     StringBuilder flags = new StringBuilder();
     seen.ifPresent(c -> appendDownFlag(flags, c.isDown()));
@@ -136,7 +136,7 @@ final class StateMaps {
     pings(map, seen);
     map.put("down-after-milliseconds", Integer.toString(config.downAfterMs()));
     roles(map, seen);
-    Optional<HealthReport> report = seen.flatMap(CopyObservation::report);
+    Optional<HealthReport> report = seen.flatMap(CopyFailureDetector::report);
     Endpoint master = report.flatMap(HealthReport::master).orElse(shard.masterCopy().endpoint());
     map.put(
         "master-link-down-time", Long.toString(report.map(HealthReport::linkDownMs).orElse(0L)));
@@ -187,12 +187,12 @@ final class StateMaps {
     }
   }
 
-  private static boolean isDisconnected(CopyObservation copy) {
+  private static boolean isDisconnected(CopyFailureDetector copy) {
     return copy.isRefused() || copy.report().isEmpty();
   }
 
-  private static String runId(Optional<CopyObservation> seen) {
-    return seen.flatMap(CopyObservation::report).map(HealthReport::runId).orElse(NO_RUN_ID);
+  private static String runId(Optional<CopyFailureDetector> seen) {
+    return seen.flatMap(CopyFailureDetector::report).map(HealthReport::runId).orElse(NO_RUN_ID);
   }
 
   private static void identity(
@@ -210,25 +210,25 @@ final class StateMaps {
     map.put("link-refcount", "1");
   }
 
-  private void pings(SequencedMap<String, String> map, Optional<CopyObservation> seen) {
-    long reported = seen.map(CopyObservation::reportedMs).orElse(-1L);
-    long checked = seen.map(CopyObservation::lastCheckMs).orElse(Long.MIN_VALUE);
+  private void pings(SequencedMap<String, String> map, Optional<CopyFailureDetector> seen) {
+    long reported = seen.map(CopyFailureDetector::reportedMs).orElse(-1L);
+    long checked = seen.map(CopyFailureDetector::lastCheckMs).orElse(Long.MIN_VALUE);
     boolean pending = checked != Long.MIN_VALUE && checked > reported;
     String ago = reported < 0 ? "0" : Long.toString(nowMs - reported);
     map.put("last-ping-sent", pending ? Long.toString(nowMs - checked) : "0");
     map.put("last-ok-ping-reply", ago);
     map.put("last-ping-reply", ago);
-    seen.filter(CopyObservation::isDown)
+    seen.filter(CopyFailureDetector::isDown)
         .ifPresent(copy -> map.put("s-down-time", Long.toString(nowMs - copy.downSinceMs())));
   }
 
-  private void roles(SequencedMap<String, String> map, Optional<CopyObservation> seen) {
-    long reported = seen.map(CopyObservation::reportedMs).orElse(-1L);
-    Optional<CopyRole> role = seen.flatMap(CopyObservation::report).map(HealthReport::role);
+  private void roles(SequencedMap<String, String> map, Optional<CopyFailureDetector> seen) {
+    long reported = seen.map(CopyFailureDetector::reportedMs).orElse(-1L);
+    Optional<CopyRole> role = seen.flatMap(CopyFailureDetector::report).map(HealthReport::role);
     map.put("info-refresh", reported < 0 ? "0" : Long.toString(nowMs - reported));
     map.put("role-reported", role.equals(Optional.of(CopyRole.MASTER)) ? "master" : "slave");
     map.put(
         "role-reported-time",
-        Long.toString(nowMs - seen.map(CopyObservation::roleSinceMs).orElse(nowMs)));
+        Long.toString(nowMs - seen.map(CopyFailureDetector::roleSinceMs).orElse(nowMs)));
   }
 }

@@ -71,7 +71,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
   private boolean isWanted;
 
   /** What readers may not see yet; null: they may see all. */
-  private RecentChanges changes;
+  private UnconfirmedKeys changes;
 
   private long tickedAtMs;
   private long timeouts;
@@ -161,7 +161,7 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
     if (changes != null) {
       copy.keyspace().removeChangeListener(changes);
     }
-    changes = guardsReads && isWanted ? new RecentChanges(since) : null;
+    changes = guardsReads && isWanted ? new UnconfirmedKeys(since) : null;
     if (changes != null) {
       copy.keyspace().addChangeListener(changes);
     }

@@ -42,7 +42,7 @@ public final class ProxyHandlers {
     commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|wait", handlers::await);
     commands.register("vedette|waitaof", handlers::awaitDurable);
-    commands.register("vedette|await", new OfferHandler(waits, clock)::await);
+    commands.register("vedette|await", new AwaitCommand(waits, clock)::await);
     commands.register("vedette|block", ProxyHandlers::letNextWait);
     commands.register("vedette|unblock", x -> handlers.endWait(x, waits));
   }

@@ -3,7 +3,8 @@ package io.vedette.node.subsystem.replication;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One replica in a {@link ReplicaSet}: its progress, its connection and its current data source.
+ * One replica in a {@link ConnectedReplicas}: its progress, its connection and its current data
+ * source.
  */
 final class ConnectedReplica {
   private static final byte[] NOTHING = {};

@@ -47,7 +47,7 @@ public final class Replication implements WriteStream {
   private final RandomGenerator random;
   private final ReplicationLog log;
   private final ReplicationHistory history;
-  private final ReplicaSet replicas;
+  private final ConnectedReplicas replicas;
   private final ReplicaRole replicaRole;
   private final WaitTracker waits = WaitTracker.untilAcknowledged(this);
   private final ReplicaRequests requests = new ReplicaRequests(this);
@@ -97,7 +97,7 @@ public final class Replication implements WriteStream {
     this.random = random;
     this.log = ReplicationLog.withoutBacklog(settings.backlogBytes);
     this.history = new ReplicationHistory(ReplicationHistory.newId(random));
-    this.replicas = new ReplicaSet(settings, log, history, port, snapshots, random);
+    this.replicas = new ConnectedReplicas(settings, log, history, port, snapshots, random);
     replicas.onSlotSnapshot(this::announceToImporter);
     this.replicaRole = new ReplicaRole(this, keyspace, new StreamApplier(log, executor));
   }
@@ -529,7 +529,7 @@ public final class Replication implements WriteStream {
     return history;
   }
 
-  public ReplicaSet replicas() {
+  public ConnectedReplicas replicas() {
     return replicas;
   }
 

@@ -113,7 +113,7 @@ final class RedisLibrary {
   }
 
   private static String trimmed(String text) {
-    byte[] line = ScriptReply.trimmed(text.getBytes(StandardCharsets.ISO_8859_1));
+    byte[] line = LuaToReply.trimmed(text.getBytes(StandardCharsets.ISO_8859_1));
     return new String(line, StandardCharsets.ISO_8859_1);
   }
 

@@ -38,7 +38,7 @@ final class ScriptCalls {
   private final ReplyBuffer reply;
   private final Session session = new Session(0, "lua", "", 0, NullSocket.INSTANCE);
   private final CommandBatch words = new CommandBatch();
-  private final ReplyValues values = new ReplyValues();
+  private final ReplyToLua values = new ReplyToLua();
 
   /** The error that ended the script because it asked for another shard's key; null if none did. */
   private LuaTable foreign;
@@ -85,7 +85,7 @@ final class ScriptCalls {
     if (refusal != null) {
       port.rejected(spec, refusal);
       LuaTable error = error(refusal);
-      error.set((Object) ReplyValues.COUNTED, true);
+      error.set((Object) ReplyToLua.COUNTED, true);
       foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
       return raised(error, raises);
     }

@@ -26,7 +26,7 @@ final class ScriptErrors {
   /** Whether a command of the script has been counted with the error. */
   static boolean isCounted(LuaError error) {
     return error.value() instanceof LuaTable table
-        && Boolean.TRUE.equals(table.get(ReplyValues.COUNTED));
+        && Boolean.TRUE.equals(table.get(ReplyToLua.COUNTED));
   }
 
   private static String text(Object value, String otherwise) {

@@ -36,7 +36,7 @@ final class ScriptRunner {
   private final ScriptRun run;
   private final ScriptCalls calls;
   private final ScriptWatchdog watch;
-  private final ScriptReply reply;
+  private final LuaToReply reply;
 
   ScriptRunner(
       CopyState copy,
@@ -52,7 +52,7 @@ final class ScriptRunner {
     this.calls = calls;
     this.watch = watch;
     this.reply =
-        new ScriptReply((error, counted) -> port.failed(run.caller().spec(), error, counted));
+        new LuaToReply((error, counted) -> port.failed(run.caller().spec(), error, counted));
   }
 
   /** Index of the word behind a call's keys, of which there are as many as the third word says. */
@@ -188,7 +188,7 @@ final class ScriptRunner {
       port.undo();
     }
     String text = ScriptErrors.placed(error, run.name());
-    x.reply().line('-', ScriptReply.errorLine(text.getBytes(StandardCharsets.ISO_8859_1)));
+    x.reply().line('-', LuaToReply.errorLine(text.getBytes(StandardCharsets.ISO_8859_1)));
     port.failed(x.spec(), text, ScriptErrors.isCounted(error));
   }
 }

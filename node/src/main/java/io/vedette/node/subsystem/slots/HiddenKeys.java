@@ -27,10 +27,10 @@ final class HiddenKeys {
   private final BooleanSupplier scriptPaused;
   private final Replication replication;
   private final SlotMigrationState moving;
-  private final ForeignKeyCleaner cleaner;
+  private final UnownedKeyCleaner cleaner;
 
   /** Deletes keys that neither belong here nor to a move; null: there is nothing to do. */
-  private ForeignKeyCleaner rest;
+  private UnownedKeyCleaner rest;
 
   /**
    * Whether the data may contain keys of other shards. A snapshot can be older than the deletion
@@ -63,7 +63,7 @@ final class HiddenKeys {
     this.scriptPaused = scriptPaused;
     this.replication = replication;
     this.moving = moving;
-    this.cleaner = new ForeignKeyCleaner(copy, replication, scriptPaused);
+    this.cleaner = new UnownedKeyCleaner(copy, replication, scriptPaused);
   }
 
   /** Another topology holds, or another role. */
@@ -98,7 +98,7 @@ final class HiddenKeys {
       rest = null;
     }
     if (isMaster && (begins || rest != null)) {
-      rest = rest == null ? new ForeignKeyCleaner(copy, replication, scriptPaused) : rest;
+      rest = rest == null ? new UnownedKeyCleaner(copy, replication, scriptPaused) : rest;
       rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
     }
   }

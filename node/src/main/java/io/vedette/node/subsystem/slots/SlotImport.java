@@ -85,7 +85,7 @@ final class SlotImport {
 
   private final SlotMove move;
   private final Surroundings surroundings;
-  private final ForeignKeyCleaner cleaner;
+  private final UnownedKeyCleaner cleaner;
   private final ImportedKeys keys;
   private final SlotStreamFilter stream;
   private final Commands commands;
@@ -128,7 +128,7 @@ final class SlotImport {
       SlotMove move,
       Endpoint master,
       Surroundings surroundings,
-      ForeignKeyCleaner cleaner,
+      UnownedKeyCleaner cleaner,
       ImportedKeys keys,
       Commands commands,
       LongSupplier clockNs) {

@@ -253,7 +253,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
         master,
         new ImportLinkAdapter(
             copy, replication, sockets, connector, migrationState, () -> arriving, this::answer),
-        new ForeignKeyCleaner(copy, replication, commandPath::isScriptPaused),
+        new UnownedKeyCleaner(copy, replication, commandPath::isScriptPaused),
         new ImportedKeys(copy, replication),
         copy.commands(),
         copy.clock()::monotonicNs);

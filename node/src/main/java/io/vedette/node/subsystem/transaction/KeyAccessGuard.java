@@ -23,9 +23,9 @@ import java.util.List;
  * Enforces the rule for every access to a key: this shard owns the key and no other transaction
  * locks it, or the key was shipped here for the running transaction.
  *
- * <p>A plain command was routed by its slots and {@linkplain LockAdmission admitted} by the keys it
- * names, so only locks are checked again. A command in a {@link SpeculativeExecution} is checked in
- * full. Confined to the shard's thread.
+ * <p>A plain command was routed by its slots and {@linkplain LockedKeyCheck admitted} by the keys
+ * it names, so only locks are checked again. A command in a {@link SpeculativeExecution} is checked
+ * in full. Confined to the shard's thread.
  */
 public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   private static final CommandError FOREIGN = new CommandError("ERR " + ProxyCommands.FOREIGN_KEY);

@@ -14,14 +14,14 @@ public final class KeyIsolation {
   private final SpeculativeExecution speculation;
   private final KeyAccessGuard guard;
   private final LockQueue queue;
-  private final LockAdmission admission;
+  private final LockedKeyCheck admission;
 
   /** The copy's state must be bound. */
   public KeyIsolation(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
     this.speculation = new SpeculativeExecution(copy, stream, messages);
     this.guard = new KeyAccessGuard(copy, stream, speculation);
     this.queue = new LockQueue(copy.keyspace().locks());
-    this.admission = new LockAdmission(copy, stream, queue);
+    this.admission = new LockedKeyCheck(copy, stream, queue);
   }
 
   /** Returns the engine's view of these objects. */

@@ -108,7 +108,7 @@ public final class TransactionSubsystem implements Subsystem {
         .register("vedette|locks", KeyReservations::announce)
         .register("vedette|reserve", reservations::reserve)
         .register("vedette|release", reservations::release);
-    new LegacyCommands(context, participant).register(copy.commands());
+    new LegacyProxyCommands(context, participant).register(copy.commands());
     copy.clients().onLeave(input::onClosed);
     copy.clients().onLeave(context.watches::onClosed);
     copy.clients().onLeave(reservations::onClosed);

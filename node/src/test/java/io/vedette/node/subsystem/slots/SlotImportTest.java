@@ -85,7 +85,7 @@ class SlotImportTest {
             new SlotMove(new TopologyVersion(1, 1), MOVING, "shard-1", "shard-0", Phase.COPYING),
             new Endpoint("127.0.0.1", 7001),
             surroundings,
-            new ForeignKeyCleaner(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
+            new UnownedKeyCleaner(rig.shard.copy, rig.shard.replication, rig.shard::isScriptPaused),
             new ImportedKeys(rig.shard.copy, rig.shard.replication),
             rig.shard.commands,
             () -> 0);

@@ -166,7 +166,7 @@ public final class ClientReplies {
   private static void list(Request x, Port port, long nowMs) {
     StringBuilder lines = new StringBuilder();
     port.clients().stream()
-        .filter(ClientFilter.shown(x))
+        .filter(ClientListFilter.shown(x))
         .forEach(client -> lines.append(ClientLine.of(client, nowMs)));
     x.reply().verbatim(lines.toString());
   }
@@ -185,7 +185,7 @@ public final class ClientReplies {
       return;
     }
     List<? extends ClientState> victims =
-        port.clients().stream().filter(ClientFilter.killed(x, me, users)).toList();
+        port.clients().stream().filter(ClientListFilter.killed(x, me, users)).toList();
     victims.forEach(victim -> close(victim, me, port));
     x.reply().integer(victims.size());
   }

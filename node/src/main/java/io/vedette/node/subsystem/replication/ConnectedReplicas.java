@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * Manages the replicas of a shard copy, from the first REPLCONF to the live stream. A replica can
  * have replicas of its own. Confined to the shard's thread.
  */
-public final class ReplicaSet {
+public final class ConnectedReplicas {
   private static final byte[] KEEP_ALIVE = {'\n'};
   private static final byte[] NOTHING = {};
 
@@ -38,7 +38,7 @@ public final class ReplicaSet {
   private long partialResyncs;
   private long refusedPartialResyncs;
 
-  ReplicaSet(
+  ConnectedReplicas(
       ReplicationSettings settings,
       ReplicationLog log,
       ReplicationHistory history,

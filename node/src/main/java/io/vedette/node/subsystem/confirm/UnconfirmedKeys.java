@@ -11,7 +11,7 @@ import java.util.Arrays;
  * confirmation of the keys it read. Keys are hashed into a fixed table that ignores the database
  * number; a collision only causes an unnecessary wait. Confined to the shard's thread.
  */
-final class RecentChanges implements ChangeListener {
+final class UnconfirmedKeys implements ChangeListener {
   /**
    * The offset of a change that is not in the log yet, though the command runs that will write it.
    */
@@ -36,7 +36,7 @@ final class RecentChanges implements ChangeListener {
    *
    * @param since before which all count as changed there; {@link #NONE}: they do not
    */
-  RecentChanges(long since) {
+  UnconfirmedKeys(long since) {
     Arrays.fill(changedAt, NONE);
     allChangedAt = since;
   }

@@ -15,7 +15,7 @@ import io.vedette.store.keyspace.ValueType;
  * Implements {@code VEDETTE AWAIT}, which a proxy sends for a client that blocks on keys in several
  * shards. It reports a key that has an element, without removing the element.
  */
-final class OfferHandler {
+final class AwaitCommand {
   private static final int ID = 2;
   private static final int TYPE = 3;
   private static final int FIRST_KEY = 4;
@@ -23,7 +23,7 @@ final class OfferHandler {
   private final ProxiedBlockedClients waits;
   private final ShardClock clock;
 
-  OfferHandler(ProxiedBlockedClients waits, ShardClock clock) {
+  AwaitCommand(ProxiedBlockedClients waits, ShardClock clock) {
     this.waits = waits;
     this.clock = clock;
   }

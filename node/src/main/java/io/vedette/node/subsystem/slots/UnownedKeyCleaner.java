@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * between client batches, and the deletions reach the replicas and the append-only file. Confined
  * to the shard's thread.
  */
-public final class ForeignKeyCleaner {
+public final class UnownedKeyCleaner {
   private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
   /** Clients come first: a slice takes up to a third of the time. */
@@ -31,7 +31,7 @@ public final class ForeignKeyCleaner {
   /** Null before the first, and after {@link #stop}. */
   private SlotSweep sweep;
 
-  public ForeignKeyCleaner(
+  public UnownedKeyCleaner(
       ShardCopyContext copy, WriteStream stream, BooleanSupplier scriptPaused) {
     this.copy = copy;
     this.scriptPaused = scriptPaused;

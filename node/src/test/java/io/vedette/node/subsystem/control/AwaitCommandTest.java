@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Clients that wait at several shards, as one of these sees them. */
-class OfferHandlerTest {
+class AwaitCommandTest {
   private final ShardRig rig = new ShardRig(DebugAccess.YES);
   private final ShardRig.Connection proxy = rig.connect();
   private final ShardRig.Connection other = rig.connect();

@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
  * @param policy how the clients' writes are confirmed
  * @param impossible the selected faults that the cluster does not allow, with the reason
  */
-record ChaosPlan(
+record ChaosCapabilities(
     Address proxy, String policy, List<ChaosFault> faults, Map<ChaosFault, String> impossible) {
 
   /** Inspects a ready cluster. Throws if a drill on it could not give a verdict. */
-  static ChaosPlan of(ClusterView view, boolean isLocal, ChaosOptions options) {
+  static ChaosCapabilities of(ClusterView view, boolean isLocal, ChaosOptions options) {
     if (view.shards().size() < 2) {
       throw new ClusterException(
           "the chaos drill tests cross-shard transactions, but this cluster has one shard. Add"
@@ -69,7 +69,7 @@ record ChaosPlan(
               .map(one -> one.getKey().id() + " " + one.getValue())
               .collect(Collectors.joining("; ", "no selected fault is possible: ", "")));
     }
-    return new ChaosPlan(proxy, policy, faults, impossible);
+    return new ChaosCapabilities(proxy, policy, faults, impossible);
   }
 
   private static boolean allMastersHave(ClusterView view, String directive, String value) {

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * waiting would block all of them, so the command is refused with {@link ProxyCommands#LOCKED} and
  * the proxy sends it again later. Confined to the shard's thread.
  */
-final class LockAdmission implements TransactionHooks.Admission {
+final class LockedKeyCheck implements TransactionHooks.Admission {
   private final LockTable locks;
   private final LockQueue queue;
   private final WriteStream stream;
@@ -37,7 +37,7 @@ final class LockAdmission implements TransactionHooks.Admission {
   private final Consumer<ClientInputQueue> resume;
   private final Map<Session, LockQueue.Request> waiting = new IdentityHashMap<>();
 
-  LockAdmission(ShardCopyContext copy, WriteStream stream, LockQueue queue) {
+  LockedKeyCheck(ShardCopyContext copy, WriteStream stream, LockQueue queue) {
     this.locks = copy.keyspace().locks();
     this.queue = queue;
     this.stream = stream;

@@ -13,7 +13,7 @@ import java.util.Optional;
  * silent for {@code down-after-milliseconds} or its process is dead. A process is dead if its port
  * refuses connections or, for a master, if another incarnation answers.
  */
-public final class CopyObservation {
+public final class CopyFailureDetector {
   /** Checks out of turn after a change of the master, until it holds its lease. */
   private static final int EAGER_CHECKS = 8;
 
@@ -46,7 +46,7 @@ public final class CopyObservation {
 
   private SlotSet slots = SlotSet.NONE;
 
-  CopyObservation(String shard, CopyLocation copy, long awakeMs, long nowMs) {
+  CopyFailureDetector(String shard, CopyLocation copy, long awakeMs, long nowMs) {
     this.shard = shard;
     this.copy = copy;
     this.lastSeenAwakeMs = awakeMs;

@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class CopyObservationTest {
+class CopyFailureDetectorTest {
   private static final int DOWN_AFTER_MS = 1_000;
   private static final CopyLocation COPY =
       new CopyLocation("node-1", new Endpoint("h1", 7001), new Endpoint("h1", 7100));
   private static final Shard SHARD =
       new Shard("shard-0", SlotSet.even(0, 1), 1, "node-1", 5, List.of(COPY));
 
-  private final CopyObservation copy = new CopyObservation("shard-0", COPY, 0, 0);
+  private final CopyFailureDetector copy = new CopyFailureDetector("shard-0", COPY, 0, 0);
 
   @Test
   void aCopyThatHasNeverReportedMayStillBeStarting() {
     assertThat(looksDown(DOWN_AFTER_MS)).isFalse();
-    assertThat(looksDown(CopyObservation.FIRST_REPORT_MS)).isTrue();
+    assertThat(looksDown(CopyFailureDetector.FIRST_REPORT_MS)).isTrue();
   }
 
   @Test

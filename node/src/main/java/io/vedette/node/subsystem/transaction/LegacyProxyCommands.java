@@ -17,7 +17,7 @@ import java.util.List;
  * Answers proxies of data format 3, which coordinate transactions themselves, during a rolling
  * upgrade. They can finish transactions that a master of their release began, but not begin any.
  */
-final class LegacyCommands {
+final class LegacyProxyCommands {
   private static final int ID = 2;
   private static final int FIRST_VALUE = 3;
   private static final int WORDS_PER_VALUE = 3;
@@ -26,16 +26,16 @@ final class LegacyCommands {
   private final TransactionContext context;
   private final TransactionParticipant participant;
 
-  LegacyCommands(TransactionContext context, TransactionParticipant participant) {
+  LegacyProxyCommands(TransactionContext context, TransactionParticipant participant) {
     this.context = context;
     this.participant = participant;
   }
 
   void register(Commands commands) {
     commands
-        .register("vedette|lend", LegacyCommands::refuse)
-        .register("vedette|run", LegacyCommands::refuse)
-        .register("vedette|runscripts", LegacyCommands::refuse)
+        .register("vedette|lend", LegacyProxyCommands::refuse)
+        .register("vedette|run", LegacyProxyCommands::refuse)
+        .register("vedette|runscripts", LegacyProxyCommands::refuse)
         .register("vedette|repay", this::commit)
         .register("vedette|outcome", this::outcome)
         // The record stays until its participants have acknowledged it in the current protocol.

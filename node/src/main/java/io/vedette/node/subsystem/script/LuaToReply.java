@@ -12,7 +12,7 @@ import java.util.Arrays;
  * Converts a script's return value into the client's reply. It uses an explicit stack, so tables
  * can be nested as deeply as in Redis.
  */
-final class ScriptReply {
+final class LuaToReply {
   /** Redis's limit of Lua's stack, by which it bounds the depth. */
   private static final int MAX_SLOTS = 8000;
 
@@ -64,7 +64,7 @@ final class ScriptReply {
   private ReplyBuffer out;
   private boolean resp3;
 
-  ScriptReply(Errors errors) {
+  LuaToReply(Errors errors) {
     this.errors = errors;
   }
 
@@ -141,7 +141,7 @@ final class ScriptReply {
 
   private void table(LuaTable table, int slots) {
     if (table.get(ERR) instanceof LuaString error) {
-      error(error, Boolean.TRUE.equals(table.get(ReplyValues.COUNTED)));
+      error(error, Boolean.TRUE.equals(table.get(ReplyToLua.COUNTED)));
     } else if (table.get(OK) instanceof LuaString status) {
       line('+', status);
     } else if (table.get(DOUBLE) instanceof Double number) {

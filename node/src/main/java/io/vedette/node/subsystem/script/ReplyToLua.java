@@ -6,7 +6,7 @@ import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 
 /** Turns the reply to a script's command into the values that Lua gets. */
-final class ReplyValues {
+final class ReplyToLua {
   private static final LuaString OK = LuaString.of("ok");
   private static final LuaString ERR = LuaString.of("err");
   private static final LuaString MAP = LuaString.of("map");

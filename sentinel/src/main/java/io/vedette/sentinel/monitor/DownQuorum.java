@@ -11,13 +11,13 @@ import java.util.Map;
  * quorum, including this sentinel, has recently agreed. The decision applies to one appointment of
  * the master and is reset by a new epoch.
  */
-public final class FailureDetector {
+public final class DownQuorum {
   private record Verdict(long epoch, long sinceMs) {}
 
   private final int quorum;
   private final Map<String, Verdict> verdicts = new HashMap<>();
 
-  FailureDetector(int quorum) {
+  DownQuorum(int quorum) {
     this.quorum = quorum;
   }
 

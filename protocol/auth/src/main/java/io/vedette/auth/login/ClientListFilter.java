@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Selects the clients that match the filters of {@code CLIENT LIST} and {@code CLIENT KILL}. */
-final class ClientFilter {
-  private ClientFilter() {}
+final class ClientListFilter {
+  private ClientListFilter() {}
 
   /** Those that LIST shows. */
   static Predicate<ClientState> shown(Request x) {
