@@ -20,13 +20,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What earlier releases wrote is opened whole. The files lie in {@code resources/released}. */
-@Tag("quick")
 class EarlierFilesIT {
   /** A copy of what a release wrote, since a start changes it. */
   private static Path copy(String released) throws IOException {

@@ -26,11 +26,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The walk of a new user: up, a client through the proxy, status, down. */
-@Tag("quick")
 class LocalClusterIT {
   /** Directives that say which cluster a node belongs to. */
   private static final Set<String> SHARED = Set.of("sentinels", "database", "control-secret-file");
