@@ -50,6 +50,7 @@ run_tests() {
   exec 9>"$build_lock"
   lock_build
   renew_jars
+  delete_stale_resources
   # Two modules run at a time. The system tests depend on all other modules, so they run alone.
   if [ "${CI:-}" = true ]; then
     run_with_retry -B -ntp -T 2 verify "${options[@]}"

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>vedette-cluster</artifactId>
-  <name>Vedette: clusters, and clients of them</name>
+  <name>Vedette: local clusters and admin client</name>
 
   <dependencies>
     <dependency>
