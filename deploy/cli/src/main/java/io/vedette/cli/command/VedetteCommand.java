@@ -3,6 +3,7 @@ package io.vedette.cli.command;
 import io.vedette.bench.command.BenchCommand;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.MasterDrillCommand;
+import io.vedette.runtime.config.Usage;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -50,6 +51,10 @@ public final class VedetteCommand implements Runnable {
 
   /** Runs a command line; the result is the exit status. */
   public static int execute(String... arguments) {
+    return commandLine().execute(arguments);
+  }
+
+  static CommandLine commandLine() {
     CommandLine line = new CommandLine(new VedetteCommand());
     line.setExecutionExceptionHandler(
         (e, _, _) -> {
@@ -59,7 +64,13 @@ public final class VedetteCommand implements Runnable {
           }
           throw e;
         });
-    return line.execute(arguments);
+    setVersion(line, "Vedette " + Usage.version(VedetteCommand.class));
+    return line;
+  }
+
+  private static void setVersion(CommandLine command, String version) {
+    command.getCommandSpec().version(version);
+    command.getSubcommands().values().forEach(subcommand -> setVersion(subcommand, version));
   }
 
   @Override

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.text.TextTable;
 import io.vedette.runtime.json.Json;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
 
@@ -30,6 +34,14 @@ class CommandLineTest {
   void drawsColumns() {
     assertThat(TextTable.draw(List.of(List.of("A", "LONG"), List.of("wide", ""))))
         .isEqualTo("A     LONG\nwide\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--version", "up --version", "drill chaos -V"})
+  void printsTheVersion(String arguments) {
+    StringWriter out = new StringWriter();
+    VedetteCommand.commandLine().setOut(new PrintWriter(out)).execute(arguments.split(" "));
+    assertThat(out.toString()).startsWith("Vedette v=7.2.4 ");
   }
 
   @Test

@@ -22,17 +22,17 @@ public record Usage(String role, Class<?> program, String help) {
       return Optional.empty();
     }
     if (VERSION.contains(arguments.getFirst())) {
-      return Optional.of(version());
+      return Optional.of("Vedette " + role + " " + version(program));
     }
     return HELP.contains(arguments.getFirst()) ? Optional.of(help) : Optional.empty();
   }
 
-  /** Tools look for the first number, and mean Redis's. */
-  private String version() {
+  /**
+   * Returns the version fields. The Redis version is first, because tools parse the first number.
+   */
+  public static String version(Class<?> program) {
     String own = program.getPackage().getImplementationVersion();
-    return "Vedette "
-        + role
-        + " v="
+    return "v="
         + RedisVersion.REPORTED
         + " sha=00000000:0 malloc=jvm bits=64 build="
         + (own == null ? "development" : own);
