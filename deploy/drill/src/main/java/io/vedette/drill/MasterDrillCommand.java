@@ -91,7 +91,8 @@ public final class MasterDrillCommand implements Callable<Integer> {
       defaultValue = "",
       description =
           "Set confirm-writes for the duration of the drill: replica, majority, disk or"
-              + " majority-disk (default: leave it unchanged; half of the clients use WAIT).")
+              + " majority-disk. Without this option the policy is unchanged, and half of the"
+              + " drill's writers send WAIT after each write.")
   private String confirm;
 
   /** The faults' names. */

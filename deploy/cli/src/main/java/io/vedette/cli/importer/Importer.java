@@ -246,7 +246,9 @@ public final class Importer implements AutoCloseable {
   }
 
   private void followOn() {
-    told.accept("the target follows the source until you press Ctrl-C; use --switch to cut over");
+    told.accept(
+        "the target follows the source until you press Ctrl-C; only an import that is started"
+            + " with --switch stops writes on the source");
     while (true) {
       PollSleep.ms(TELL_FOLLOWING_MS);
       awaitStep(TELL_FOLLOWING_MS);

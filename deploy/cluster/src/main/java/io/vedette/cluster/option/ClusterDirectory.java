@@ -13,8 +13,8 @@ public final class ClusterDirectory {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Directory of the local cluster (default: .vedette/default in the checkout, or"
-              + " ~/.local/state/vedette/default).")
+          "Directory of the local cluster. Default:%n.vedette/default in a checkout,%n"
+              + "else ~/.local/state/vedette/default")
   private Path dir;
 
   public LocalCluster cluster() {

@@ -145,7 +145,7 @@ public final class DrillText {
           "",
           String.format(
               Locale.ROOT,
-              "lost %d (confirmed by %s: %d), duplicated %d",
+              "lost %d (of which confirmed by %s: %d), duplicated %d",
               ledger.lost(),
               report.options().confirmedBy(),
               ledger.lostReplicated(),
