@@ -305,11 +305,12 @@ final class ReplicaRole {
 
   private void fsyncAndAcknowledge(long nowMs) {
     Durability disk = replication.waitAofTracker().disk();
+    // A file that is being replaced cannot be synced yet, but its successor will cover the offset.
+    fsyncAskedAt = disk.isEnabled() ? log.offset() : NOT_ASKED;
     if (disk.canSync()) {
-      fsyncAskedAt = log.offset();
       disk.requestSync(fsyncAskedAt);
     } else {
-      // The master is at least told that nothing is to be expected.
+      // The master learns at least which offset was applied.
       acknowledge(nowMs);
     }
   }
@@ -323,9 +324,8 @@ final class ReplicaRole {
     if (fsyncAskedAt == NOT_ASKED) {
       return;
     }
-    boolean lost = !replication.waitAofTracker().disk().canSync();
-    boolean done = replication.waitAofTracker().disk().durableOffset() >= fsyncAskedAt;
-    if (done || lost) {
+    Durability disk = replication.waitAofTracker().disk();
+    if (!disk.isEnabled() || disk.durableOffset() >= fsyncAskedAt) {
       fsyncAskedAt = NOT_ASKED;
     }
     acknowledge(nowMs);

@@ -102,6 +102,25 @@ class WaitAofTest {
             "acknowledgeToMaster[" + asked + ", " + asked + "]");
   }
 
+  /** After a full resync, the replica replaces its append-only file. */
+  @Test
+  void aReplicaAnswersAnFsyncRequestOnceItsNewFileIsDurable() {
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+    ReplicaRole following = rig.replication.replicaRole();
+    following.onLink(
+        new LinkEvent.Continued(1, null, new LinkEvent.Origin(MasterEpoch.NONE, List.of(), -1)),
+        rig.nowMs);
+    disk.isReplacing = true;
+    getAckFsync(following);
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    long asked = rig.log.offset();
+    rig.asked.clear();
+    disk.isReplacing = false;
+    disk.durable = asked;
+    rig.replication.waitAofTracker().diskChanged(rig.nowMs);
+    assertThat(rig.asked).containsExactly("acknowledgeToMaster[" + asked + ", " + asked + "]");
+  }
+
   private void getAckFsync(ReplicaRole following) {
     CommandBatch batch = new CommandBatch();
     byte[] text =
@@ -209,6 +228,7 @@ class WaitAofTest {
     long durable = -1;
     long wanted;
     boolean held;
+    boolean isReplacing;
 
     @Override
     public boolean isEnabled() {
@@ -232,7 +252,7 @@ class WaitAofTest {
 
     @Override
     public boolean canSync() {
-      return enabled;
+      return enabled && !isReplacing;
     }
 
     @Override
