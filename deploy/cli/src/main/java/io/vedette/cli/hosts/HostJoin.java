@@ -4,6 +4,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.certificate.CertificateDirectories;
 import io.vedette.cluster.client.Address;
+import io.vedette.cluster.process.Launcher;
 import io.vedette.control.ProcessDescriptor;
 import io.vedette.control.SentinelDiscovery;
 import io.vedette.control.SharedConfiguration;
@@ -23,6 +24,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adds this machine to a running cluster, given the address of any member. The new node and proxy
@@ -32,6 +34,8 @@ public final class HostJoin {
   private static final List<String> ROLES = List.of("node", "proxy");
   private static final String CLOSED = "closed.conf";
   private static final String KEY = "host.key";
+  private static final String EXAMPLES = "share/config";
+  private static final String DIR = "dir ";
 
   /**
    * What was written.
@@ -62,10 +66,7 @@ public final class HostJoin {
   public Joined write(String member, Optional<String> said) {
     try {
       for (String role : ROLES) {
-        if (Files.exists(file(role))) {
-          throw new ClusterException(
-              file(role) + " already exists: this machine is, or was, a host of a cluster");
-        }
+        requireUnused(file(role), Launcher.checkout().resolve(EXAMPLES));
       }
       List<Endpoint> members = SentinelDiscovery.members(List.of(member));
       String host =
@@ -80,6 +81,37 @@ public final class HostJoin {
       return write(inquiry, host, processes);
     } catch (ConfigException | IOException e) {
       throw new ClusterException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Refuses to replace a configuration file, unless it is an example that the package installed and
+   * that has never stored data.
+   */
+  static void requireUnused(Path configuration, Path examples) throws IOException {
+    if (!Files.exists(configuration)) {
+      return;
+    }
+    Path example = examples.resolve(configuration.getFileName());
+    if (!Files.exists(example) || Files.mismatch(configuration, example) >= 0) {
+      throw new ClusterException(
+          configuration + " already exists: this machine is, or was, a host of a cluster");
+    }
+    for (String line : Files.readAllLines(example)) {
+      if (line.startsWith(DIR) && hasFiles(Path.of(line.substring(DIR.length())))) {
+        throw new ClusterException(
+            line.substring(DIR.length())
+                + " contains data: this machine is, or was, a host of a cluster");
+      }
+    }
+  }
+
+  private static boolean hasFiles(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.findAny().isPresent();
     }
   }
 
