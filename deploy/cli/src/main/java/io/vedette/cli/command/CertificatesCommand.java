@@ -6,11 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code certificates}. */
 @Command(
@@ -23,6 +27,8 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class CertificatesCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
   @Parameters(
       index = "0",
       paramLabel = "DIR",
@@ -31,10 +37,16 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "HOST[,ADDRESS]...",
-      description = "Names and addresses of a host, or the name of a client.")
-  private List<String> hosts;
+      description = "Names and addresses of a host.")
+  private List<String> hosts = new ArrayList<>();
+
+  @Option(
+      names = "--client",
+      paramLabel = "NAME",
+      description = "Create a client certificate, without the cluster secret. Can be repeated.")
+  private List<String> clients = new ArrayList<>();
 
   @Option(
       names = "--days",
@@ -53,13 +65,18 @@ final class CertificatesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (hosts.isEmpty() && clients.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "Specify a HOST or --client NAME");
+    }
     try {
-      new CertificateDirectories(directory, installed, Duration.ofDays(days))
-          .make(hosts)
-          .forEach(
-              made ->
-                  System.out.println(
-                      made + ": copy its contents to " + installed + " on that host"));
+      CertificateDirectories output =
+          new CertificateDirectories(directory, installed, Duration.ofDays(days));
+      for (Path made : output.make(hosts)) {
+        System.out.println(made + ": copy its contents to " + installed + " on that host");
+      }
+      for (String client : clients) {
+        System.out.println(output.makeClient(client) + ": give its contents to that client");
+      }
       System.out.println(
           "keep "
               + directory.resolve("ca.key")

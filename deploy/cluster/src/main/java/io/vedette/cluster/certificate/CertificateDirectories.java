@@ -32,19 +32,13 @@ public record CertificateDirectories(Path directory, Path installed, Duration va
    * @return the host directories
    */
   public List<Path> make(List<String> hosts) throws IOException, GeneralSecurityException {
-    Files.createDirectories(directory);
     CertificateAuthority authority = authority();
     if (!Files.exists(directory.resolve(SECRET))) {
       PrivateFile.writeSecret(directory.resolve(SECRET));
     }
     List<Path> made = new ArrayList<>();
     for (String host : hosts) {
-      List<String> addresses = List.of(host.split(","));
-      Path own = Files.createDirectories(directory.resolve(addresses.getFirst()));
-      Signed signed = authority.sign(addresses.getFirst(), addresses);
-      Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
-      PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());
-      Files.writeString(own.resolve(AUTHORITY), Files.readString(directory.resolve(AUTHORITY)));
+      Path own = issue(authority, host);
       PrivateFile.write(own.resolve(SECRET), Files.readAllLines(directory.resolve(SECRET)));
       Files.write(own.resolve(CONFIGURATION), configuration(installed));
       made.add(own);
@@ -52,7 +46,28 @@ public record CertificateDirectories(Path directory, Path installed, Duration va
     return made;
   }
 
+  /** Creates a directory for a client. It lacks the shared secret, which grants full access. */
+  public Path makeClient(String name) throws IOException, GeneralSecurityException {
+    Path own = issue(authority(), name);
+    // Earlier releases wrote these for clients too.
+    Files.deleteIfExists(own.resolve(SECRET));
+    Files.deleteIfExists(own.resolve(CONFIGURATION));
+    return own;
+  }
+
+  private Path issue(CertificateAuthority authority, String names)
+      throws IOException, GeneralSecurityException {
+    List<String> addresses = List.of(names.split(","));
+    Path own = Files.createDirectories(directory.resolve(addresses.getFirst()));
+    Signed signed = authority.sign(addresses.getFirst(), addresses);
+    Files.writeString(own.resolve(CERTIFICATE), signed.certificate());
+    PrivateFile.write(own.resolve(KEY), signed.key().lines().toList());
+    Files.writeString(own.resolve(AUTHORITY), Files.readString(directory.resolve(AUTHORITY)));
+    return own;
+  }
+
   private CertificateAuthority authority() throws IOException, GeneralSecurityException {
+    Files.createDirectories(directory);
     Path certificate = directory.resolve(AUTHORITY);
     Path key = directory.resolve(AUTHORITY_KEY);
     if (Files.exists(key)) {

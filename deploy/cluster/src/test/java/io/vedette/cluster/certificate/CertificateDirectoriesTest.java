@@ -56,6 +56,16 @@ class CertificateDirectoriesTest {
   }
 
   @Test
+  void aClientDoesNotGetTheClusterSecret() throws Exception {
+    make(30, "db1", "app");
+    Path client =
+        new CertificateDirectories(directory, Path.of("/etc/vedette"), Duration.ofDays(30))
+            .makeClient("app");
+    assertThat(client.toFile().list()).containsExactlyInAnyOrder("ca.crt", "host.crt", "host.key");
+    certificate("app/host.crt").verify(certificate("ca.crt").getPublicKey());
+  }
+
+  @Test
   void secretsAreTheirOwnersAlone() throws Exception {
     make(30, "db1");
     for (String secret :

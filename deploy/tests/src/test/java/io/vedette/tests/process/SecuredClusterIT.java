@@ -61,7 +61,7 @@ class SecuredClusterIT {
 
   @BeforeAll
   static void start() throws Exception {
-    certify("host,127.0.0.1", "client");
+    certify("host,127.0.0.1", "--client", "client");
     client = sockets(true);
     stranger = sockets(false);
     cluster =
