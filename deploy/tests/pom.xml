@@ -75,6 +75,8 @@
           <!-- Lettuce supports only Netty's older native transports, so it uses NIO. -->
           <argLine>${test.jvm.flags} -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false</argLine>
           <groups>${it.groups}</groups>
+          <!-- System tests spend much of their time waiting, so two classes run at a time. -->
+          <forkCount>2</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <!-- Some tests match operating system messages, which depend on the locale. -->
@@ -82,6 +84,8 @@
             <LANGUAGE>en</LANGUAGE>
             <!-- Applies to every process that tests start, except those of TestServer.start. -->
             <VEDETTE_JVM_OPTS>${test.compiler}</VEDETTE_JVM_OPTS>
+            <!-- Each fork has its own ports, so that it cannot take the port of a process that the other one restarts. -->
+            <VEDETTE_PORTS>${surefire.forkNumber}1000-${surefire.forkNumber}5999</VEDETTE_PORTS>
           </environmentVariables>
           <!-- Stops a hung run. This is twice the duration of the tests on a slow machine. -->
           <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>

@@ -42,7 +42,7 @@ public final class LocalCluster {
   private final int firstSentinelPort;
 
   public LocalCluster(Path dir, Launcher launcher) {
-    this(dir, launcher, DEFAULT_SENTINEL_PORT);
+    this(dir, launcher, FreePorts.standardOrConfigured(DEFAULT_SENTINEL_PORT));
   }
 
   LocalCluster(Path dir, Launcher launcher, int firstSentinelPort) {

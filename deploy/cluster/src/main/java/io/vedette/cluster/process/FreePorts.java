@@ -15,6 +15,7 @@ import java.util.function.IntPredicate;
  * range.
  */
 public final class FreePorts {
+  private static final String RANGE_VARIABLE = "VEDETTE_PORTS";
   private static final int DEFAULT_FROM = 12_000;
   private static final int DEFAULT_TO = 31_999;
 
@@ -41,8 +42,13 @@ public final class FreePorts {
     return search(claims::claim);
   }
 
+  /** Returns a well-known port, or the first port of the range if {@code VEDETTE_PORTS} is set. */
+  public static int standardOrConfigured(int standard) {
+    return System.getenv(RANGE_VARIABLE) == null ? standard : search().from;
+  }
+
   private static FreePorts search(IntPredicate claim) {
-    String range = System.getenv("VEDETTE_PORTS");
+    String range = System.getenv(RANGE_VARIABLE);
     int from = DEFAULT_FROM;
     int to = DEFAULT_TO;
     if (range != null) {
