@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,6 +103,19 @@ class VedetteTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(snapshot.toString());
     await().until(VedetteTest::threads, List::isEmpty);
+  }
+
+  /** A library that does not compile is logged only if it is compiled without being called. */
+  @Test
+  void compilesTheLibrariesOfANewerSnapshotBeforeTheirFirstUse(@TempDir Path directory)
+      throws IOException {
+    String library = "#!lua name=a\nserver.register_function('f', function() end)";
+    String rdb = "VALKEY081\u00f5" + (char) library.length() + library + "\u00ff" + "\0".repeat(8);
+    Files.writeString(directory.resolve("dump.rdb"), rdb, StandardCharsets.ISO_8859_1);
+    try (Vedette redis = Vedette.with("dir", directory.toString()).start();
+        Jedis client = client(redis)) {
+      await().until(() -> client.info("memory").contains("number_of_functions:1"));
+    }
   }
 
   /** Patient: the first SAVE in a JVM waits until there are actors, on a busy machine for long. */

@@ -16,7 +16,4 @@ public interface AofReplayer {
 
   /** Says that these commands are about to be executed. */
   default void lookAhead(CommandBatch batch, int from, int until, int database) {}
-
-  /** Commands that failed, though they succeeded when they were written: a sign of divergence. */
-  long failures();
 }

@@ -8,6 +8,11 @@ public interface ReplicatedCommandExecutor {
   /** Whether the command is known here. */
   boolean supports(CommandBatch batch, int command);
 
+  /** Whether this database exists here; the master may have a higher {@code databases}. */
+  default boolean hasDatabase(int index) {
+    return true;
+  }
+
   /** Executes a command of the master in a database; nobody is answered. */
   void execute(CommandBatch batch, int command, int database);
 

@@ -4,6 +4,7 @@ import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.UnsupportedCommands;
+import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
@@ -14,17 +15,25 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ServerContext;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.KeyspaceEvents;
+import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.transaction.TransactionRecords;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Executes the commands of a master's replication stream without precondition checks, replies or
  * propagation. The received stream is itself the record of their effects.
+ *
+ * <p>A command that fails here has succeeded on the master, so the data has diverged. As in Redis,
+ * execution continues; the command is reported to {@link DroppedData}.
  */
 public final class ReplicationStreamExecutor implements ReplicatedCommandExecutor, AofReplayer {
+  private static final int MAX_QUOTED_ARGUMENTS = 3;
+
   private final Commands commands;
   private final ShardClock clock;
   private final Session nobody = new Session(0, "", "", 0, NullSocket.INSTANCE);
@@ -42,7 +51,6 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   private final ReplyBuffer unread = ReplyBuffer.limited();
   private final Keyspace keyspace;
   private final Execution execution;
-  private long failures;
 
   private final KeyPrefetcher prefetcher = new KeyPrefetcher();
 
@@ -95,14 +103,27 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
 
   private CommandHandler handler(CommandSpec spec) {
     if (spec != null && spec.has(CommandFlag.ABSENT)) {
-      return UnsupportedCommands.isPassedOver(spec.name()) ? x -> {} : null;
+      return UnsupportedCommands.isPassedOver(spec.name())
+          ? ReplicationStreamExecutor::skipProducerState
+          : null;
     }
     return spec == null ? null : commands.handler(spec);
   }
 
+  private static void skipProducerState(Execution x) {
+    x.keyspace().dropped().recordKey(StreamReader.PRODUCER_STATE, x.db().index(), x.copy(1));
+  }
+
+  @Override
+  public boolean hasDatabase(int index) {
+    return index >= 0 && index < keyspace.databases();
+  }
+
   @Override
   public void execute(CommandBatch batch, int command, int database) {
-    executeIfKnown(batch, command, database);
+    if (!executeIfKnown(batch, command, database)) {
+      keyspace.dropped().record("an unsupported command", describe(batch, command, database));
+    }
   }
 
   /** The same; no key ends by this copy's own clock meanwhile. */
@@ -144,10 +165,19 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     boolean timed = observation != null && observation.shouldTime(spec);
     long startedNs = timed ? clock.monotonicNs() : 0;
     try {
+      // A handler would ignore the arguments that a newer server has added to its command.
+      if (!spec.accepts(batch.argumentCount(command))) {
+        throw CommandError.wrongArity(spec.name());
+      }
       handler.execute(execution);
     } catch (CommandError e) {
-      failures++;
+      keyspace
+          .dropped()
+          .record(
+              "a failed '" + spec.name() + "' command",
+              describe(batch, command, database) + ": " + e.getMessage());
       if (stats != null) {
+        stats.recordStreamFailure();
         stats.failed(spec, e.getMessage());
       }
     }
@@ -168,9 +198,21 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     return true;
   }
 
-  /** Commands that failed here though they succeeded there: a sign of divergence. */
-  @Override
-  public long failures() {
-    return failures;
+  /** Identifies a command by its first key, so that no value is logged, or else by its start. */
+  private String describe(CommandBatch batch, int command, int database) {
+    CommandSpec spec = commands.resolve(batch, command);
+    int arguments = batch.argumentCount(command);
+    if (spec != null && !spec.keySpecs().isEmpty()) {
+      for (int key : spec.keySpecs().getFirst().place().in(batch, command, 0)) {
+        return "key " + quote(batch, command, key) + " in database " + database;
+      }
+    }
+    return IntStream.range(0, Math.min(arguments, MAX_QUOTED_ARGUMENTS))
+        .mapToObj(argument -> quote(batch, command, argument))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String quote(CommandBatch batch, int command, int argument) {
+    return DroppedData.quote(batch.copy(command, argument, DroppedData.MAX_QUOTED_BYTES + 1));
   }
 }

@@ -36,6 +36,7 @@ public final class CopyStats {
   private long connections;
   private long rejectedConnections;
   private long errorReplies;
+  private long streamFailures;
   private long changes;
   private final RateMeter commandRate = new RateMeter();
   private final RateMeter cycleRate = new RateMeter();
@@ -227,6 +228,15 @@ public final class CopyStats {
     return errorReplies;
   }
 
+  /** Counts a command of the master's replication stream that failed on this replica. */
+  public void recordStreamFailure() {
+    streamFailures++;
+  }
+
+  public long streamFailures() {
+    return streamFailures;
+  }
+
   /** What clients' users may not do, and tried. */
   public DenialLog denialLog() {
     return denialLog;
@@ -276,5 +286,6 @@ public final class CopyStats {
     connections = 0;
     rejectedConnections = 0;
     errorReplies = 0;
+    streamFailures = 0;
   }
 }

@@ -255,6 +255,7 @@ class MigrationEffectsTest {
   /** Executes a stream on a key space of its own. */
   private final class Reader {
     final Keyspace keyspace = new Keyspace(16, new Random(1), (database, key) -> {});
+    private final List<String> dropped = new ArrayList<>();
     private final SlotStreamFilter filter;
     private final ReplicationStreamExecutor executor =
         new ReplicationStreamExecutor(keyspace, rig.commands, rig.server, rig.copy.clock());
@@ -262,6 +263,7 @@ class MigrationEffectsTest {
     Reader(boolean filters) {
       filter = filters ? new SlotStreamFilter(LEAVING) : null;
       keyspace.expiryPolicy(ExpiryPolicy.KEEP);
+      keyspace.dropped().reportTo(dropped::add);
     }
 
     void read(CommandBatch stream) {
@@ -280,7 +282,7 @@ class MigrationEffectsTest {
           }
         }
       }
-      assertThat(executor.failures()).isZero();
+      assertThat(dropped).isEmpty();
     }
   }
 }

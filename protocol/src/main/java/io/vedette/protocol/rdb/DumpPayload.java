@@ -59,16 +59,14 @@ public final class DumpPayload {
     return value;
   }
 
-  /** Whether these bytes are a payload of a known version that nothing happened to. */
+  /** Whether these bytes end in a footer with the right checksum. Any version is accepted. */
   public static boolean isIntact(byte[] bytes, int offset, int length) {
     if (length < FOOTER_BYTES) {
       return false;
     }
     int footer = offset + length - FOOTER_BYTES;
     long checksum = Crc64.update(0, bytes, offset, length - Long.BYTES);
-    int version = version(bytes, offset, length);
-    return RdbDialect.of(version).reads(version)
-        && get(bytes, footer + VERSION_BYTES, Long.BYTES) == checksum;
+    return get(bytes, footer + VERSION_BYTES, Long.BYTES) == checksum;
   }
 
   /** The RDB version of an {@linkplain #isIntact intact} payload. */
@@ -77,22 +75,56 @@ public final class DumpPayload {
   }
 
   /**
-   * Reads the value of an {@linkplain #isIntact intact} payload.
-   *
-   * @param decoders what reads a type; null for one that cannot be
-   * @throws RdbException if the type or its encoding is not understood
+   * Returns Redis's error text for an {@linkplain #isIntact intact} payload that cannot be read. If
+   * the payload is newer than those that Vedette writes, the reason and the version are appended,
+   * because the likely cause is then a missing feature, not corruption.
+   */
+  public static String errorText(
+      String redisText, String reason, byte[] bytes, int offset, int length) {
+    int version = version(bytes, offset, length);
+    return version <= RdbFormat.WRITTEN_VERSION_FIELD_EXPIRY
+        ? redisText
+        : redisText + ": " + reason + " (" + RdbDialect.of(version).describe(version) + ")";
+  }
+
+  /**
+   * Reads the value of an {@linkplain #isIntact intact} payload without reporting skipped parts.
    */
   public static Object read(byte[] bytes, int offset, int length, IntFunction<RdbDecoder> decoders)
       throws RdbException {
+    return read(bytes, offset, length, decoders, _ -> {});
+  }
+
+  /**
+   * Reads the value of an {@linkplain #isIntact intact} payload.
+   *
+   * @param decoders returns the decoder of a type; null if the type is not supported
+   * @param skipped receives a description of each part of the value that is not kept
+   * @throws RdbException if the type or its encoding is not understood
+   */
+  public static Object read(
+      byte[] bytes,
+      int offset,
+      int length,
+      IntFunction<RdbDecoder> decoders,
+      Consumer<String> skipped)
+      throws RdbException {
     RdbInput in = new RdbInput(bytes, offset, length - FOOTER_BYTES);
+    int version = version(bytes, offset, length);
+    RdbDialect dialect = RdbDialect.of(version);
     try {
-      int version = version(bytes, offset, length);
-      int type = RdbDialect.of(version).type(in.byte1());
-      RdbDecoder decoder = decoders.apply(type);
+      int typeByte = in.byte1();
+      RdbDecoder decoder = decoders.apply(dialect.type(typeByte));
       if (decoder == null) {
-        throw new RdbException("Unknown value type " + type);
+        throw new RdbException(RdbFormat.describeType(typeByte) + " is not supported");
       }
-      return decoder.decode(in);
+      Object value = decoder.decode(in);
+      // Redis ignores trailing bytes, but in an unknown version they may be part of the value.
+      if (in.position() < in.limit() && dialect.isUnknown(version)) {
+        throw new RdbException("unknown data follows the value of RDB type " + typeByte);
+      }
+      in.takeSkipped().forEach(skipped);
+      return value;
     } catch (RdbInput.Underflow e) {
       throw new RdbException("The serialized value is truncated");
     }

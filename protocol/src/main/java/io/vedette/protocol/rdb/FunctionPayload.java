@@ -30,8 +30,11 @@ public final class FunctionPayload {
     Slice source = new Slice();
     try {
       while (in.position() < in.limit()) {
-        if (in.byte1() != RdbFormat.OPCODE_FUNCTION) {
-          throw new RdbException("given type is not a function");
+        int type = in.byte1();
+        if (type != RdbFormat.OPCODE_FUNCTION) {
+          String reason = RdbFormat.describeType(type) + " is not supported";
+          throw new RdbException(
+              DumpPayload.errorText("given type is not a function", reason, bytes, offset, length));
         }
         in.string(source);
         sources.add(

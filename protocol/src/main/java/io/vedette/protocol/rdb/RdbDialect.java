@@ -32,11 +32,24 @@ public enum RdbDialect {
     return this == VALKEY ? RdbFormat.VALKEY_MAGIC.length : RdbFormat.MAGIC.length;
   }
 
-  /** Whether a version can be read. */
-  boolean reads(int version) {
+  /** Whether a version is newer than all whose encodings are known. */
+  boolean isUnknown(int version) {
+    return version > (this == VALKEY ? RdbFormat.VALKEY_VERSION : RdbFormat.NEWEST_KNOWN_VERSION);
+  }
+
+  /**
+   * Returns the version for a payload that is cut from a file of this version. A payload has no
+   * magic bytes, so its version must lie in this dialect's range.
+   */
+  int payloadVersion(int fileVersion) {
     return this == VALKEY
-        ? version == RdbFormat.VALKEY_VERSION
-        : version >= 1 && version <= RdbFormat.NEWEST_READABLE_VERSION;
+        ? Math.max(fileVersion, RdbFormat.VALKEY_VERSION)
+        : Math.min(fileVersion, RdbFormat.VALKEY_VERSION - 1);
+  }
+
+  /** Names a version in an error message. */
+  String describe(int version) {
+    return (this == VALKEY ? "Valkey" : "Redis") + " RDB version " + version;
   }
 
   /** The type that a type byte means; those that only Valkey has are {@code 0x100} higher. */

@@ -10,10 +10,10 @@ public final class RdbFormat {
   /** The version that we write when fields of hashes expire: Redis 7.4 brought them. */
   public static final int WRITTEN_VERSION_FIELD_EXPIRY = 12;
 
-  /** The newest version that we read (Redis 8.8). */
-  static final int NEWEST_READABLE_VERSION = 14;
+  /** The newest Redis version whose encodings are known (Redis 8.8). Newer ones are read too. */
+  static final int NEWEST_KNOWN_VERSION = 14;
 
-  /** The version of Valkey 9, whose numbers from 22 on are not Redis's. */
+  /** The version of Valkey 9.0, and the first in which types from 22 on differ from Redis's. */
   static final int VALKEY_VERSION = 80;
 
   /** Value type of what a module keeps. */
@@ -60,7 +60,9 @@ public final class RdbFormat {
   static final int OPCODE_EXPIRE_SECONDS = 0xFD;
   static final int OPCODE_SELECT_DB = 0xFE;
   static final int OPCODE_EOF = 0xFF;
-  static final int FIRST_OPCODE = 0xF4;
+
+  /** Types are numbered up from 0 and opcodes down from 255, so the middle tells them apart. */
+  static final int FIRST_OPCODE = 0x80;
 
   /** Length forms: the top two bits of the first byte. */
   static final int LENGTH_6_BITS = 0;
@@ -92,6 +94,11 @@ public final class RdbFormat {
   /** The version of a file or payload that has a value of this type; the least that says so. */
   public static int writtenVersion(int type) {
     return hasExpiringFields(type) ? WRITTEN_VERSION_FIELD_EXPIRY : WRITTEN_VERSION;
+  }
+
+  /** Names the byte that starts an item, in an error message. */
+  static String describeType(int typeByte) {
+    return (typeByte >= FIRST_OPCODE ? "RDB opcode " : "RDB type ") + typeByte;
   }
 
   /** Whether a type is that of a hash of which fields expire. */

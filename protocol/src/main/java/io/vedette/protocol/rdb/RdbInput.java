@@ -1,6 +1,10 @@
 package io.vedette.protocol.rdb;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The bytes of an RDB that have arrived, with a place to read from. Every read either takes a whole
@@ -29,6 +33,9 @@ public final class RdbInput {
   private int position;
   private int itemStart;
   private long neededBytes;
+
+  /** A set, because an item is read again after an underflow. */
+  private final Set<String> skipped = new LinkedHashSet<>();
 
   RdbInput() {
     buffer = new byte[FIRST_BYTES];
@@ -80,6 +87,21 @@ public final class RdbInput {
    */
   public void mark() {
     commit();
+  }
+
+  /** Records that a part of the current entry was read but is not kept. */
+  public void markSkipped(String what) {
+    skipped.add(what);
+  }
+
+  /** Returns and forgets what was {@linkplain #markSkipped skipped}. */
+  List<String> takeSkipped() {
+    if (skipped.isEmpty()) {
+      return Collections.emptyList();
+    }
+    List<String> all = List.copyOf(skipped);
+    skipped.clear();
+    return all;
   }
 
   int itemStart() {

@@ -10,6 +10,9 @@ import java.util.Locale;
  * <p>The reader verifies the checksum, unless it is 0 (omitted by the writer). Data that cannot be
  * loaded is rejected with a reason. The visitor may have received entries by then, and the caller
  * must discard them. Confined to one thread at a time.
+ *
+ * <p>Any version number is accepted. Redis and Valkey give each new encoding a new type or opcode,
+ * so a newer file is readable up to the first one that is unknown here.
  */
 public final class RdbReader {
   private final RdbInput in = new RdbInput();
@@ -189,7 +192,9 @@ public final class RdbReader {
     for (long classes = in.length(); classes > 0; classes--) {
       long id = in.littleEndian(ModuleValue.METADATA_ID_BYTES);
       ModuleValue.skip(in, value);
-      if (!ModuleValue.mayBeIgnored(id)) {
+      if (ModuleValue.mayBeIgnored(id)) {
+        in.markSkipped("optional metadata of module '" + ModuleValue.metadataName(id) + "'");
+      } else {
         found = ModuleValue.metadataName(id);
       }
     }
@@ -210,8 +215,8 @@ public final class RdbReader {
       }
       number = number * 10 + digit;
     }
-    if (!dialect.reads(number)) {
-      throw new RdbException("Can't handle RDB format version " + number);
+    if (number == 0) {
+      throw new RdbException("Invalid version number: not an RDB file");
     }
     version = number;
   }
@@ -245,7 +250,7 @@ public final class RdbReader {
 
   private void entry(int typeByte) throws RdbException, RdbInput.Underflow {
     if (typeByte >= RdbFormat.FIRST_OPCODE) {
-      throw new RdbException("Unknown RDB opcode " + typeByte);
+      throw new RdbException("Unknown RDB opcode " + typeByte + versionSuffix());
     }
     in.string(key);
     if (metadataOf != null) {
@@ -270,13 +275,16 @@ public final class RdbReader {
   private void emitValue(Object decoded) throws RdbException {
     if (visitor instanceof RdbPayloadVisitor payloads) {
       valueBytes.keep(in, in.position());
-      payloads.payload(key, valueBytes.payload(version), expireAtMs);
+      payloads.payload(key, valueBytes.payload(dialect.payloadVersion(version)), expireAtMs);
     } else {
       visitor.value(key, decoded, expireAtMs);
     }
   }
 
   private void endEntry() {
+    for (String what : in.takeSkipped()) {
+      visitor.skipped(key, what);
+    }
     expireAtMs = RdbFormat.NO_EXPIRY;
     metadataOf = null;
   }
@@ -286,6 +294,11 @@ public final class RdbReader {
         typeByte == RdbFormat.TYPE_MODULE
             ? "of module '" + ModuleValue.name(in.unsigned64()) + "'"
             : "of RDB type " + typeByte;
-    return new RdbException("Key '" + key + "' has a value " + what + ", which is not supported");
+    return new RdbException(
+        "Key '" + key + "' has a value " + what + ", which is not supported" + versionSuffix());
+  }
+
+  private String versionSuffix() {
+    return " (" + dialect.describe(version) + ")";
   }
 }

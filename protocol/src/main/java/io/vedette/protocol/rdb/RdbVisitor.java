@@ -39,6 +39,9 @@ public interface RdbVisitor {
   /** An entry whose value the {@link #decoder} has read. */
   void value(Slice key, Object value, long expireAtMs) throws RdbException;
 
+  /** Reports a part of the preceding entry that was read but not delivered. */
+  default void skipped(Slice key, String what) {}
+
   /**
    * A library of functions, as its source. Refused unless overridden.
    *

@@ -3,6 +3,7 @@ package io.vedette.protocol.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.check.RdbValueType;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -79,5 +80,15 @@ class RdbPayloadTest {
           .as("in pieces of " + step)
           .isEqualTo(whole);
     }
+  }
+
+  @Test
+  void aPayloadKeepsTheDialectOfItsFile() throws RdbException {
+    // Type 22 in Redis's encoding, in a version that a payload would attribute to Valkey.
+    String entry = "16" + "016b" + "01" + "00" + "0161" + "0162";
+    byte[] rdb = HexFormat.of().parseHex("524544495330303830" + entry + "ff" + "00".repeat(8));
+    byte[] payload = payloads(rdb, rdb.length).get("k");
+    assertThat(DumpPayload.read(payload, 0, payload.length, type -> RdbValueType.of(type).check()))
+        .isEqualTo(1L);
   }
 }

@@ -148,7 +148,8 @@ class RdbReaderTest {
     byte[] dump = resource("redis-7.0-list.rdb");
     assertThatThrownBy(() -> read(dump, 64))
         .isInstanceOf(RdbException.class)
-        .hasMessage("Key 'l' has a value of RDB type 18, which is not supported");
+        .hasMessage(
+            "Key 'l' has a value of RDB type 18, which is not supported (Redis RDB version 10)");
   }
 
   @Test
@@ -186,10 +187,10 @@ class RdbReaderTest {
   }
 
   @Test
-  void refusesForeignFilesAndNewerVersions() {
+  void refusesForeignFiles() {
     assertThatThrownBy(() -> read(bytes("MYSQL0001"), 9)).hasMessageContaining("Wrong signature");
-    assertThatThrownBy(() -> read(bytes("REDIS0099"), 9))
-        .hasMessage("Can't handle RDB format version 99");
+    assertThatThrownBy(() -> read(bytes("REDIS0000"), 9))
+        .hasMessage("Invalid version number: not an RDB file");
   }
 
   /** A whole file that begins like this and has these bytes, and no checksum. */
@@ -202,7 +203,16 @@ class RdbReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"REDIS0012", "REDIS0013", "REDIS0014", "VALKEY080"})
+  @ValueSource(
+      strings = {
+        "REDIS0012",
+        "REDIS0013",
+        "REDIS0014",
+        "REDIS0015",
+        "REDIS0080",
+        "VALKEY080",
+        "VALKEY081"
+      })
   void readsTheFilesOfNewerServers(String header) throws RdbException {
     for (int step : new int[] {1, 4, 100}) {
       assertThat(read(file(header, "fe00 00 0161 0162"), step).entries)
@@ -212,9 +222,9 @@ class RdbReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "REDIS0015, fe00, Can't handle RDB format version 15",
-    "REDIS0080, fe00, Can't handle RDB format version 80",
-    "VALKEY081, fe00, Can't handle RDB format version 81",
+    "REDIS0015, 1e 0161 00, '''a'' has a value of RDB type 30, which is not supported (Redis RDB version 15)'",
+    "REDIS0015, f2 00, Unknown RDB opcode 242 (Redis RDB version 15)",
+    "VALKEY081, 17 0161 00, 'RDB type 23, which is not supported (Valkey RDB version 81)'",
     "VALKEY08x, fe00, Invalid version number: not an RDB file",
     "REDIS0014, 1c 0161 00, 'Key ''a'' has a value of RDB type 28, which is not supported'",
     "VALKEY080, 18 0161 00, 'Key ''a'' has a value of RDB type 24, which is not supported'",

@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a shard copy's data with the content of its files, in order to test those files. Client
@@ -27,6 +29,8 @@ public final class Reload implements LoadingState.Listener {
    */
   public record Copy(
       LongSupplier offset, LongSupplier wallMs, Predicate<Keyspace> adopt, Consumer<String> log) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final LoadingState loading;
   private final RdbSaver saves;
@@ -127,6 +131,6 @@ public final class Reload implements LoadingState.Listener {
 
   @Override
   public void warned(String text) {
-    copy.log.accept(text);
+    LOG.warn("{}", text);
   }
 }

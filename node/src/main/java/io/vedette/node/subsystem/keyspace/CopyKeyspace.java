@@ -5,12 +5,15 @@ import io.vedette.store.keyspace.Keyspace;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the keyspaces of a shard copy: the one that it serves and those that snapshots are loaded
  * into.
  */
 public final class CopyKeyspace {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final int RANDOM_SEED_BYTES = 48;
 
   private CopyKeyspace() {}
@@ -20,6 +23,7 @@ public final class CopyKeyspace {
     int databases = config.get(ValueDirectives.DATABASES);
     Keyspace keyspace = new Keyspace(databases, new Unforeseeable(), (database, key) -> {});
     ValueDirectives.take(config, keyspace.limits());
+    keyspace.dropped().reportTo(text -> LOG.warn("{}", text));
     return keyspace;
   }
 

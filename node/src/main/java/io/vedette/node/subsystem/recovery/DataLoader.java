@@ -35,7 +35,7 @@ public final class DataLoader {
         AofReplayer executor = request.executors().apply(keyspace);
         RecoveredState recovered =
             new AofLoader(place, manifest.get(), keyspace, executor, observer).load();
-        warnOfFailures(executor);
+        keyspace.dropped().flush();
         if (!isBehindSnapshot(recovered)) {
           return files.continuesAof() ? recovered : recovered.withoutAof();
         }
@@ -51,6 +51,7 @@ public final class DataLoader {
 
   private Keyspace emptyKeyspace() {
     Keyspace keyspace = request.keyspaces().get();
+    keyspace.dropped().reportTo(observer::warning);
     keyspace.expiryPolicy(ExpiryPolicy.KEEP);
     keyspace.advanceTo(request.wallMs().getAsLong());
     return keyspace;
@@ -62,15 +63,6 @@ public final class DataLoader {
         && SnapshotPosition.of(files.rdb(), emptyKeyspace())
             .filter(place -> place.isAheadOf(recovered))
             .isPresent();
-  }
-
-  private void warnOfFailures(AofReplayer executor) {
-    if (executor.failures() > 0) {
-      observer.warning(
-          executor.failures()
-              + " commands in the append only file failed on replay, although they originally"
-              + " succeeded");
-    }
   }
 
   private RecoveredState snapshot(Keyspace keyspace) throws LoadException {

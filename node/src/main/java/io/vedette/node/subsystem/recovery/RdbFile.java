@@ -29,7 +29,12 @@ public final class RdbFile {
       throws LoadException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       observer.onStart(channel.size());
-      return load(file, channel, into, observer);
+      RdbContents contents = load(file, channel, into, observer);
+      long extraBytes = channel.size() - contents.bytes();
+      if (extraBytes > 0) {
+        into.dropped().record("data after the end of the RDB", extraBytes + " bytes of " + file);
+      }
+      return contents;
     } catch (IOException e) {
       throw new LoadException(file, String.valueOf(e.getMessage()));
     }

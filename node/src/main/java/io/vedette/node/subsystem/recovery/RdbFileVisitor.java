@@ -79,6 +79,11 @@ final class RdbFileVisitor implements RdbVisitor {
   }
 
   @Override
+  public void skipped(Slice key, String what) {
+    loader.skipped(key, what);
+  }
+
+  @Override
   public void end() {
     loader.end();
   }

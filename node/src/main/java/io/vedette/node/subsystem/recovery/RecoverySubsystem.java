@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads a shard copy's data files at startup, if there are any, and then starts the other
- * subsystems.
+ * subsystems. While the copy serves, it periodically logs the totals of dropped data.
  */
 public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingState.Listener {
   /** Microseconds; for trying how clients and sentinels bear a long load. */
@@ -29,12 +29,14 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
       new SubsystemDescriptor(List.of(KEY_LOAD_DELAY));
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
+  private static final long DROPPED_FLUSH_PERIOD_MS = 60_000;
 
   private final ShardCopyContext copy;
   private final CopyDescriptor descriptor;
   private final CopyHost host;
   private final LoadingState loading;
   private long begunMs;
+  private long droppedFlushedMs;
 
   /**
    * Creates the subsystem.
@@ -63,6 +65,7 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
   @Override
   public void begin() {
     begunMs = copy.clock().monotonicMs();
+    droppedFlushedMs = begunMs;
     CopyRecovery.files(descriptor.directory(), copy.settings().config(), descriptor.isMember())
         .ifPresentOrElse(
             files -> loading.begin(files, this, copy.clock().wallMs()),
@@ -94,7 +97,16 @@ public final class RecoverySubsystem implements Subsystem, CopyStartup, LoadingS
 
   @Override
   public void warned(String text) {
-    LOG.info("{}", text);
+    LOG.warn("{}", text);
+  }
+
+  @Override
+  public void tick() {
+    long nowMs = copy.clock().monotonicMs();
+    if (nowMs - droppedFlushedMs >= DROPPED_FLUSH_PERIOD_MS) {
+      droppedFlushedMs = nowMs;
+      copy.keyspace().dropped().flush();
+    }
   }
 
   @Override

@@ -31,6 +31,8 @@ record SnapshotPosition(long epoch, long offsetBytes) {
     } catch (IOException _) {
       return Optional.empty();
     }
+    // The real load reports these, if the snapshot is loaded at all.
+    scratch.dropped().reportTo(_ -> {});
     RdbFileVisitor visitor = new RdbFileVisitor(new SnapshotLoader(scratch), LoadObserver.NOBODY);
     try {
       new RdbReader(visitor).feed(head, 0, head.length);

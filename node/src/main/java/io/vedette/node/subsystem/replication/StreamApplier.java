@@ -183,10 +183,22 @@ public final class StreamApplier {
     atMilestone.run();
   }
 
-  /** Asked before the first command of a transaction runs, for nothing can be taken back. */
+  /** Checked before the first command of a transaction runs, because nothing can be undone. */
   private boolean supports(CommandBatch batch, int from, int to) {
+    int selected = database;
     for (int i = from; i < to; i++) {
-      if (!isOfTheStream(batch, i) && !executor.supports(batch, i)) {
+      boolean isSelect = isSelect(batch, i);
+      if (isSelect) {
+        selected = number(batch, i, 1);
+      } else if (isLinkControl(batch, i)) {
+        continue;
+      }
+      // A snapshot can also select the database, so every write is checked.
+      if (!executor.hasDatabase(selected)) {
+        unsupported = "SELECT " + selected;
+        return false;
+      }
+      if (!isSelect && !executor.supports(batch, i)) {
         unsupported =
             new String(
                 batch.bytes(), batch.offset(i, 0), batch.length(i, 0), StandardCharsets.UTF_8);
@@ -196,14 +208,16 @@ public final class StreamApplier {
     return true;
   }
 
-  private static boolean isOfTheStream(CommandBatch batch, int command) {
-    return is(batch, command, 0, "SELECT")
-        || is(batch, command, 0, "REPLCONF")
-        || is(batch, command, 0, "PING");
+  private static boolean isSelect(CommandBatch batch, int command) {
+    return is(batch, command, 0, "SELECT") && batch.argumentCount(command) == 2;
+  }
+
+  private static boolean isLinkControl(CommandBatch batch, int command) {
+    return is(batch, command, 0, "REPLCONF") || is(batch, command, 0, "PING");
   }
 
   private void one(CommandBatch batch, int command) {
-    if (is(batch, command, 0, "SELECT") && batch.argumentCount(command) == 2) {
+    if (isSelect(batch, command)) {
       database = number(batch, command, 1);
     } else if (is(batch, command, 0, "REPLCONF")) {
       if (batch.argumentCount(command) == 3 && is(batch, command, 1, "GETACK")) {

@@ -4,11 +4,13 @@ import io.vedette.lua.runtime.LuaTable;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.glob.Glob;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import java.nio.charset.StandardCharsets;
@@ -155,10 +157,7 @@ final class FunctionCommands {
   }
 
   private void dump(Execution x) {
-    x.reply()
-        .bulk(
-            FunctionPayload.of(
-                functions.libraries().stream().map(FunctionLibrary::source).toList()));
+    x.reply().bulk(FunctionPayload.of(functions.sources()));
   }
 
   private void restore(Execution x) {
@@ -174,12 +173,22 @@ final class FunctionCommands {
     if (!DumpPayload.isIntact(x.bytes(), x.offset(2), x.length(2))) {
       throw new CommandError("ERR DUMP payload version or checksum are wrong");
     }
+    List<byte[]> sources;
     try {
-      functions.restore(FunctionPayload.read(x.bytes(), x.offset(2), x.length(2)), flush, replace);
+      sources = FunctionPayload.read(x.bytes(), x.offset(2), x.length(2));
     } catch (RdbException e) {
       throw new CommandError("ERR " + e.getMessage());
     }
+    functions.restore(sources, flush, replace);
     x.markChanged();
+    if (DumpPayload.version(x.bytes(), x.offset(2), x.length(2)) > RdbFormat.WRITTEN_VERSION) {
+      // Redis replicas and earlier releases reject a payload whose version they do not know.
+      Effects effects = x.effects().command(x.argumentCount());
+      effects.arg(x, 0).arg(x, 1).arg(FunctionPayload.of(sources));
+      if (x.argumentCount() == 4) {
+        effects.arg(x, 3);
+      }
+    }
     x.reply().ok();
   }
 }

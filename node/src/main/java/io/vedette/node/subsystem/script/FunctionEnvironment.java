@@ -5,7 +5,6 @@ import io.vedette.lua.runtime.JavaFunction;
 import io.vedette.lua.runtime.LuaError;
 import io.vedette.lua.runtime.LuaFunction;
 import io.vedette.lua.runtime.LuaHost;
-import io.vedette.lua.runtime.LuaString;
 import io.vedette.lua.runtime.LuaTable;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.script.LibraryHeader;
@@ -13,12 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Lua environment in which functions are loaded and run. While a library loads, its only global
- * is {@code redis}, reduced to what is needed to register functions.
+ * The Lua environment in which functions are loaded and run. While a library loads, its only
+ * globals are {@code redis} and {@code server}, reduced to what is needed to register functions.
  */
 final class FunctionEnvironment {
   private static final String CHUNK = "@user_function";
-  private static final LuaString REDIS = LuaString.of("redis");
 
   private record Global(Object name, Object value) {}
 
@@ -44,7 +42,7 @@ final class FunctionEnvironment {
     }
     List<Global> hidden = hideGlobals();
     FunctionRegistration registration = new FunctionRegistration(library);
-    world.globals().set((Object) REDIS, loading(registration));
+    RedisLibrary.bind(world.globals(), loading(registration));
     try {
       world.call(chunk);
     } catch (LuaError e) {

@@ -2,8 +2,10 @@ package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.LuaEnvironment;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.FunctionLibraries;
 import io.vedette.store.keyspace.HashedBytes;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.script.LibraryHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,20 +15,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the compiled function libraries of a shard copy. Their source code is stored in the
- * keyspace. Libraries that arrive from a file or a master are compiled on first use.
+ * keyspace. A library from a snapshot or a file that does not compile is reported. Its source is
+ * kept, so it is still saved and dumped, and can be replaced or deleted.
  */
 final class FunctionRegistry {
-  private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String ENGINE = "lua";
 
   private final RedisLibrary redis;
   private final ScriptWatchdog watch;
   private final FunctionLibraries data;
+  private final DroppedData dropped;
   private final Map<String, FunctionLibrary> libraries = new LinkedHashMap<>();
   private final Map<HashedBytes, FunctionLibrary.Function> functions = new HashMap<>();
 
@@ -35,15 +36,16 @@ final class FunctionRegistry {
 
   private long version;
 
-  FunctionRegistry(RedisLibrary redis, ScriptWatchdog watch, FunctionLibraries data) {
+  FunctionRegistry(RedisLibrary redis, ScriptWatchdog watch, Keyspace keyspace) {
     this.redis = redis;
     this.watch = watch;
-    this.data = data;
+    this.data = keyspace.libraries();
+    this.dropped = keyspace.dropped();
   }
 
   /** The function of this name, or null. */
   FunctionLibrary.Function find(byte[] bytes, int offset, int length) {
-    follow();
+    refresh();
     FunctionLibrary.Function found = functions.get(new HashedBytes(bytes, offset, length));
     return found != null
         ? found
@@ -55,17 +57,22 @@ final class FunctionRegistry {
   }
 
   Collection<FunctionLibrary> libraries() {
-    follow();
+    refresh();
     return libraries.values();
   }
 
   int count() {
-    follow();
+    refresh();
     return functions.size();
   }
 
-  /** Loads what is in the data and not here yet. */
-  private void follow() {
+  /** Returns the source of every library, including those that do not compile. */
+  List<byte[]> sources() {
+    return data.names().stream().map(data::source).toList();
+  }
+
+  /** Compiles all libraries again if a load has changed their sources. */
+  void refresh() {
     if (version == data.version()) {
       return;
     }
@@ -74,9 +81,12 @@ final class FunctionRegistry {
     world = null;
     for (String name : data.names()) {
       try {
-        add(compile(data.source(name)));
+        FunctionLibrary library = compile(data.source(name));
+        checkFunctionNames(library);
+        add(library);
       } catch (CommandError e) {
-        LOG.error("Function library {} cannot be loaded: {}", name, e.getMessage());
+        dropped.record(
+            "the functions of a library", "'" + name + "' fails to load: " + e.getMessage());
       }
     }
     counted();
@@ -104,6 +114,14 @@ final class FunctionRegistry {
     }
   }
 
+  private void checkFunctionNames(FunctionLibrary library) {
+    for (String name : library.functions().keySet()) {
+      if (functions.containsKey(key(name))) {
+        throw new CommandError("ERR Function " + name + " already exists");
+      }
+    }
+  }
+
   private void add(FunctionLibrary library) {
     libraries.put(library.name(), library);
     library.functions().values().forEach(f -> functions.put(key(f.name()), f));
@@ -121,9 +139,9 @@ final class FunctionRegistry {
 
   /** Loads a library; the answer is its name. */
   String load(byte[] source, boolean replace) {
-    follow();
+    refresh();
     LibraryHeader header = LibraryHeader.of(source);
-    if (libraries.containsKey(header.name()) && !replace) {
+    if (data.source(header.name()) != null && !replace) {
       throw new CommandError("ERR Library '" + header.name() + "' already exists");
     }
     join(List.of(compile(source)), true);
@@ -132,7 +150,7 @@ final class FunctionRegistry {
 
   /** Adds libraries, all or none. */
   void restore(List<byte[]> sources, boolean flush, boolean replace) {
-    follow();
+    refresh();
     List<FunctionLibrary> loaded = new ArrayList<>();
     for (byte[] source : sources) {
       FunctionLibrary library = compile(source);
@@ -151,7 +169,7 @@ final class FunctionRegistry {
     List<FunctionLibrary> replaced = new ArrayList<>();
     for (FunctionLibrary library : loaded) {
       FunctionLibrary before = libraries.get(library.name());
-      if (before != null && !replace) {
+      if (data.source(library.name()) != null && !replace) {
         throw new CommandError("ERR Library " + library.name() + " already exists");
       }
       if (before != null) {
@@ -159,13 +177,11 @@ final class FunctionRegistry {
       }
     }
     replaced.forEach(this::remove);
-    for (FunctionLibrary library : loaded) {
-      for (String name : library.functions().keySet()) {
-        if (functions.containsKey(key(name))) {
-          replaced.forEach(this::add);
-          throw new CommandError("ERR Function " + name + " already exists");
-        }
-      }
+    try {
+      loaded.forEach(this::checkFunctionNames);
+    } catch (CommandError e) {
+      replaced.forEach(this::add);
+      throw e;
     }
     for (FunctionLibrary library : loaded) {
       add(library);
@@ -176,15 +192,14 @@ final class FunctionRegistry {
 
   /** Removes a library; says whether it was there. */
   boolean delete(String name) {
-    follow();
+    refresh();
     FunctionLibrary library = libraries.get(name);
-    if (library == null) {
-      return false;
+    if (library != null) {
+      remove(library);
     }
-    remove(library);
-    data.remove(name);
+    boolean existed = data.remove(name);
     counted();
-    return true;
+    return existed;
   }
 
   void clear() {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The table {@code redis} of scripts and functions. */
+/** The server API of scripts and functions: one table, named {@code redis} and {@code server}. */
 final class RedisLibrary {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final int LOG_DEBUG = 0;
@@ -30,10 +30,16 @@ final class RedisLibrary {
     this.run = run;
   }
 
-  /** Gives a new world the table, and Redis's own {@code pcall}, and closes it. */
+  /** Binds the table to its name in Redis and to its name in Valkey. */
+  static void bind(LuaTable globals, LuaTable api) {
+    globals.set("redis", api);
+    globals.set("server", api);
+  }
+
+  /** Installs the table and Redis's own {@code pcall} in a new environment, and freezes it. */
   static void complete(LuaEnvironment world, LuaTable redis) {
     LuaTable globals = world.globals();
-    globals.set("redis", redis);
+    bind(globals, redis);
     globals.set("pcall", new ProtectedCall((LuaFunction) globals.get("pcall")));
     world.freeze();
   }
@@ -76,6 +82,10 @@ final class RedisLibrary {
     redis.set("LOG_WARNING", (double) LOG_WARNING);
     redis.set("REDIS_VERSION", LuaString.of(RedisVersion.REPORTED));
     redis.set("REDIS_VERSION_NUM", (double) RedisVersion.NUMBER);
+    // Valkey forked from this Redis version, so the same number promises the same commands.
+    redis.set("VALKEY_VERSION", LuaString.of(RedisVersion.REPORTED));
+    redis.set("VALKEY_VERSION_NUM", (double) RedisVersion.NUMBER);
+    redis.set("SERVER_NAME", LuaString.of("vedette"));
     return redis;
   }
 

@@ -58,8 +58,7 @@ public final class ScriptEngine implements RunningScripts {
     ScriptRunner runner = new ScriptRunner(copy, port, speculation, run, calls, watch);
     RedisLibrary redis = new RedisLibrary(calls, run);
     ScriptCache cache = execution.keyspace().scripts();
-    FunctionRegistry functions =
-        new FunctionRegistry(redis, watch, execution.keyspace().libraries());
+    FunctionRegistry functions = new FunctionRegistry(redis, watch, execution.keyspace());
     commands.registerLazily(
         CommandCategory.SCRIPTING,
         all -> {
@@ -73,6 +72,13 @@ public final class ScriptEngine implements RunningScripts {
   @Override
   public void onInterval(Runnable action) {
     watch.onInterval(action);
+  }
+
+  /** Compiles newly loaded libraries, so that an error is logged before a client needs them. */
+  void compileLibraries() {
+    if (!run.isRunning()) {
+      functions.refresh();
+    }
   }
 
   /** Sets {@code busy-reply-threshold}; 0 or less: others wait for as long as it takes. */

@@ -53,6 +53,11 @@ public final class ScriptSubsystem implements Subsystem {
     copy.settings().subscribe(BUSY_REPLY_THRESHOLD, scripts::busyAfterMs);
   }
 
+  @Override
+  public void tick() {
+    scripts.compileLibraries();
+  }
+
   public RunningScripts scripts() {
     return scripts;
   }

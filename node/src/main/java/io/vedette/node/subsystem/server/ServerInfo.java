@@ -96,7 +96,8 @@ final class ServerInfo {
         .count("migrate_cached_sockets", 0)
         .count("slave_expires_tracked_keys", 0);
     ABSENT.forEach(name -> out.count(name, 0));
-    out.count("unexpected_error_replies", 0).count("total_error_replies", stats.errorReplies());
+    out.count("unexpected_error_replies", stats.streamFailures())
+        .count("total_error_replies", stats.errorReplies());
     stats.reportEventLoopStats(out);
     out.count("acl_access_denied_auth", stats.denialLog().total("auth"))
         .count("acl_access_denied_cmd", stats.denialLog().total("command"))

@@ -94,13 +94,26 @@ final class HiddenKeys {
     boolean begins =
         (isAppointed && own.isEmpty() || mayHaveStaleKeys) && copy.keyspace().size() > 0;
     if (rest != null && (!isMaster || rest.isDone())) {
-      rest.stop();
-      rest = null;
+      stopRest();
     }
     if (isMaster && (begins || rest != null)) {
-      rest = rest == null ? new UnownedKeyCleaner(copy, replication, scriptPaused) : rest;
+      stopRest();
+      rest = new UnownedKeyCleaner(copy, replication, scriptPaused);
       rest.begin(SlotSet.even(0, 1).without(own).without(moving.hidden()));
     }
+  }
+
+  private void stopRest() {
+    if (rest == null) {
+      return;
+    }
+    if (rest.keysDeleted() > 0) {
+      copy.keyspace()
+          .dropped()
+          .record("keys in slots that other shards own", rest.keysDeleted() + " in total");
+    }
+    rest.stop();
+    rest = null;
   }
 
   /** Starts a search for stale keys after a full resynchronization or a promotion. */
@@ -134,6 +147,9 @@ final class HiddenKeys {
 
   /** Counts on, if other data were loaded since. */
   void tick() {
+    if (rest != null && rest.isDone()) {
+      stopRest();
+    }
     checkForStaleData();
     if (mayHaveStaleKeys && moving.shard().isPresent()) {
       copy.keyspace().moving(present());

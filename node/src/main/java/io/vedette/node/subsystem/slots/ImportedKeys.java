@@ -76,6 +76,10 @@ final class ImportedKeys {
     return ascii(Long.toString(number));
   }
 
+  boolean hasDatabase(int index) {
+    return executor.hasDatabase(index);
+  }
+
   /** Executes a command of the other master's stream, and has it in ours. */
   void execute(CommandBatch batch, int command, int database) {
     executor.executeWithoutExpiry(batch, command, database);

@@ -16,6 +16,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.store.command.Commands;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
@@ -343,50 +344,52 @@ final class SlotImport {
   private void onStream(LinkEvent.Stream piece) {
     CommandBatch batch = piece.batch();
     long bytes = length(batch);
-    boolean translated = true;
-    for (int i = 0; i < batch.size() && translated; i++) {
-      translated = apply(batch, i);
+    String obstacle = null;
+    for (int i = 0; i < batch.size() && obstacle == null; i++) {
+      obstacle = apply(batch, i);
     }
     piece.recycler().accept(batch);
-    if (translated) {
+    if (obstacle == null) {
       reachedOffset += bytes;
     } else {
-      surroundings.logInfo(
-          "Restarting the copy of slots " + move.slots() + ": a command changed a whole database");
+      surroundings.logInfo("Restarting the copy of slots " + move.slots() + ": " + obstacle);
       startOver();
     }
   }
 
-  /** Whether the command could be understood for these slots alone. */
-  private boolean apply(CommandBatch batch, int command) {
+  /** Applies a command to the imported slots; returns null, or why the copy must restart. */
+  private String apply(CommandBatch batch, int command) {
     CommandSpec spec = commands.resolve(batch, command);
     if (spec == null) {
-      return false;
+      return "unsupported command " + DroppedData.quote(batch.copy(command, 0, Integer.MAX_VALUE));
     }
     if (spec.name().equals(SELECT)) {
       database =
           (int) Decimal.parse(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
-      return true;
+      return null;
     }
     if (spec.name().equals(REPLCONF)) {
       sourcePersistence = sourcePersistence.after(batch, command);
       // SCRIPT FLUSH is not followed: the proxy sends it to this shard as well.
       ScriptReplication.scriptOf(batch, command).ifPresent(keys::takeScript);
-      return true;
+      return null;
     }
     if (SlotStreamFilter.isWhole(spec)) {
       // The client that loads a function sends it to every shard.
-      return spec.name().startsWith(FUNCTION);
+      return spec.name().startsWith(FUNCTION) ? null : "a command changed a whole database";
     }
     CommandBatch ours = stream.filter(batch, command, spec);
     if (ours != null) {
+      if (!keys.hasDatabase(database)) {
+        return "the source wrote to database " + database + ", which exceeds 'databases' here";
+      }
       int its = ours == batch ? command : 0;
       if (loaded != null) {
         takeKeysOf(ours, its, spec);
       }
       keys.execute(ours, its, database);
     }
-    return true;
+    return null;
   }
 
   /** From all databases, as COPY and MOVE write to another one than that of the stream. */

@@ -391,4 +391,22 @@ class AofLoaderTest {
     Files.write(dir.resolve("dump.rdb"), rdb(ID, 5, "dumped"));
     assertThat(load(true).keyspace().size()).isZero();
   }
+
+  @Test
+  void namesTheCommandsThatFailOnReplay() throws Exception {
+    Files.writeString(directory.resolve(NAME + ".manifest"), "file a.aof seq 1 type i\n");
+    Files.writeString(
+        directory.resolve("a.aof"),
+        command("SELECT", "2")
+            + command("SET", "a", "secret", "NEWOPTION")
+            + command("SETNX", "b", "secret", "NEWOPTION")
+            + command("XCFGSET", "s", "IDMP-DURATION", "5")
+            + command("SET", "c", "1"));
+    assertThat(load(false).keyspace().size()).isEqualTo(1);
+    assertThat(warnings)
+        .containsExactly(
+            "Dropped a failed 'set' command: key 'a' in database 2: ERR syntax error",
+            "Dropped a failed 'setnx' command: key 'b' in database 2: ERR wrong number of arguments for 'setnx' command",
+            "Dropped stream producer IDs or XCFGSET settings: key 's' in database 2");
+  }
 }

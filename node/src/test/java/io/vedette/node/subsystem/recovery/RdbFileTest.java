@@ -11,7 +11,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,5 +135,16 @@ class RdbFileTest {
             () -> RdbFile.load(directory.resolve("no.rdb"), keyspace(), LoadObserver.NOBODY))
         .isInstanceOf(LoadException.class)
         .hasMessageContaining("no.rdb");
+  }
+
+  @Test
+  void warnsAboutDataAfterTheEndOfTheRdb() throws Exception {
+    List<String> warnings = new ArrayList<>();
+    Keyspace into = keyspace();
+    into.dropped().reportTo(warnings::add);
+    Path file = file(Arrays.copyOf(rdb(), rdb().length + 7));
+    RdbFile.load(file, into, LoadObserver.NOBODY);
+    assertThat(warnings)
+        .containsExactly("Dropped data after the end of the RDB: 7 bytes of " + file);
   }
 }

@@ -32,6 +32,11 @@ class StreamApplierTest {
           }
 
           @Override
+          public boolean hasDatabase(int index) {
+            return index < 16;
+          }
+
+          @Override
           public void execute(CommandBatch batch, int command, int database) {
             executed.add(database + " " + word(batch, command, 0) + word(batch, command, 1));
           }
@@ -180,5 +185,16 @@ class StreamApplierTest {
     feed(resp("REPLCONF GETACK *"), 1000);
     assertThat(applier.takeAcknowledgementWanted()).isTrue();
     assertThat(applier.takeAcknowledgementWanted()).isFalse();
+  }
+
+  @Test
+  void stopsBeforeADatabaseThatDoesNotExistHere() throws ProtocolException {
+    assertThat(feed(resp("SET a", "SELECT 16", "SET b"), 1000)).isEqualTo("SELECT 16");
+    assertThat(feed(resp("MULTI", "SET c", "SELECT 17", "EXEC"), 1000)).isEqualTo("SELECT 17");
+    applier.restart(18);
+    assertThat(feed(resp("SET d"), 1000)).isEqualTo("SELECT 18");
+    assertThat(log.offset()).isEqualTo(resp("SET a").length());
+    assertThat(feed(resp("PING", "SELECT 15", "SET e"), 1000)).isNull();
+    assertThat(executed).containsExactly("0 SETa", "15 SETe");
   }
 }

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.protocol.rdb.Crc64;
+import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ProxySocket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests scripts on a shard copy: their effect on data, what is replicated, and their replies. */
@@ -358,5 +364,50 @@ class ScriptEngineTest {
         .isEqualTo(
             "-ERR Error registering functions: ERR user_function:2: Script attempted to access"
                 + " nonexistent global variable 'call'");
+  }
+
+  @Test
+  void theApiIsAlsoNamedServer() {
+    assertThat(eval("return server == redis and server.call('ping')")).isEqualTo("+PONG");
+    assertThat(
+            eval("return {server.SERVER_NAME, server.VALKEY_VERSION, server.VALKEY_VERSION_NUM}"))
+        .isEqualTo("*3 $7 vedette $5 7.2.4 :459268");
+    assertThat(eval("server.call = 1")).contains("Attempt to modify a readonly table");
+    String library =
+        "#!lua name=lib\nlocal name = server.SERVER_NAME\n"
+            + "server.register_function('f', function() return server.call('echo', name) end)";
+    assertThat(send(client, "FUNCTION", "LOAD", library)).isEqualTo("$3 lib");
+    assertThat(client.send("FCALL f 0")).isEqualTo("$7 vedette");
+    assertThat(send(client, "FUNCTION", "LOAD", "#!lua name=a\nserver.call('ping')"))
+        .endsWith("nonexistent global variable 'call'");
+  }
+
+  @Test
+  void aLoadedLibraryThatDoesNotCompileIsReportedAndKeptUntilItIsDeleted() {
+    List<String> warnings = new ArrayList<>();
+    rig.keyspace.dropped().reportTo(warnings::add);
+    rig.keyspace.libraries().put("lib", "#!js name=lib\n".getBytes(StandardCharsets.US_ASCII));
+    assertThat(client.send("FUNCTION LIST")).isEqualTo("*0");
+    assertThat(warnings)
+        .containsExactly(
+            "Dropped the functions of a library: 'lib' fails to load: ERR Engine 'js' not found");
+    assertThat(client.send("FUNCTION DUMP")).contains("#!js name=lib");
+    assertThat(send(client, "FUNCTION", "LOAD", LIBRARY)).contains("already exists");
+    assertThat(client.send("FUNCTION DELETE lib")).isEqualTo("+OK");
+    assertThat(rig.keyspace.libraries().names()).isEmpty();
+    assertThat(warnings).hasSize(1);
+  }
+
+  @Test
+  void aNewerFunctionPayloadIsRestoredAndReplicatedInTheWrittenVersion() {
+    byte[] written = FunctionPayload.of(List.of(LIBRARY.getBytes(StandardCharsets.US_ASCII)));
+    ByteBuffer newer = ByteBuffer.wrap(written.clone()).order(ByteOrder.LITTLE_ENDIAN);
+    newer.putShort(written.length - 10, (short) 81);
+    newer.putLong(written.length - 8, Crc64.update(0, newer.array(), 0, written.length - 8));
+    String payload = new String(newer.array(), StandardCharsets.ISO_8859_1);
+    assertThat(send(client, "FUNCTION", "RESTORE", payload, "REPLACE")).isEqualTo("+OK");
+    assertThat(client.send("FCALL f 0 x")).isEqualTo("$1 x");
+    String footer = new String(written, written.length - 10, 10, StandardCharsets.ISO_8859_1);
+    assertThat(rig.logged(0)).containsOnlyOnce("RESTORE").endsWith(footer + " $7 REPLACE");
   }
 }

@@ -10,6 +10,8 @@ import io.vedette.node.subsystem.snapshot.FakeSnapshotSaver;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MigratingKeysReplicationTest {
@@ -98,6 +100,17 @@ class MigratingKeysReplicationTest {
     rig.passMs(100);
     assertThat(rig.shard.keyspace.size()).isOne();
     assertThat(rig.shard.logged(before)).contains("UNLINK").endsWith(in(0));
+  }
+
+  @Test
+  void theDeletionOfOtherShardsKeysIsReported() {
+    List<String> warnings = new ArrayList<>();
+    rig.shard.keyspace.dropped().reportTo(warnings::add);
+    becomeReplicaThatMissedTheDeletion();
+    rig.promoted();
+    rig.passMs(100);
+    rig.hidden.tick();
+    assertThat(warnings).containsExactly("Dropped keys in slots that other shards own: 1 in total");
   }
 
   @Test

@@ -237,4 +237,19 @@ class SlotImportTest {
     copying.follow(new Endpoint("127.0.0.1", 7001), 7, rig.shard.nowMs);
     assertThat(copying.progress(true, "").stage()).isEqualTo(Stage.COPYING);
   }
+
+  @Test
+  void aWriteToADatabaseThatDoesNotExistHereRestartsTheCopy() {
+    stream(resp("SELECT", "16") + resp("SET", in(2), "x"));
+    assertThat(copying.hasAllKeys()).isFalse();
+    assertThat(copying.reachedOffset()).isEqualTo(-1);
+  }
+
+  @Test
+  void aWriteThatFailsHereIsReported() {
+    List<String> warnings = new ArrayList<>();
+    rig.shard.keyspace.dropped().reportTo(warnings::add);
+    stream(resp("LPUSH", in(0), "x"));
+    assertThat(warnings).singleElement().asString().contains("'lpush'", in(0), "WRONGTYPE");
+  }
 }

@@ -27,6 +27,7 @@ public final class Keyspace {
   private final PackedLimits limits = new PackedLimits();
   private final FunctionLibraries libraries = new FunctionLibraries();
   private final ScriptCache scripts = new ScriptCache();
+  private final DroppedData dropped = new DroppedData();
   private final LockTable locks = new LockTable();
   private final CommitRecords commitRecords = new CommitRecords();
 
@@ -297,6 +298,11 @@ public final class Keyspace {
   /** Returns the function libraries, which are stored with the data. */
   public FunctionLibraries libraries() {
     return libraries;
+  }
+
+  /** Returns the reporter for incoming data that this keyspace does not keep. */
+  public DroppedData dropped() {
+    return dropped;
   }
 
   /** Returns the locks that cross-shard transactions hold. */

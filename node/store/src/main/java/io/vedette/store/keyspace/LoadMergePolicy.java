@@ -27,6 +27,11 @@ public enum LoadMergePolicy {
     for (String name : loaded.libraries().names()) {
       to.libraries().put(name, loaded.libraries().source(name));
     }
+    for (CachedScript script : loaded.scripts().all()) {
+      if (to.scripts().findSource(script.source(), 0, script.source().length) == null) {
+        to.scripts().add(script.source(), script.isKept());
+      }
+    }
     for (Database from : loaded.nonEmpty()) {
       Database database = to.database(from.index());
       from.forEach(

@@ -110,6 +110,11 @@ public final class ScriptCache {
     }
   }
 
+  /** Returns the script that the next evictable script would displace; null if there is room. */
+  public CachedScript nextToEvict() {
+    return evaluated.size() < MAX_EVALUATED ? null : evaluated.firstEntry().getValue();
+  }
+
   private void evictIfFull() {
     if (evaluated.size() > MAX_EVALUATED) {
       Iterator<CachedScript> oldest = evaluated.values().iterator();

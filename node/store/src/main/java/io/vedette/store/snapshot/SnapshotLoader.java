@@ -7,27 +7,50 @@ import io.vedette.protocol.rdb.RdbVisitor;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.keyspace.BulkLoad;
+import io.vedette.store.keyspace.CachedScript;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.PackableValue;
+import io.vedette.store.keyspace.ScriptCache;
 import io.vedette.store.keyspace.Value;
 import io.vedette.store.script.LibraryHeader;
 import io.vedette.store.transaction.TransactionRecords;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
  * Loads the content of an RDB into a keyspace. Expired keys are loaded too, because their treatment
- * depends on the copy's role.
+ * depends on the copy's role. Anything that is read but not kept is reported to {@link
+ * DroppedData}.
  */
 public final class SnapshotLoader implements RdbVisitor {
   /** Type, lengths, and a few bytes of key and value. */
   private static final int SHORTEST_USUAL_ENTRY_BYTES = 8;
 
+  /** Auxiliary fields that describe the file or its writer and hold no data. */
+  private static final Set<String> DESCRIPTIVE_FIELDS =
+      Set.of(
+          "redis-ver",
+          "valkey-ver",
+          "redis-bits",
+          "ctime",
+          "used-mem",
+          "aof-base",
+          "aof-preamble",
+          "repl-id",
+          "repl-offset",
+          "slot-info",
+          "vedette-epoch");
+
   private final Keyspace keyspace;
   private Database database;
   private BulkLoad entries;
   private int streamDatabase;
+
+  /** The size of the selected database if no key of the RDB has replaced another. */
+  private long expectedKeys;
 
   /** Entries that the source can hold at all; 0 where its size is not known. */
   private long plausibleEntries;
@@ -37,6 +60,7 @@ public final class SnapshotLoader implements RdbVisitor {
     this.keyspace = keyspace;
     this.database = keyspace.database(0);
     this.entries = new BulkLoad(keyspace, 0);
+    this.expectedKeys = database.size();
   }
 
   /**
@@ -52,22 +76,41 @@ public final class SnapshotLoader implements RdbVisitor {
     if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) {
       streamDatabase = Integer.parseInt(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
-      byte[] source = value.getBytes(StandardCharsets.ISO_8859_1);
-      if (keyspace.scripts().findSource(source, 0, source.length) == null) {
-        keyspace.scripts().add(source, false);
-      }
+      addScript(value.getBytes(StandardCharsets.ISO_8859_1));
     } else if (name.equals(TransactionRecords.FIELD)) {
       TransactionRecords.apply(
           value.getBytes(StandardCharsets.ISO_8859_1), keyspace.locks(), keyspace.commitRecords());
+    } else if (!DESCRIPTIVE_FIELDS.contains(name)) {
+      keyspace.dropped().record("an unknown auxiliary RDB field", quote(name));
     }
   }
 
-  /** Stores the library without compiling it; errors in its code show on first use. */
+  private static String quote(String name) {
+    return DroppedData.quote(name.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void addScript(byte[] source) {
+    ScriptCache scripts = keyspace.scripts();
+    if (scripts.findSource(source, 0, source.length) != null) {
+      return;
+    }
+    CachedScript evicted = scripts.nextToEvict();
+    scripts.add(source, false);
+    if (evicted != null) {
+      keyspace.dropped().record("a script that exceeds the script cache", evicted.sha());
+    }
+  }
+
+  /** Stores the library's source; the shard copy compiles it when it has adopted the data. */
   @Override
   public void function(Slice code) throws RdbException {
     byte[] source = code.toByteArray();
     try {
-      keyspace.libraries().put(LibraryHeader.of(source).name(), source);
+      String name = LibraryHeader.of(source).name();
+      if (keyspace.libraries().source(name) != null) {
+        keyspace.dropped().record("the earlier of two libraries with the same name", quote(name));
+      }
+      keyspace.libraries().put(name, source);
     } catch (CommandError e) {
       throw new RdbException("A function library cannot be loaded: " + e.getMessage());
     }
@@ -82,9 +125,22 @@ public final class SnapshotLoader implements RdbVisitor {
               + ", but 'databases' is only "
               + keyspace.databases());
     }
-    entries.flush();
+    endDatabase();
     entries = new BulkLoad(keyspace, index);
     database = keyspace.database(index);
+    expectedKeys = database.size();
+  }
+
+  private void endDatabase() {
+    entries.flush();
+    long duplicates = expectedKeys - database.size();
+    if (duplicates > 0) {
+      keyspace
+          .dropped()
+          .record(
+              "the earlier values of duplicate keys",
+              duplicates + " in database " + database.index());
+    }
   }
 
   @Override
@@ -94,6 +150,7 @@ public final class SnapshotLoader implements RdbVisitor {
 
   @Override
   public void string(Slice key, Slice value, long expireAtMs) {
+    expectedKeys++;
     entries.putString(
         key.bytes(),
         key.offset(),
@@ -105,8 +162,14 @@ public final class SnapshotLoader implements RdbVisitor {
   }
 
   @Override
+  public void skipped(Slice key, String what) {
+    keyspace.dropped().recordKey(what, database.index(), key.toByteArray());
+  }
+
+  @Override
   public void end() {
-    entries.flush();
+    endDatabase();
+    keyspace.dropped().flush();
   }
 
   @Override
@@ -117,9 +180,10 @@ public final class SnapshotLoader implements RdbVisitor {
   @Override
   public void value(Slice key, Object value, long expireAtMs) {
     if (((Value) value).isVoid()) {
-      // As Redis: an empty collection has no key.
+      skipped(key, "an empty collection");
       return;
     }
+    expectedKeys++;
     if (value instanceof PackableValue packable && packable.isPacked()) {
       entries.putPacked(key.bytes(), key.offset(), key.length(), packable, expiry(expireAtMs));
       return;

@@ -58,4 +58,14 @@ class LoadMergePolicyTest {
     assertThat(isNew(data, "both")).isTrue();
     assertThat(data.libraries().source("library")).containsExactly(2);
   }
+
+  @Test
+  void loadedScriptsAreMergedToo() {
+    data.scripts().add(new byte[] {1}, false);
+    loaded.scripts().add(new byte[] {1}, false);
+    loaded.scripts().add(new byte[] {2}, false);
+    LoadMergePolicy.OVER.apply(data, loaded);
+    assertThat(data.scripts().size()).isEqualTo(2);
+    assertThat(data.scripts().sourceBytes()).isEqualTo(2);
+  }
 }

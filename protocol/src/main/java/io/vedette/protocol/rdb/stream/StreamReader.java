@@ -25,7 +25,12 @@ public final class StreamReader implements RdbDecoder {
   public static final int LISTPACKS_4 = 26;
   public static final int LISTPACKS_5 = 27;
 
+  /** Names the part of a stream that is not kept, in warnings. */
+  public static final String PRODUCER_STATE = "stream producer IDs or XCFGSET settings";
+
   private static final int ID_BYTES = 16;
+  private static final int DEFAULT_IDMP_DURATION_SECONDS = 100;
+  private static final int DEFAULT_IDMP_MAX_SIZE = 100;
 
   /** What comes next. */
   private enum Step {
@@ -211,11 +216,16 @@ public final class StreamReader implements RdbDecoder {
     givenBackLeft--;
   }
 
-  /** For how long and how many ids are remembered, and by how many producers. */
+  /** Reads the XCFGSET settings (duration and size) and the number of idempotent producers. */
   private void producers(RdbInput in) throws RdbException, RdbInput.Underflow {
-    in.length();
-    in.length();
+    long durationSeconds = in.length();
+    long maxSize = in.length();
     producersLeft = in.length();
+    if (producersLeft > 0
+        || durationSeconds != DEFAULT_IDMP_DURATION_SECONDS
+        || maxSize != DEFAULT_IDMP_MAX_SIZE) {
+      in.markSkipped(PRODUCER_STATE);
+    }
     step = Step.PRODUCER;
   }
 

@@ -11,6 +11,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.AccessClock;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.DroppedData;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.PackedLimits;
 import io.vedette.store.keyspace.Value;
@@ -115,13 +116,15 @@ final class RestoreCommand {
               offset,
               length,
               type ->
-                  type == RdbFormat.TYPE_STRING ? RdbInput::string : decoders.of(type, x.limits()));
+                  type == RdbFormat.TYPE_STRING ? RdbInput::string : decoders.of(type, x.limits()),
+              what -> x.keyspace().dropped().recordKey(what, x.db().index(), x.copy(KEY)));
       if (value instanceof Value collection && collection.isVoid()) {
         throw new CommandError(BAD_DATA);
       }
       return value;
     } catch (RdbException e) {
-      throw new CommandError(BAD_DATA);
+      String reason = "key " + DroppedData.quote(x.copy(KEY)) + ": " + e.getMessage();
+      throw new CommandError(DumpPayload.errorText(BAD_DATA, reason, x.bytes(), offset, length));
     }
   }
 

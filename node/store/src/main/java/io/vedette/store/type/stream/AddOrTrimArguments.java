@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.protocol.command.UnsupportedCommands;
+import io.vedette.protocol.rdb.stream.StreamReader;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
@@ -124,14 +125,17 @@ final class AddOrTrimArguments {
     return at;
   }
 
-  /** Passes over what a master has recognized repeated entries by; answers as {@link #option}. */
+  /** Skips a master's IDMP or IDMPAUTO option; returns the same as {@link #option}. */
   private int producer(int at) {
     int words = x.is(at, "IDMP") ? 3 : x.is(at, "IDMPAUTO") ? 2 : 0;
     if (words > 0 && x.session().kind() != ClientKind.MASTER) {
       throw new CommandError(
           "ERR IDMP and IDMPAUTO are not supported: " + UnsupportedCommands.NO_PRODUCERS);
     }
-    namesProducer |= words > 0;
+    if (words > 0) {
+      namesProducer = true;
+      x.keyspace().dropped().recordKey(StreamReader.PRODUCER_STATE, x.db().index(), x.copy(1));
+    }
     return at + words;
   }
 

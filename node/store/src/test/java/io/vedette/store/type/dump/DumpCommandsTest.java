@@ -3,12 +3,19 @@ package io.vedette.store.type.dump;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.store.command.CommandRunner;
 import io.vedette.store.keys.KeyCommands;
 import io.vedette.store.type.Types;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replies are those of redis-server 7.0.15; payloads are exchanged with it by DifferentialIT. */
@@ -75,5 +82,53 @@ class DumpCommandsTest {
     redis.runArguments("RESTORE", "t", "1", payload, "ABSTTL", "REPLACE");
     assertThat(redis.effects()).isEqualTo("DEL t");
     assertThat(redis.run("EXISTS t")).isEqualTo(":0");
+  }
+
+  private static String payload(int version, String hex) {
+    byte[] value = HexFormat.of().parseHex(hex.replace(" ", ""));
+    ByteBuffer payload = ByteBuffer.allocate(value.length + 10).order(ByteOrder.LITTLE_ENDIAN);
+    payload.put(value).putShort((short) version);
+    payload.putLong(Crc64.update(0, payload.array(), 0, value.length + 2));
+    return new String(payload.array(), ISO_8859_1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {15, 79, 81, 65535})
+  void aNewerPayloadIsRestoredAndReplicatedInTheWrittenVersion(int version) {
+    assertThat(redis.runArguments("RESTORE", "k", "0", payload(version, "00 0176")))
+        .isEqualTo("+OK");
+    String effects = redis.effects();
+    assertThat(redis.run("GET k")).isEqualTo("$1 v");
+    assertThat(effects).isEqualTo("RESTORE k 0 " + payload(10, "00 0176") + " ABSTTL");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "15, 1d 00, RDB type 29 is not supported (Redis RDB version 15)",
+    "13, f3 00, RDB opcode 243 is not supported (Redis RDB version 13)",
+    // Type 24 is a hash in Redis only.
+    "81, 18 e703000000000000 01 00 0161 0162, RDB type 24 is not supported (Valkey RDB version 81)",
+    "15, 00 0176 00, unknown data follows the value of RDB type 0 (Redis RDB version 15)"
+  })
+  void anUnreadableNewerPayloadIsExplained(int version, String hex, String reason) {
+    assertThat(redis.runArguments("RESTORE", "k", "0", payload(version, hex)))
+        .isEqualTo("-ERR Bad data format: key 'k': " + reason);
+    assertThat(redis.run("EXISTS k")).isEqualTo(":0");
+  }
+
+  @Test
+  void anUnknownTypeInAnOldPayloadGetsTheErrorOfRedis() {
+    assertThat(redis.runArguments("RESTORE", "k", "0", payload(10, "3c 00")))
+        .isEqualTo("-ERR Bad data format");
+  }
+
+  @Test
+  void restoreWarnsAboutStreamProducersThatItDrops() {
+    List<String> warnings = new ArrayList<>();
+    redis.keyspace().dropped().reportTo(warnings::add);
+    String stream = "1a 00 00 0000 0000 0000 00 00 4064 4064 01 0170 01 0169 0101 01 00";
+    assertThat(redis.runArguments("RESTORE", "s", "0", payload(14, stream))).isEqualTo("+OK");
+    assertThat(warnings)
+        .containsExactly("Dropped stream producer IDs or XCFGSET settings: key 's' in database 0");
   }
 }

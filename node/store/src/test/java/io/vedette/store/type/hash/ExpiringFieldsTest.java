@@ -270,8 +270,8 @@ class ExpiringFieldsTest {
     "12, 1601810000018bcfe568000161 0162, *1 :-2",
     "14, 1601810000028bcfe568000161 0162, *1 :2799511627776",
     "80, 1601016101620068e5cf8b020000, *1 :2799511627776",
-    "81, 1601016101620068e5cf8b020000, -",
-    "15, 1601810000028bcfe568000161 0162, -",
+    "81, 1601016101620068e5cf8b020000, *1 :2799511627776",
+    "15, 1601810000028bcfe568000161 0162, *1 :2799511627776",
   })
   void restoresWhatNewerServersDumped(int version, String hex, String time) {
     byte[] value = HexFormat.of().parseHex(hex.replace(" ", ""));
@@ -281,11 +281,7 @@ class ExpiringFieldsTest {
     String reply =
         redis.runArguments(
             "RESTORE", "h", "0", new String(payload.array(), StandardCharsets.ISO_8859_1));
-    if (time.equals("-")) {
-      assertThat(reply).isEqualTo("-ERR DUMP payload version or checksum are wrong");
-    } else {
-      assertThat(reply).isEqualTo("+OK");
-      assertThat(run("HPEXPIRETIME h FIELDS 1 a")).isEqualTo(time);
-    }
+    assertThat(reply).isEqualTo("+OK");
+    assertThat(run("HPEXPIRETIME h FIELDS 1 a")).isEqualTo(time);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandRunner;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,10 +48,13 @@ class EntryRemovalTest {
   @Test
   void onlyAMasterMayNameProducers() {
     assertThat(redis.run("XADD s IDMP p i * a b")).contains("not supported");
+    List<String> warnings = new ArrayList<>();
+    redis.keyspace().dropped().reportTo(warnings::add);
     redis.session().kind(ClientKind.MASTER);
     redis.run("XADD s IDMP p i 1 a b");
     redis.run("XADD s IDMP p i * a b");
     redis.run("XADD s IDMPAUTO p 2 a b");
+    assertThat(warnings).hasSize(3).allMatch(text -> text.contains("producer IDs"));
     assertThat(redis.run("XLEN s")).isEqualTo(":2");
   }
 }

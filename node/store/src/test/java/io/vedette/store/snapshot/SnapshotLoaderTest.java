@@ -1,0 +1,96 @@
+package io.vedette.store.snapshot;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.protocol.rdb.RdbException;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.store.keyspace.CachedScript;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.ScriptCache;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that a load warns about everything that it does not keep, and about nothing else. */
+class SnapshotLoaderTest {
+  /** An empty stream of type 26 with the key "s", up to its XCFGSET settings. */
+  private static final String STREAM = "1a 0173 00 00 0000 0000 0000 00 00";
+
+  private static final String PRODUCERS =
+      "Dropped stream producer IDs or XCFGSET settings: key 's' in database 0";
+
+  private static String hex(String text) {
+    return HexFormat.of().formatHex(text.getBytes(ISO_8859_1));
+  }
+
+  private static String string(String text) {
+    return HexFormat.of().toHexDigits((byte) text.length()) + hex(text);
+  }
+
+  /** Loads the items byte by byte, so that each is parsed repeatedly, and returns the warnings. */
+  private static List<String> load(String items) throws RdbException {
+    byte[] rdb =
+        HexFormat.of().parseHex(hex("REDIS0015") + items.replace(" ", "") + "ff" + "00".repeat(8));
+    List<String> warnings = new ArrayList<>();
+    Keyspace keyspace = new Keyspace(16, new Random(1), (database, key) -> {});
+    keyspace.dropped().reportTo(warnings::add);
+    RdbReader reader = new RdbReader(new SnapshotLoader(keyspace));
+    for (int at = 0; at < rdb.length; at++) {
+      reader.feed(rdb, at, 1);
+    }
+    assertThat(reader.isComplete()).isTrue();
+    return warnings;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "fe03 02 02610a 00 | Dropped an empty collection: key 'a\\x0a' in database 3",
+        "fa 0178 0179 | Dropped an unknown auxiliary RDB field: 'x'",
+        "00 0161 0162 02 0161 01 0163 | Dropped the earlier values of duplicate keys: 1 in database 0",
+        "f3 01 012ca8b5 020500 00 0161 0162 00 0163 0164 | Dropped optional metadata of module 'tags': key 'a' in database 0",
+        STREAM + "4064 4064 01 0170 01 0169 0101 01 00 |" + PRODUCERS,
+        STREAM + "05 4064 00 00 00 |" + PRODUCERS
+      })
+  void namesWhatItDrops(String items, String warning) throws RdbException {
+    assertThat(load(items)).containsExactly(warning);
+  }
+
+  @Test
+  void isSilentIfItKeepsEverything() throws RdbException {
+    String version = "fa" + string("valkey-ver") + string("9.2.0");
+    String expired = "fc 0100000000000000 00 0161 0162";
+    assertThat(load(version + expired + STREAM + "4064 4064 00 00 00 fe01 00 0161 0162")).isEmpty();
+  }
+
+  @Test
+  void namesTheFirstCasesOfEachKindAndCountsTheRest() throws RdbException {
+    assertThat(load("02 0161 00".repeat(25) + "fa 0178 0179"))
+        .hasSize(12)
+        .endsWith(
+            "Dropped an unknown auxiliary RDB field: 'x'", "Dropped an empty collection: 15 more");
+  }
+
+  @Test
+  void namesADuplicateLibrary() throws RdbException {
+    assertThat(load(("f5" + string("#!lua name=lib\n")).repeat(2)))
+        .containsExactly("Dropped the earlier of two libraries with the same name: 'lib'");
+  }
+
+  @Test
+  void namesTheScriptsThatExceedTheCache() throws RdbException {
+    StringBuilder scripts = new StringBuilder();
+    for (int i = 0; i <= ScriptCache.MAX_EVALUATED; i++) {
+      scripts.append("fa").append(string("lua")).append(string("return " + i));
+    }
+    String sha = new CachedScript("return 0".getBytes(ISO_8859_1), false).sha();
+    assertThat(load(scripts.toString()))
+        .containsExactly("Dropped a script that exceeds the script cache: " + sha);
+  }
+}
