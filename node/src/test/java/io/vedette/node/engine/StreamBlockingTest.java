@@ -70,4 +70,21 @@ class StreamBlockingTest {
     assertThat(first.take()).isNotEmpty();
     assertThat(rig.logged(offset)).endsWith("*5 $4 XADD $1 s $3 3-3 $1 f $1 v");
   }
+
+  @Test
+  void plusBlocksOnAnEmptyStreamAndThenReturnsOnlyTheLastEntry() {
+    assertThat(first.send("XREAD BLOCK 0 STREAMS s +")).isEmpty();
+    assertThat(second.send("XREAD BLOCK 0 COUNT 5 STREAMS other s $ +")).isEmpty();
+    writer.send("MULTI");
+    writer.send("XADD s 1-0 f v");
+    writer.send("XADD s 2-0 f v");
+    writer.send("EXEC");
+    String last = "*1 *2 $1 s *1 *2 $3 2-0 *2 $1 f $1 v";
+    assertThat(first.take()).isEqualTo(last);
+    assertThat(second.take()).isEqualTo(last);
+    first.send("MULTI");
+    first.send("XREAD BLOCK 0 STREAMS s +");
+    first.send("XREAD BLOCK 0 STREAMS other +");
+    assertThat(first.send("EXEC")).isEqualTo("*2 " + last + " *-1");
+  }
 }

@@ -23,7 +23,8 @@ import java.util.regex.PatternSyntaxException;
  *   <li>The prefix {@code @b} selects a connection; {@code @b>} only sends, and {@code @b<} only
  *       reads.
  *   <li>In a reply, {@code ...} matches any text and {@code SHA} matches a digest.
- *   <li>{@code =>7.2} gives the differing reply of an older redis-server.
+ *   <li>{@code =>7.2} marks a reply of Redis 7.2 or later, which an older redis-server does not
+ *       give.
  *   <li>{@code ==} starts a new, independent case.
  * </ul>
  */
@@ -38,7 +39,7 @@ record AnswerTable(List<Step> steps) {
    *
    * @param command null if only a reply is read
    * @param expected null if no reply is read, or any will do
-   * @param ofNewest whether only Redis 7.2 answers so
+   * @param ofNewest whether only Redis 7.2 or a later version gives this reply
    */
   record Step(
       int line,

@@ -235,6 +235,31 @@ class ProxyTypesIT {
     }
   }
 
+  /** Redis 7.0 lacks the ID {@code +}, so it is asked for the same entries by explicit IDs. */
+  @Test
+  void plusReadsTheLastEntryOnOneOrSeveralShards() throws IOException {
+    for (String form : List.of("XADD a 1 f v", "XADD a 2 f w", "XADD b 1 f v", "XADD b 2 f w")) {
+      same(words(form));
+    }
+    Reply both = real.call(words("XREAD STREAMS a b c 1 1 1"));
+    assertThat(proxied.call(words("XREAD STREAMS a +")))
+        .isEqualTo(real.call(words("XREAD STREAMS a 1")));
+    assertThat(proxied.call(words("XREAD COUNT 5 STREAMS a b c + + +"))).isEqualTo(both);
+    assertThat(proxied.call(words("XREAD BLOCK 0 STREAMS a b c + + +"))).isEqualTo(both);
+    proxied.call("MULTI");
+    proxied.call(words("XREAD BLOCK 0 STREAMS a b c + + +"));
+    assertThat(proxied.call("EXEC").items()).containsExactly(both);
+    try (RespClient worker = cluster.connect()) {
+      String id = worker.call("CLIENT", "ID").text();
+      for (String streams : List.of("c +", "d e f + + +")) {
+        String key = streams.substring(0, 1);
+        begin(worker, id, words("XREAD BLOCK 0 STREAMS " + streams));
+        same("XADD", key, "1", "f", "v");
+        assertThat(worker.read()).isEqualTo(real.call("XREAD", "STREAMS", key, "0"));
+      }
+    }
+  }
+
   @Test
   void scansGiveEachElementOnce() throws IOException {
     Set<String> keys = new TreeSet<>();

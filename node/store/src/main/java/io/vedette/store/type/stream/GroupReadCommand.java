@@ -11,6 +11,11 @@ import io.vedette.store.keyspace.ValueType;
  * those that it has not acknowledged.
  */
 final class GroupReadCommand {
+  private static final String MEANINGLESS_ID =
+      "ERR The ? ID is meaningless in the context of XREADGROUP: you want to read the history of"
+          + " this consumer by specifying a proper ID, or use the > ID to get new messages. The ?"
+          + " ID would just return an empty result set.";
+
   private final Execution x;
   private final ReadOptions options;
 
@@ -57,11 +62,8 @@ final class GroupReadCommand {
     if (ReadOptions.is(x, argument, '>')) {
       return null;
     }
-    if (ReadOptions.is(x, argument, '$')) {
-      throw new CommandError(
-          "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history"
-              + " of this consumer by specifying a proper ID, or use the > ID to get new messages."
-              + " The $ ID would just return an empty result set.");
+    if (ReadOptions.is(x, argument, '$') || ReadOptions.is(x, argument, '+')) {
+      throw new CommandError(MEANINGLESS_ID.replace("?", x.text(argument)));
     }
     StreamId id = StreamIdText.parse(x, argument);
     // As in Redis: nothing can follow this one, and it stands for new entries.

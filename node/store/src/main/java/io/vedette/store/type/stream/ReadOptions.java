@@ -37,29 +37,28 @@ public record ReadOptions(
     int group = 0;
     boolean noAck = false;
     for (int i = 1; i < x.argumentCount(); i++) {
-      int behind = x.argumentCount() - i - 1;
-      if (x.is(i, "BLOCK") && behind > 0) {
-        if (x.isScripted()) {
-          throw new CommandError(
-              "ERR " + x.spec().name() + " command is not allowed with BLOCK option from scripts");
-        }
+      int remaining = x.argumentCount() - i - 1;
+      if (x.is(i, "BLOCK") && remaining > 0) {
         timeoutWord = ++i;
         timeoutMs = BlockTimeout.ofMillis(x, timeoutWord);
-      } else if (x.is(i, "COUNT") && behind > 0) {
+      } else if (x.is(i, "COUNT") && remaining > 0) {
         count = Math.max(0, x.integer(++i));
-      } else if (x.is(i, "STREAMS") && behind > 0) {
-        requirePairs(behind, grouped);
+      } else if (x.is(i, "STREAMS") && remaining > 0) {
+        requirePairs(remaining, grouped);
         if (grouped && group == 0) {
           throw new CommandError("ERR Missing GROUP option for XREADGROUP");
         }
-        return new ReadOptions(i + 1, behind / 2, count, timeoutMs, timeoutWord, group, noAck);
-      } else if (x.is(i, "GROUP") && behind > 1) {
+        return new ReadOptions(i + 1, remaining / 2, count, timeoutMs, timeoutWord, group, noAck);
+      } else if (x.is(i, "GROUP") && remaining > 1) {
         requireGrouped(grouped, "GROUP");
         group = i + 1;
         i += 2;
       } else if (x.is(i, "NOACK")) {
         requireGrouped(grouped, "NOACK");
         noAck = true;
+      } else if (x.is(i, "CLAIM") && remaining > 0) {
+        requireGrouped(grouped, "CLAIM");
+        throw new CommandError("ERR XREADGROUP CLAIM is not supported: use XAUTOCLAIM");
       } else {
         throw CommandError.SYNTAX;
       }

@@ -24,38 +24,41 @@ final class StreamReadCommand {
   private static void read(Execution x) {
     ReadOptions options = ReadOptions.of(x, false);
     int streams = options.streams();
-    StreamId[] behind = new StreamId[streams];
+    StreamId[] after = new StreamId[streams];
     StreamValue[] ready = new StreamValue[streams];
     int readyStreams = 0;
-    boolean asksForLater = false;
+    boolean hasDollarId = false;
     for (int i = 0; i < streams; i++) {
       StreamValue stream = x.find(options.firstKey() + i, StreamValue.KIND);
       int id = options.id(i);
       if (ReadOptions.is(x, id, '$')) {
-        behind[i] = stream == null ? StreamId.MIN : stream.lastId();
-        asksForLater = true;
+        after[i] = stream == null ? StreamId.MIN : stream.lastId();
+        hasDollarId = true;
+      } else if (ReadOptions.is(x, id, '+')) {
+        boolean isEmpty = stream == null || stream.length() == 0;
+        after[i] = isEmpty ? StreamId.MIN : stream.lastEntryId().previous();
       } else if (ReadOptions.is(x, id, '>')) {
         throw GROUP_ONLY;
       } else {
-        behind[i] = StreamIdText.parse(x, id);
+        after[i] = StreamIdText.parse(x, id);
       }
-      if (stream != null && stream.hasEntryBehind(behind[i])) {
+      if (stream != null && stream.hasEntryBehind(after[i])) {
         ready[i] = stream;
         readyStreams++;
       }
     }
     if (readyStreams > 0) {
-      reply(x, options, behind, ready, readyStreams);
+      reply(x, options, after, ready, readyStreams);
       return;
     }
     if (options.timeoutMs() == ReadOptions.AT_ONCE
-        || !x.waitFor(waitFor(x, options, asksForLater ? behind : null))) {
+        || !x.waitFor(keyWait(options, hasDollarId ? pinned(x, options, after) : null))) {
       x.reply().nullArray();
     }
   }
 
   private static void reply(
-      Execution x, ReadOptions options, StreamId[] behind, StreamValue[] ready, int streams) {
+      Execution x, ReadOptions options, StreamId[] after, StreamValue[] ready, int streams) {
     long maximum = options.count() == 0 ? Long.MAX_VALUE : options.count();
     boolean asMap = x.reply().protocol() == 3;
     if (asMap) {
@@ -70,27 +73,31 @@ final class StreamReadCommand {
         }
         int key = options.firstKey() + i;
         x.reply().bulk(x.bytes(), x.offset(key), x.length(key));
-        ready[i].range(behind[i].next(), StreamId.MAX).replyAll(x.reply(), maximum);
+        ready[i].range(after[i].next(), StreamId.MAX).replyAll(x.reply(), maximum);
       }
     }
   }
 
   /**
-   * @param behind the ids to put in place of those of the command, if some of these mean what the
-   *     streams are now; else null
+   * Returns the command with each {@code $} replaced by the ID that it means now, because a blocked
+   * command is executed again later. A {@code +} stays: it means the last entry at that later time.
    */
-  private static KeyWait waitFor(Execution x, ReadOptions options, StreamId[] behind) {
-    List<byte[]> words = null;
-    if (behind != null) {
-      words = new ArrayList<>();
-      for (int i = 0; i < options.id(0); i++) {
-        words.add(x.copy(i));
-      }
-      for (StreamId id : behind) {
-        words.add(id.text());
-      }
+  private static List<byte[]> pinned(Execution x, ReadOptions options, StreamId[] after) {
+    List<byte[]> arguments = new ArrayList<>();
+    for (int i = 0; i < x.argumentCount(); i++) {
+      int stream = i - options.id(0);
+      arguments.add(stream >= 0 && ReadOptions.is(x, i, '$') ? after[stream].text() : x.copy(i));
     }
+    return arguments;
+  }
+
+  private static KeyWait keyWait(ReadOptions options, List<byte[]> command) {
     return new KeyWait(
-        ValueType.STREAM, options.firstKey(), options.streams(), options.timeoutMs(), false, words);
+        ValueType.STREAM,
+        options.firstKey(),
+        options.streams(),
+        options.timeoutMs(),
+        false,
+        command);
   }
 }

@@ -69,6 +69,8 @@ class StreamCommandsTest {
         "XREAD STREAMS s > | The > ID can be specified only",
         "XREAD GROUP g c STREAMS s 0 | GROUP option is only supported by XREADGROUP",
         "XREAD COUNT 1 BLOCK 1 | syntax error",
+        "XREAD CLAIM 1 STREAMS s 0 | CLAIM option is only supported by XREADGROUP",
+        "XREADGROUP GROUP g c CLAIM 1 STREAMS s > | CLAIM is not supported: use XAUTOCLAIM",
         "XINFO STREAM none | no such key",
         "XINFO STREAM s ALL | unknown subcommand or wrong number of arguments for 'STREAM'",
       })
@@ -170,6 +172,22 @@ class StreamCommandsTest {
     assertThat(runner.run("XREAD STREAMS s other 0 0"))
         .isEqualTo("%2 $1 s *1 *2 $3 1-0 *2 $1 f $1 v $5 other *1 *2 $3 7-7 *2 $1 f $1 v");
     assertThat(runner.run("XREAD STREAMS s 1")).isEqualTo("_");
+  }
+
+  @Test
+  void plusReadsTheLastEntryThatStillExists() {
+    add(1, 3);
+    runner.run("XADD emptied MAXLEN 0 5-5 f v");
+    assertThat(runner.run("XREAD COUNT 5 STREAMS none s emptied + + +"))
+        .isEqualTo("*1 *2 $1 s *1 *2 $3 3-0 *2 $1 f $1 v");
+    runner.run("XDEL s 3-0");
+    assertThat(runner.run("XREAD STREAMS s +")).isEqualTo("*1 *2 $1 s *1 *2 $3 2-0 *2 $1 f $1 v");
+    assertThat(runner.run("XREAD STREAMS none emptied + +")).isEqualTo("*-1");
+    runner.run("XADD lowest 0-1 f v");
+    assertThat(runner.run("XREAD STREAMS lowest +")).contains(" 0-1 ");
+    runner.run("XGROUP CREATE s g 0");
+    assertThat(runner.run("XREADGROUP GROUP g c STREAMS s +"))
+        .startsWith("-ERR The + ID is meaningless");
   }
 
   // ---- what is known of a stream
