@@ -62,8 +62,8 @@ public final class ClientReplies {
       case "getname" -> getName(x, me);
       case "id" -> x.reply().integer(me.id());
       case "info" -> x.reply().verbatim(ClientLine.of(me, nowMs));
-      case "kill" -> kill(x, me, port);
-      case "list" -> list(x, port, nowMs);
+      case "kill" -> kill(x, me, port, nowMs);
+      case "list" -> list(x, me, port, nowMs);
       case "maint_notifications" -> maintenance(x, me);
       case "no-evict" -> noEvict(x, me);
       case "setinfo" -> setInfo(x, me);
@@ -163,16 +163,16 @@ public final class ClientReplies {
     x.reply().ok();
   }
 
-  private static void list(Request x, Port port, long nowMs) {
+  private void list(Request x, ClientState me, Port port, long nowMs) {
     StringBuilder lines = new StringBuilder();
     port.clients().stream()
-        .filter(ClientListFilter.shown(x))
+        .filter(ClientListFilter.parse(x, me, users, nowMs))
         .forEach(client -> lines.append(ClientLine.of(client, nowMs)));
     x.reply().verbatim(lines.toString());
   }
 
-  /** The old form has one address; the new one options that must all fit. */
-  private void kill(Request x, ClientState me, Port port) {
+  /** Accepts a single address, or filters. */
+  private void kill(Request x, ClientState me, Port port, long nowMs) {
     if (x.argumentCount() == 3) {
       String address = x.text(2);
       ClientState victim =
@@ -185,7 +185,7 @@ public final class ClientReplies {
       return;
     }
     List<? extends ClientState> victims =
-        port.clients().stream().filter(ClientListFilter.killed(x, me, users)).toList();
+        port.clients().stream().filter(ClientListFilter.parse(x, me, users, nowMs)).toList();
     victims.forEach(victim -> close(victim, me, port));
     x.reply().integer(victims.size());
   }
