@@ -21,7 +21,7 @@ final class GeoArea {
   private final double west;
   private final double east;
 
-  private GeoArea(Position centre, GeoShape shape) {
+  private GeoArea(Position centre, GeoShape.Symmetric shape) {
     double latitude = centre.latitude();
     double up = Position.degrees(shape.halfHeightM() / Position.EARTH_RADIUS_M);
     // A parallel is the shorter the nearer it is to a pole.
@@ -38,7 +38,7 @@ final class GeoArea {
   }
 
   /** The cells to search, in order, no two that follow each other being the same. */
-  static List<GeoCell> cells(Position centre, GeoShape shape) {
+  static List<GeoCell> cells(Position centre, GeoShape.Symmetric shape) {
     return new GeoArea(centre, shape).around(centre, steps(shape.reachM(), centre.latitude()));
   }
 

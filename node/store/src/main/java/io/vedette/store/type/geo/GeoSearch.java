@@ -3,6 +3,8 @@ package io.vedette.store.type.geo;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
 import io.vedette.store.type.zset.ZSetValue;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The arguments of a search. */
 final class GeoSearch {
@@ -33,6 +35,7 @@ final class GeoSearch {
   }
 
   private static final int NO_KEY = 0;
+  private static final int MIN_VERTICES = 3;
 
   private final Execution x;
   private final Kind kind;
@@ -78,6 +81,10 @@ final class GeoSearch {
     return target != NO_KEY;
   }
 
+  boolean isByPolygon() {
+    return shape instanceof GeoPolygon;
+  }
+
   private void fixedArguments() {
     if (kind == Kind.RADIUS || kind == Kind.RADIUS_READ_ONLY) {
       centre = GeoArguments.position(x, 2);
@@ -117,6 +124,23 @@ final class GeoSearch {
     shape = new GeoShape.Box(width * unitM, height * unitM);
   }
 
+  /** Reads a vertex count and the vertices; returns the index of the next argument. */
+  private int polygon(int argument) {
+    long count = x.integerAtLeast(argument, Long.MIN_VALUE, "ERR invalid number of vertices");
+    if (count < MIN_VERTICES || count > (x.argumentCount() - argument - 1) / 2) {
+      throw new CommandError("ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
+    }
+    List<Position> vertices = new ArrayList<>();
+    int next = argument + 1;
+    for (; vertices.size() < count; next += 2) {
+      vertices.add(GeoArguments.position(x, next));
+    }
+    GeoPolygon polygon = new GeoPolygon(vertices);
+    shape = polygon;
+    centre = polygon.centroid();
+    return next;
+  }
+
   /** Takes the option at an index, behind which there are more arguments; returns the next. */
   private int option(int i, int more) {
     if (x.is(i, "WITHDIST")) {
@@ -152,7 +176,12 @@ final class GeoSearch {
   }
 
   private int searchOption(int i, int more) {
-    if (x.is(i, "FROMMEMBER") && more > 0 && !fromPosition) {
+    if (kind == Kind.SEARCH_STORE && x.is(i, "STOREDIST")) {
+      storesDistance = true;
+      return i + 1;
+    } else if (isByPolygon()) {
+      throw CommandError.SYNTAX;
+    } else if (x.is(i, "FROMMEMBER") && more > 0 && !fromPosition) {
       fromMember = true;
       centre = set == null ? null : member(i + 1);
       return i + 2;
@@ -166,9 +195,8 @@ final class GeoSearch {
     } else if (x.is(i, "BYBOX") && more > 2 && !(shape instanceof GeoShape.Circle)) {
       box(i + 1);
       return i + 4;
-    } else if (kind == Kind.SEARCH_STORE && x.is(i, "STOREDIST")) {
-      storesDistance = true;
-      return i + 1;
+    } else if (x.is(i, "BYPOLYGON") && more > 2 && shape == null && !fromMember && !fromPosition) {
+      return polygon(i + 1);
     }
     throw CommandError.SYNTAX;
   }
@@ -180,7 +208,7 @@ final class GeoSearch {
               + (kind == Kind.SEARCH_STORE ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
               + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
     }
-    if (kind.isSearch() && !fromMember && !fromPosition) {
+    if (kind.isSearch() && !fromMember && !fromPosition && !isByPolygon()) {
       throw new CommandError(
           "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + x.text(0));
     }

@@ -2,6 +2,7 @@ package io.vedette.store.type.geo;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.type.zset.ZSetValue;
@@ -41,7 +42,7 @@ final class GeoSearchCommands {
 
   private static List<Found> found(GeoSearch search) {
     List<Found> all = new ArrayList<>();
-    for (GeoCell cell : GeoArea.cells(search.centre, search.shape)) {
+    for (GeoCell cell : search.shape.cells(search.centre)) {
       if (!search.any || all.size() < search.count) {
         search.set.whileTrue(
             cell.firstScore(),
@@ -88,10 +89,28 @@ final class GeoSearchCommands {
   private static void store(Execution x, GeoSearch search, List<Found> found, String event) {
     ZSetValue result = ZSetValue.KIND.create().get();
     for (Found one : found) {
-      double score = search.storesDistance ? one.distanceM() / search.unitM : one.score();
-      result.put(x.limits(), score, one.member(), 0, one.member().length);
+      result.put(x.limits(), storedScore(search, one), one.member(), 0, one.member().length);
     }
     x.store(search.target, result, EventClass.ZSET, event);
+    if (search.isByPolygon()) {
+      propagateResult(x, search, found);
+    }
     x.reply().integer(found.size());
+  }
+
+  private static double storedScore(GeoSearch search, Found one) {
+    return search.storesDistance ? one.distanceM() / search.unitM : one.score();
+  }
+
+  /** Propagates the result instead of the command, because Redis does not know BYPOLYGON. */
+  private static void propagateResult(Execution x, GeoSearch search, List<Found> found) {
+    Effects effects = x.effects();
+    effects.deletion(x, search.target, false);
+    if (!found.isEmpty()) {
+      effects.command(2 + 2 * found.size()).arg("ZADD").arg(x, search.target);
+      for (Found one : found) {
+        effects.arg(Double.toString(storedScore(search, one))).arg(one.member());
+      }
+    }
   }
 }

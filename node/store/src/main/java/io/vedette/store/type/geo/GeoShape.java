@@ -1,24 +1,37 @@
 package io.vedette.store.type.geo;
 
-/** What a search looks for around a centre; all sizes in metres. */
-sealed interface GeoShape {
+import java.util.List;
+
+/** The area that a search covers; all sizes are in metres. */
+sealed interface GeoShape permits GeoShape.Symmetric, GeoPolygon {
   /** Stands for a place outside. */
   double OUTSIDE = -1;
 
   /** The distance of a place from the centre; {@link #OUTSIDE} if it is not in the shape. */
   double distanceM(Position centre, Position place);
 
-  /** How far it reaches to the north and south. */
-  double halfHeightM();
+  /** The cells that cover the shape, in search order. */
+  List<GeoCell> cells(Position centre);
 
-  /** How far it reaches to the east and west. */
-  double halfWidthM();
+  /** A shape that extends equally in opposite directions from the centre. */
+  sealed interface Symmetric extends GeoShape {
+    /** How far it reaches to the north and south. */
+    double halfHeightM();
 
-  /** How far away its farthest place is. */
-  double reachM();
+    /** How far it reaches to the east and west. */
+    double halfWidthM();
+
+    /** The distance of its farthest point. */
+    double reachM();
+
+    @Override
+    default List<GeoCell> cells(Position centre) {
+      return GeoArea.cells(centre, this);
+    }
+  }
 
   /** Everything up to a distance. */
-  record Circle(double radiusM) implements GeoShape {
+  record Circle(double radiusM) implements Symmetric {
     @Override
     public double distanceM(Position centre, Position place) {
       double distance = centre.distanceM(place);
@@ -42,7 +55,7 @@ sealed interface GeoShape {
   }
 
   /** A rectangle along meridians and parallels. */
-  record Box(double widthM, double heightM) implements GeoShape {
+  record Box(double widthM, double heightM) implements Symmetric {
     @Override
     public double distanceM(Position centre, Position place) {
       boolean outside =

@@ -81,4 +81,27 @@ class GeoCommandsTest {
   void refusesWhatMakesNoSense(String command, String error) {
     assertThat(redis.run(command)).isEqualTo("-ERR " + error);
   }
+
+  /** Expected replies are those of Valkey 9.1. */
+  @Test
+  void searchesWithinAPolygon() {
+    assertThat(redis.run("GEOSEARCH s BYPOLYGON 3 12 37 16 37 14 41 WITHDIST ASC"))
+        .isEqualTo("*2 *2 $7 Palermo $10 61338.4053 *2 $7 Catania $11 133677.4923");
+    // Palermo lies in the notch of this concave polygon.
+    assertThat(redis.run("GEOSEARCH s BYPOLYGON 5 12 37 16 37 16 39 13.4 37.5 12 39"))
+        .isEqualTo("*1 $7 Catania");
+    assertThat(redis.run("GEOSEARCH s BYPOLYGON 4 -180 -85 180 -85 180 85 -180 85"))
+        .startsWith("*2 ");
+    assertThat(redis.run("GEOSEARCH s BYPOLYGON 4 1 1 2 2 3 1")).contains("at least 3 vertices");
+    assertThat(redis.run("GEOSEARCH s FROMLONLAT 1 1 BYPOLYGON 3 1 1 2 2 3 1"))
+        .isEqualTo("-ERR syntax error");
+  }
+
+  @Test
+  void propagatesAStoredPolygonSearchAsCommandsThatRedisKnows() {
+    assertThat(redis.run("GEOSEARCHSTORE d s BYPOLYGON 3 15 37 16 37 15 39")).isEqualTo(":1");
+    assertThat(redis.effects()).isEqualTo("DEL d ZADD d 3.479447370796909E15 Catania");
+    assertThat(redis.run("GEOSEARCHSTORE d s BYPOLYGON 3 1 1 2 2 3 1")).isEqualTo(":0");
+    assertThat(redis.effects()).isEqualTo("DEL d");
+  }
 }
