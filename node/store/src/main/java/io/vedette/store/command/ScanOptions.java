@@ -11,8 +11,9 @@ import java.util.function.IntPredicate;
  * @param count about how many elements to visit
  * @param pattern what MATCH asks for; null for everything
  * @param type what TYPE asks for, lower case; null for every type
+ * @param namesOnly whether to omit the values of HSCAN or the scores of ZSCAN
  */
-public record ScanOptions(long count, byte[] pattern, String type) {
+public record ScanOptions(long count, byte[] pattern, String type, boolean namesOnly) {
   private static final int DEFAULT_COUNT = 10;
 
   /**
@@ -61,25 +62,41 @@ public record ScanOptions(long count, byte[] pattern, String type) {
     long count = DEFAULT_COUNT;
     byte[] pattern = null;
     String type = null;
-    for (int i = first; i < x.argumentCount(); i += 2) {
+    boolean namesOnly = false;
+    for (int i = first; i < x.argumentCount(); i++) {
+      if (isFlag(x, i, "NOVALUES", "HSCAN") || isFlag(x, i, "NOSCORES", "ZSCAN")) {
+        namesOnly = true;
+        continue;
+      }
       if (i + 1 == x.argumentCount()) {
         throw CommandError.SYNTAX;
       }
       if (x.is(i, "COUNT")) {
-        count = x.integer(i + 1);
+        count = x.integer(++i);
         if (count < 1) {
           throw CommandError.SYNTAX;
         }
       } else if (x.is(i, "MATCH")) {
-        pattern = x.copy(i + 1);
+        pattern = x.copy(++i);
       } else if (typeAllowed && x.is(i, "TYPE")) {
-        type = x.text(i + 1).toLowerCase(Locale.ROOT);
-      } else if (!takes.test(i)) {
+        type = x.text(++i).toLowerCase(Locale.ROOT);
+      } else if (!takes.test(i++)) {
         throw CommandError.SYNTAX;
       }
     }
     boolean everything = pattern != null && pattern.length == 1 && pattern[0] == '*';
-    return new ScanOptions(count, everything ? null : pattern, type);
+    return new ScanOptions(count, everything ? null : pattern, type, namesOnly);
+  }
+
+  /** Whether an argument is a flag that only one command accepts; other commands get an error. */
+  private static boolean isFlag(Execution x, int argument, String flag, String command) {
+    if (!x.is(argument, flag)) {
+      return false;
+    }
+    if (!x.spec().name().equalsIgnoreCase(command)) {
+      throw new CommandError("ERR " + flag + " option can only be used in " + command);
+    }
+    return true;
   }
 
   /** Whether MATCH lets an element through. */

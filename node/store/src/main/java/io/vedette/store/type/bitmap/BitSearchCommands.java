@@ -27,11 +27,11 @@ final class BitSearchCommands {
     if (arguments == 2) {
       return BitRange.all(length);
     }
-    if (arguments != 4 && arguments != 5) {
+    if (arguments > 5) {
       throw CommandError.SYNTAX;
     }
     long start = x.integer(2);
-    long end = x.integer(3);
+    long end = arguments > 3 ? x.integer(3) : -1;
     if (start < 0 && end < 0 && start > end) {
       return new BitRange(0, -1);
     }

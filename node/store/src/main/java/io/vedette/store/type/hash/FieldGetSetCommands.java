@@ -63,7 +63,7 @@ final class FieldGetSetCommands {
   static void setEx(Execution x) {
     FieldOptions options = FieldOptions.of(x, true);
     HashValue hash = x.findOrCreate(KEY, HashValue.KIND);
-    if (!hasFields(x, hash, options)) {
+    if (!options.keyCondition().holds(hash.elements() > 0) || !hasFields(x, hash, options)) {
       x.reply().integer(0);
       return;
     }

@@ -5,14 +5,20 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 
 /**
- * What HGETEX and HSETEX are told, in any order: the fields, what becomes of their times, and on
- * which fields it depends.
+ * The arguments of HGETEX and HSETEX, in any order: the fields, their expiration, and the
+ * conditions on the key and the fields.
  *
  * @param firstField argument of the first field
  * @param fields how many there are
  * @param atMs when they expire, where the expiry says so
  */
-record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presence presence) {
+record FieldOptions(
+    int firstField,
+    int fields,
+    Expiry expiry,
+    long atMs,
+    Presence presence,
+    KeyCondition keyCondition) {
   /** What becomes of the fields' times. */
   enum Expiry {
     /** Nothing was said of it. */
@@ -31,6 +37,17 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
     FNX
   }
 
+  /** Whether the key must exist (XX) or must not exist (NX). */
+  enum KeyCondition {
+    NONE,
+    NX,
+    XX;
+
+    boolean holds(boolean keyExists) {
+      return this == NONE || keyExists == (this == XX);
+    }
+  }
+
   private static final int FIRST_OPTION = 2;
 
   /**
@@ -45,6 +62,7 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
     Expiry expiry = Expiry.UNSAID;
     long atMs = 0;
     Presence presence = Presence.ANY;
+    KeyCondition keyCondition = KeyCondition.NONE;
     for (int i = FIRST_OPTION; i < x.argumentCount(); i++) {
       Expiry said = expiry(x, i, sets);
       if (x.is(i, "FIELDS")) {
@@ -73,6 +91,12 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
           throw new CommandError("ERR Only one of FXX or FNX arguments can be specified");
         }
         presence = x.is(i, "FXX") ? Presence.FXX : Presence.FNX;
+      } else if (sets && (x.is(i, "NX") || x.is(i, "XX"))) {
+        KeyCondition named = x.is(i, "NX") ? KeyCondition.NX : KeyCondition.XX;
+        if (keyCondition != KeyCondition.NONE && keyCondition != named) {
+          throw CommandError.SYNTAX;
+        }
+        keyCondition = named;
       } else {
         throw unknown(x, i);
       }
@@ -80,7 +104,7 @@ record FieldOptions(int firstField, int fields, Expiry expiry, long atMs, Presen
     if (firstField == 0) {
       throw noFields();
     }
-    return new FieldOptions(firstField, fields, expiry, atMs, presence);
+    return new FieldOptions(firstField, fields, expiry, atMs, presence, keyCondition);
   }
 
   private static Expiry expiry(Execution x, int argument, boolean sets) {

@@ -63,8 +63,11 @@ final class HashIterationCommands {
             (field, at, length, value, valueAt, valueLength) -> {
               if (options.matches(field, at, length)) {
                 found.bulk(field, at, length);
-                found.bulk(value, valueAt, valueLength);
-                elements[0] += 2;
+                elements[0]++;
+                if (!options.namesOnly()) {
+                  found.bulk(value, valueAt, valueLength);
+                  elements[0]++;
+                }
               }
             });
     ReplyBuffer reply = x.reply();

@@ -32,8 +32,11 @@ final class ZSetIterationCommands {
             (member, at, length, score) -> {
               if (options.matches(member, at, length)) {
                 found.bulk(member, at, length);
-                found.bulk(score);
-                elements[0] += 2;
+                elements[0]++;
+                if (!options.namesOnly()) {
+                  found.bulk(score);
+                  elements[0]++;
+                }
               }
             });
     ReplyBuffer reply = x.reply();

@@ -81,7 +81,9 @@ class BitmapCommandsTest {
     assertThat(redis.run("BITCOUNT b")).isEqualTo(":26");
     assertThat(redis.run("BITCOUNT b 1 1")).isEqualTo(":6");
     assertThat(redis.run("BITCOUNT b 5 30 BIT")).isEqualTo(":17");
-    assertThat(redis.run("BITCOUNT b 1")).isEqualTo("-ERR syntax error");
+    assertThat(redis.run("BITCOUNT b 1")).isEqualTo(":22");
+    assertThat(redis.run("BITCOUNT b -2")).isEqualTo(":7");
+    assertThat(redis.run("BITCOUNT b 1 2 BIT 3")).isEqualTo("-ERR syntax error");
     assertThat(redis.run("BITCOUNT none 1")).isEqualTo(":0");
   }
 
