@@ -45,6 +45,7 @@ final class AccessMix implements CommandMix {
           "hpttl",
           "hsetex",
           "httl",
+          "increx",
           "msetex",
           "waitaof",
           "xackdel",

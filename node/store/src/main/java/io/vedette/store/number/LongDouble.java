@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * <p>Infinity is represented, since it may be read; a sum never is infinite.
  */
-public final class LongDouble {
+public final class LongDouble implements Comparable<LongDouble> {
   public static final LongDouble ZERO = new LongDouble(BigDecimal.ZERO, false);
 
   private static final LongDouble INFINITY = new LongDouble(BigDecimal.ONE, true);
@@ -112,6 +112,25 @@ public final class LongDouble {
 
   public boolean isNegative() {
     return value.signum() < 0;
+  }
+
+  /** Returns the largest finite number. */
+  public static LongDouble largest() {
+    BigInteger ones = BigInteger.ONE.shiftLeft(SIGNIFICAND_BITS).subtract(BigInteger.ONE);
+    return new LongDouble(scaled(ones, MAX_EXPONENT - SIGNIFICAND_BITS), false);
+  }
+
+  public LongDouble negate() {
+    return new LongDouble(value.negate(), infinite);
+  }
+
+  @Override
+  public int compareTo(LongDouble other) {
+    if (infinite || other.infinite) {
+      return Integer.compare(
+          infinite ? value.signum() : 0, other.infinite ? other.value.signum() : 0);
+    }
+    return value.compareTo(other.value);
   }
 
   /** The product with a whole number, rounded up to a whole one; null if it is infinite. */

@@ -86,7 +86,7 @@ final class GetCommands {
     }
   }
 
-  private static void deleteKey(Execution x, boolean lazily) {
+  static void deleteKey(Execution x, boolean lazily) {
     x.db().delete(x.bytes(), x.offset(KEY), x.length(KEY));
     x.markChanged();
     x.notify(EventClass.GENERIC, "del", KEY);

@@ -33,6 +33,7 @@ public final class StringCommands {
         .register("incrby", CounterCommands::incrBy)
         .register("decrby", CounterCommands::decrBy)
         .register("incrbyfloat", CounterCommands::incrByFloat)
+        .register("increx", IncrExCommand::incrEx)
         .register("lcs", LcsCommand::lcs);
   }
 }
