@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,12 @@ class CommandDocsIT {
   /** Have an argument that 7.0 does not know. */
   private static final List<String> NEWER =
       List.of(
+          "bitcount",
+          "client|kill",
+          "client|list",
+          "geosearch",
+          "geosearchstore",
+          "hscan",
           "set",
           "xadd",
           "xtrim",
@@ -31,6 +38,7 @@ class CommandDocsIT {
           "zinterstore",
           "zrank",
           "zrevrank",
+          "zscan",
           "zunion",
           "zunionstore");
 
@@ -65,6 +73,15 @@ class CommandDocsIT {
       assertThat(compared).isGreaterThan(240);
       assertThat(toVedette.call("COMMAND", "DOCS", "none", "config|get").toString())
           .startsWith(actual.type() + "[$\"config|get\", ");
+    }
+  }
+
+  @Test
+  void ownSubcommandsAreDescribedOnlyWhenAskedForByName() throws IOException {
+    try (RespConnection client = new RespConnection(vedette.address())) {
+      String[] own = {"client|confirm", "client|maint_notifications"};
+      assertThat(commands(client.call("COMMAND", "DOCS", own[0], own[1]))).containsOnlyKeys(own);
+      assertThat(commands(client.call("COMMAND", "DOCS"))).doesNotContainKeys(own);
     }
   }
 

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -60,6 +59,11 @@ public final class CommandCommands {
     return spec.isListed()
         && (spec.subcommands().stream().anyMatch(this::isShown)
             || !commands.isAbsent(spec) && commands.handler(spec) != null);
+  }
+
+  /** Vedette's own commands are not listed, but COMMAND DOCS describes them when asked by name. */
+  private static boolean isDocumentedExtension(CommandSpec spec) {
+    return spec.has(CommandFlag.OURS) && CommandDocs.standard().find(spec.name()) != null;
   }
 
   private void all(Execution x) {
@@ -136,8 +140,8 @@ public final class CommandCommands {
     if (x.argumentCount() > 2) {
       specs =
           IntStream.range(2, x.argumentCount())
-              .mapToObj(i -> named(x, i))
-              .filter(Objects::nonNull)
+              .mapToObj(i -> commands.table().find(x.text(i)))
+              .filter(spec -> spec != null && (isShown(spec) || isDocumentedExtension(spec)))
               .toList();
     }
     x.reply().map(specs.size());
