@@ -3,6 +3,7 @@ package io.vedette.tests.differential;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,14 +86,22 @@ public abstract class FormMix implements CommandMix {
     return rules.getOrDefault(called.toUpperCase(Locale.ROOT), ReplyRule.EXACT);
   }
 
-  /** Without places that would make strings of hundreds of megabytes. */
+  /** Skips commands that would create huge strings, and syntax that Redis 7.0 does not accept. */
   @Override
   public byte[][] next(Draw draw) {
     byte[][] command = any(draw);
-    while (command.length > 2 && isHuge(command)) {
+    while (command.length > 2 && (isHuge(command) || hasNewerSyntax(command))) {
       command = any(draw);
     }
     return command;
+  }
+
+  /** Whether a command is BITCOUNT without an end, or reads a stream with the ID {@code +}. */
+  private static boolean hasNewerSyntax(byte[][] command) {
+    if (isNamed(command, "XREAD") || isNamed(command, "XREADGROUP")) {
+      return Arrays.stream(command).anyMatch(word -> Arrays.equals(word, Draw.bytes("+")));
+    }
+    return isNamed(command, "BITCOUNT") && command.length == 3;
   }
 
   private static boolean isHuge(byte[][] command) {
