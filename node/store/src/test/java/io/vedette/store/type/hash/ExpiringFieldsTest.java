@@ -167,7 +167,7 @@ class ExpiringFieldsTest {
         "HSETEX h FIELDS 2 a 1 b; -ERR wrong number of arguments",
         "HSETEX h FIELDS x a 1 b; -ERR invalid number of fields",
         "HSETEX h FIELDS 1 a 1 EX; -ERR missing expire time",
-        "HSETEX h NX FIELDS 1 a 1; -ERR unknown argument: NX",
+        "HSETEX h GT FIELDS 1 a 1; -ERR unknown argument: GT",
         "HSETEX h KEEPTTL FNX FXX FIELDS; -ERR Only one of FXX or FNX arguments can be specified",
         "HGETEX h PERSIST FIELDS; -ERR wrong number of arguments for 'hgetex' command",
       })
