@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Implements INFO in the proxy by combining the proxy's own fields with those of the shard masters.
@@ -52,7 +53,8 @@ final class ProxyInfo {
     }
     boolean all = wanted.isEmpty() || wanted.stream().anyMatch(EVERYTHING::contains);
     Map<String, Map<String, Object>> own = new LinkedHashMap<>();
-    for (String section : List.of("server", "clients", "persistence", "stats", "replication")) {
+    for (String section :
+        List.of("server", "clients", "persistence", "stats", "replication", "cluster")) {
       if (all || wanted.contains(section)) {
         own.put(capitalized(section), fields(section));
       }
@@ -93,9 +95,11 @@ final class ProxyInfo {
       case "clients" -> {
         fields.put("connected_clients", processInfo.clients().count());
         fields.put("maxclients", processInfo.clients().maxClients());
-        fields.put(
-            "tracking_clients",
-            processInfo.clients().all().stream().filter(ProxyClientInfo::isTracking).count());
+        // The shards see shared connections, and a client with keys on several shards on each.
+        fields.put("blocked_clients", countClients(ProxyClientInfo::isBlocked));
+        fields.put("tracking_clients", countClients(ProxyClientInfo::isTracking));
+        fields.put("pubsub_clients", countClients(ProxyClientInfo::isSubscriber));
+        fields.put("watching_clients", countClients(ProxyClientInfo::isWatching));
       }
       case "persistence" -> {
         if (core.routing().shards() == 0) {
@@ -131,9 +135,14 @@ final class ProxyInfo {
                             + ",master="
                             + shard.masterCopy().endpoint()));
       }
+      case "cluster" -> fields.put("cluster_enabled", 0);
       default -> throw new IllegalArgumentException(section);
     }
     return fields;
+  }
+
+  private long countClients(Predicate<ProxyClientInfo> condition) {
+    return processInfo.clients().all().stream().filter(condition).count();
   }
 
   private static String capitalized(String section) {

@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.metrics.FamilyLatencies;
+import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.protocol.topology.Topology;
 
 /** Reports the proxy's Prometheus metrics. */
@@ -24,6 +25,10 @@ final class ProxyMetrics {
         "vedette_proxy_connected_clients",
         "Number of connected clients",
         processInfo.clients().count());
+    out.gauge(
+        "vedette_proxy_blocked_clients",
+        "Number of clients waiting in a blocking command",
+        processInfo.clients().all().stream().filter(ProxyClientInfo::isBlocked).count());
     out.gauge(
         "vedette_proxy_max_clients",
         "Maximum number of clients (maxclients)",

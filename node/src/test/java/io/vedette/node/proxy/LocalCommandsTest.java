@@ -187,6 +187,24 @@ class LocalCommandsTest {
         .contains("# Keyspace|db0:keys=5,expires=2,avg_ttl=200|db4:keys=1,expires=0,avg_ttl=0");
   }
 
+  @Test
+  void aClientIsCountedOnceHoweverManyShardsItUses() {
+    proxy.topology(topology(2, 1, 1));
+    proxy.client().send("BLPOP foo bar 0");
+    proxy.accept();
+    proxy.link(0).reply("+WAITING");
+    proxy.link(1).reply("+WAITING");
+    client.send("INFO clients cluster");
+    String info =
+        "# Clients\r\nblocked_clients:1\r\npubsub_clients:1\r\nwatching_clients:1\r\n"
+            + "# Cluster\r\ncluster_enabled:1\r\n";
+    proxy.link(0).reply("$" + info.length() + "|" + info);
+    proxy.link(1).reply("$" + info.length() + "|" + info);
+
+    assertThat(client.replies())
+        .contains("|blocked_clients:1|pubsub_clients:0|watching_clients:0|", "cluster_enabled:0");
+  }
+
   /** Clients such as Redisson wait for so many. */
   @Test
   void infoTellsTheReplicasOfTheShardThatHasFewest() {

@@ -82,7 +82,16 @@ public final class ProxyClientInfo extends ClientState {
     return monitors;
   }
 
-  boolean isSubscriber() {
+  /** Whether it is blocked on keys, on any number of shards. */
+  public boolean isBlocked() {
+    return wait.isWaiting();
+  }
+
+  public boolean isWatching() {
+    return watchedKeys > 0;
+  }
+
+  public boolean isSubscriber() {
     return channels + patterns + shardChannels > 0;
   }
 
@@ -135,7 +144,7 @@ public final class ProxyClientInfo extends ClientState {
     return (isSubscriber() ? "P" : "")
         + (monitors ? "O" : "")
         + (isInTransaction() ? "x" : "")
-        + (wait.isWaiting() ? "b" : "")
+        + (isBlocked() ? "b" : "")
         + (choice == null ? "" : choice.letters())
         + (isEvictable() ? "" : "e");
   }

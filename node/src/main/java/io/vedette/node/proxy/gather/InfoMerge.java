@@ -1,6 +1,7 @@
 package io.vedette.node.proxy.gather;
 
 import io.vedette.node.stats.InfoText;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  * common, such as the version, are kept.
  */
 public final class InfoMerge {
-  /** Of these the shards' greatest counts: added up they would say nothing. */
+  /** Flags, times, peaks, and counts of what every shard has a copy of. The maximum is reported. */
   private static final Set<String> GREATEST =
       Set.of(
           "arch_bits",
@@ -35,18 +36,49 @@ public final class InfoMerge {
           "aof_last_rewrite_time_sec",
           "aof_current_rewrite_time_sec",
           "server_time_usec",
-          "instantaneous_eventloop_duration_usec");
+          "instantaneous_eventloop_duration_usec",
+          "client_recent_max_input_buffer",
+          "client_recent_max_output_buffer",
+          "confirm_fallback_active",
+          "loading_start_time",
+          "loading_eta_seconds",
+          "aof_rewrites_consecutive_failures",
+          "current_eviction_exceeded_time",
+          "latest_fork_usec",
+          "number_of_cached_scripts",
+          "number_of_functions",
+          "number_of_libraries",
+          "pubsub_patterns",
+          "tracking_total_prefixes");
+
+  /** Fields that describe a node's process. They count once, however many masters it hosts. */
+  private static final Set<String> PER_NODE =
+      Set.of(
+          "maxmemory",
+          "used_memory_rss",
+          "allocator_allocated",
+          "allocator_active",
+          "allocator_resident",
+          "allocator_frag_bytes",
+          "rss_overhead_bytes",
+          "mem_fragmentation_bytes",
+          "used_cpu_sys",
+          "used_cpu_user",
+          "used_cpu_sys_main_thread",
+          "used_cpu_user_main_thread");
 
   private static final String HUMAN = "_human";
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
   private static final Pattern MEASURE = Pattern.compile("-?\\d{1,15}\\.\\d{1,6}%?");
 
   private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+  private final Set<String> nodes = new HashSet<>();
   private int shards;
 
-  /** Adds what one shard says. */
-  public void add(String info) {
+  /** Adds the INFO output of one shard's master, which runs on the named node. */
+  public void add(String node, String info) {
     shards++;
+    boolean isNewNode = nodes.add(node);
     Map<String, String> section = new LinkedHashMap<>();
     for (String line : info.split("\r\n")) {
       int colon = line.indexOf(':');
@@ -54,7 +86,9 @@ public final class InfoMerge {
         section = sections.computeIfAbsent(line.substring(2), _ -> new LinkedHashMap<>());
       } else if (colon > 0) {
         String name = line.substring(0, colon);
-        section.merge(name, line.substring(colon + 1), (a, b) -> merged(name, a, b));
+        if (isNewNode || !PER_NODE.contains(name)) {
+          section.merge(name, line.substring(colon + 1), (a, b) -> merged(name, a, b));
+        }
       }
     }
   }

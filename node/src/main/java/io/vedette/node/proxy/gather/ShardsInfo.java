@@ -5,6 +5,7 @@ import static io.vedette.node.proxy.upstream.ReplyBytes.afterLine;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.upstream.PendingCommand;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.Shard;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ final class ShardsInfo extends Gather {
 
   private final InfoMerge merge = new InfoMerge();
   private final Map<String, Map<String, Object>> own;
+  private final List<Shard> shards;
   private int fewestReplicas = Integer.MAX_VALUE;
 
   /**
@@ -39,13 +41,14 @@ final class ShardsInfo extends Gather {
       ProxyCore core, PendingCommand place, int parts, Map<String, Map<String, Object>> own) {
     super(core, place, parts);
     this.own = own;
+    this.shards = core.routing().topology().shards();
   }
 
   @Override
   void merge(int index, byte[] bytes, int from, int to) {
     int start = afterLine(bytes, from);
     String text = new String(bytes, start, to - start, StandardCharsets.ISO_8859_1);
-    merge.add(text);
+    merge.add(shards.get(index).master(), text);
     Matcher replicas = COUNT.matcher(text);
     if (replicas.find()) {
       fewestReplicas = Math.min(fewestReplicas, Integer.parseInt(replicas.group(1)));
@@ -56,6 +59,8 @@ final class ShardsInfo extends Gather {
   void finish(ReplyBuffer out) {
     Map<String, Map<String, Object>> all = new LinkedHashMap<>();
     merge.sections().forEach((title, fields) -> all.put(title, new LinkedHashMap<>(fields)));
+    // The masters' ports are not the proxy's.
+    all.values().forEach(fields -> fields.keySet().removeIf(name -> name.startsWith("listener")));
     Map<String, Object> streams = all.remove(REPLICATION);
     own.forEach(
         (title, fields) -> all.computeIfAbsent(title, _ -> new LinkedHashMap<>()).putAll(fields));

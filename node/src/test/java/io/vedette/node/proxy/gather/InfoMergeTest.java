@@ -13,6 +13,7 @@ class InfoMergeTest {
   @BeforeEach
   void twoShards() {
     merge.add(
+        "node-1",
         """
         # Server
         redis_version:7.2.4
@@ -34,6 +35,7 @@ class InfoMergeTest {
         """
             .replace("\n", "\r\n"));
     merge.add(
+        "node-2",
         """
         # Server
         redis_version:7.2.4
@@ -82,5 +84,22 @@ class InfoMergeTest {
   void twoShardsSpeakAsOne(String section, String name, String value) {
     Map<String, Map<String, String>> sections = merge.sections();
     assertThat(sections.get(section)).containsEntry(name, value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "used_memory, 60",
+    "used_memory_rss, 40",
+    "maxmemory, 40",
+    "number_of_functions, 30",
+    "client_recent_max_input_buffer, 30"
+  })
+  void whatShardsShareIsCountedOnce(String name, String expected) {
+    InfoMerge three = new InfoMerge();
+    three.add("node-1", "# Any\r\n" + name + ":10\r\n");
+    three.add("node-2", "# Any\r\n" + name + ":30\r\n");
+    three.add("node-1", "# Any\r\n" + name + ":20\r\n");
+
+    assertThat(three.sections().get("Any")).containsEntry(name, expected);
   }
 }
