@@ -22,7 +22,11 @@ public final class MaintenanceNotices<C extends ClientState> {
   /** A new master may hold its first replies until it has a lease. */
   static final int LINGER_MS = 250;
 
-  /** Libraries allow 10 s meanwhile, also for what had no limit, as a BLPOP may have none. */
+  /**
+   * Libraries use a timeout of 10 s between the notifications, even for a blocking command that had
+   * none. An earlier end restores the timeout of a blocked command, except in go-redis, which fixes
+   * the deadline when the command starts.
+   */
   static final int LONGEST_MS = 9_000;
 
   /** Nobody reads a connection that lies in a pool, so it is told only once it is used again. */
