@@ -210,8 +210,7 @@ public final class CopyAssembly {
             slotGuard,
             environment.configFile(),
             environment.shutdowns()));
-    scriptScheduler =
-        new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy.ports());
+    scriptScheduler = new ScriptScheduler(script.scripts(), pipeline.invoker(), copy.clock(), copy);
     core = new ShardCore(copy, pipeline, replication, recorder, pause, memory, scriptScheduler);
 
     // Dependencies on subsystems that were created later.

@@ -8,6 +8,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.ProxySocket;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.SubscriberRules;
 import io.vedette.store.command.Transaction;
@@ -139,20 +140,16 @@ public final class CommandPreconditions {
     if (copy.lacksMemory() && needsMemory(spec, transaction, executed)) {
       return OOM;
     }
-    // A proxy resends a request only if it was refused as a whole, so a script that may write must
-    // be refused before it starts.
-    boolean scriptMayWrite =
-        session.proxy() != null
-            && (executed != null ? executed.runsScript() : spec.runsScript())
-            && !spec.has(CommandFlag.READONLY);
-    boolean writes = spec.isWrite() || scriptMayWrite || executed != null && executed.writes();
+    boolean writes = spec.isWrite() || executed != null && executed.writes();
     String diskRefusal = copy.diskRefusal();
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
-    if (writes) {
+    if (writes || session.proxy() != null && runsWritableScript(spec, executed)) {
+      // A proxy can resend only a request that was refused as a whole, so such a refusal must come
+      // before a script starts. Any other refusal reaches the script at its first write.
       String refusal = copy.writeRefusal(session);
-      if (refusal != null) {
+      if (refusal != null && (writes || ProxySocket.isRetried(refusal))) {
         return refusal;
       }
     }
@@ -181,6 +178,11 @@ public final class CommandPreconditions {
         spec.has(CommandFlag.LOADING)
             && (executed == null || executed.allHave(CommandFlag.LOADING));
     return allowed ? null : LOADING;
+  }
+
+  private static boolean runsWritableScript(CommandSpec spec, Transaction executed) {
+    return (executed != null ? executed.runsScript() : spec.runsScript())
+        && !spec.has(CommandFlag.READONLY);
   }
 
   /** Whether the command may allocate memory. Queuing any command in a transaction does. */

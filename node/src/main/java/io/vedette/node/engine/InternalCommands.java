@@ -79,6 +79,11 @@ public final class InternalCommands {
     return scriptScheduler.isPaused();
   }
 
+  /** Returns the {@code BUSY} error if a script has exceeded its time limit; otherwise null. */
+  public String busyError() {
+    return scriptScheduler.busyError();
+  }
+
   /** Whether this copy is the master, holds its lease, is not fenced, and serves reads. */
   public boolean mayRead() {
     return stream.isMaster()

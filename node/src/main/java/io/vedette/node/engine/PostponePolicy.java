@@ -19,7 +19,7 @@ record PostponePolicy(
 
   boolean concerns(Session session, CommandSpec spec, CommandBatch batch, int command) {
     if (scriptScheduler.isPaused()) {
-      return scriptScheduler.holds(spec);
+      return scriptScheduler.holds(session, spec);
     }
     if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;

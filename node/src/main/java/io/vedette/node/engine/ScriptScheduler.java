@@ -2,7 +2,9 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 
@@ -18,7 +20,11 @@ public final class ScriptScheduler {
   /** How long a script runs before others are looked after. */
   private static final long SLICE_NS = 10_000_000;
 
+  /** Stands for any command that a busy script keeps from running. */
+  private static final CommandBatch PING = InternalCommands.parse(CommandText.of("PING"));
+
   private final RunningScripts scripts;
+  private final PushMessages pushes;
   private final CommandInvoker invoker;
   private final ShardClock clock;
   private final BlockedClientHandler.Timer timer;
@@ -39,12 +45,13 @@ public final class ScriptScheduler {
   private boolean running;
 
   public ScriptScheduler(
-      RunningScripts scripts, CommandInvoker invoker, ShardClock clock, ShardRuntime ports) {
+      RunningScripts scripts, CommandInvoker invoker, ShardClock clock, ShardCopyContext copy) {
     this.scripts = scripts;
+    this.pushes = copy.pushes();
     this.invoker = invoker;
     this.clock = clock;
-    this.timer = ports.timer();
-    this.resumeAll = ports.resumeAll();
+    this.timer = copy.ports().timer();
+    this.resumeAll = copy.ports().resumeAll();
     scripts.onInterval(this::restIfDue);
   }
 
@@ -107,6 +114,9 @@ public final class ScriptScheduler {
     // The client may be at another script by now, for whose sake nobody was refused yet.
     busy = scripts.isBusy();
     if (busy && !before) {
+      if (client.session().proxy() != null) {
+        ProxyDuringScript.reportBusy(client.session(), spare.reply(), busyError());
+      }
       resumeAll.run();
     }
     timer.after(0, this::resume);
@@ -133,12 +143,24 @@ public final class ScriptScheduler {
   }
 
   /** Whether a command waits while the script is paused. */
-  boolean holds(CommandSpec spec) {
-    return !busy && spec != null && !spec.has(CommandFlag.ALLOW_BUSY);
+  boolean holds(Session session, CommandSpec spec) {
+    return !busy
+        && spec != null
+        && !spec.has(CommandFlag.ALLOW_BUSY)
+        && !ProxyDuringScript.isConnectionSetup(session, spec);
   }
 
   /** Why a command may not run while the script is paused; null if it may. */
   String refusal(CommandSpec spec, CommandBatch batch, int command) {
-    return scripts.busyRefusal(spec, batch, command);
+    return ProxyDuringScript.isConnectionSetup(pushes.running(), spec)
+        ? null
+        : scripts.busyRefusal(spec, batch, command);
+  }
+
+  /** Returns the {@code BUSY} error that other clients get now, or null if no script is busy. */
+  String busyError() {
+    return isPaused() && busy
+        ? scripts.busyRefusal(CommandTable.standard().find("ping"), PING, 0)
+        : null;
   }
 }

@@ -184,7 +184,7 @@ public final class ShardRig {
         new ScriptSubsystem(copy, replication, access, calls, isolation, hasty);
     state.lacksMemory = memory::isFull;
     log.keepBacklog();
-    turn = new ScriptScheduler(script.scripts(), calls, hasty, copy.ports());
+    turn = new ScriptScheduler(script.scripts(), calls, hasty, copy);
     core = new ShardCore(copy, serving, replication, observation, pause, memory, turn);
     confirm.connect(replication, Durability.NONE, _ -> {});
     List<Subsystem> parts =

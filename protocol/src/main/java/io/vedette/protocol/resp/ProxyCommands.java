@@ -75,6 +75,12 @@ package io.vedette.protocol.resp;
  * <p><b>Scripts.</b> {@code VEDETTE SCRIPT <source>} adds a script to the shard's cache, as {@code
  * EVAL} would.
  *
+ * <p><b>Long scripts.</b> When a script of the connection exceeds {@code busy-reply-threshold}, the
+ * copy sends the push frame {@code >3 $4 busy :<n> <error>}. The script's reply is preceded by
+ * {@code n} replies that the proxy has not received yet. Every command behind the script will get
+ * {@code -STALEPROXY}, so the proxy can return the error to its other clients at once. On other
+ * connections, the handshake, {@code SELECT} and subscriptions succeed during a script.
+ *
  * <p><b>Cross-shard transactions.</b> {@code VEDETTE TRANSACT <id> <chunk>...} makes the master the
  * coordinator of the {@link TransactionRequest} in the concatenated chunks. The reply is an error,
  * or {@link #WAITING} followed later by the push frame {@code >3 $4 wait :<id> <result>}. The
@@ -195,6 +201,9 @@ public final class ProxyCommands {
 
   /** First element of the push frame that ends a wait. */
   public static final String WAIT_PUSH = "wait";
+
+  /** First element of the push frame that reports a long script on the connection. */
+  public static final String BUSY_PUSH = "busy";
 
   /** Error prefix of a copy that is not, or no longer, master at the proxy's epoch. */
   public static final String STALE_PROXY = "STALEPROXY";

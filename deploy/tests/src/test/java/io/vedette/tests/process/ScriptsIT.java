@@ -15,6 +15,7 @@ import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -148,6 +149,7 @@ class ScriptsIT {
         assertThat(client.call("FCALL", "hit", "1", "k" + i, "1").text()).isEqualTo("2");
       }
       assertDoneOrUndone(client);
+      assertBusyDuringALongScript(cluster, client);
       cluster.kill(cluster.nodeOfMaster(0));
       assertKnown(client, sha);
       Running proxy = cluster.state().members(ProcessRole.PROXY).getFirst();
@@ -162,6 +164,36 @@ class ScriptsIT {
         assertKnown(other, sha);
       }
     }
+  }
+
+  /** The keys b and a are on the first and the last shard. */
+  private static void assertBusyDuringALongScript(TestDeployment cluster, RespClient running)
+      throws IOException {
+    running.require("CONFIG", "SET", "busy-reply-threshold", "50");
+    running.send("EVAL", "while true do end", "1", "b");
+    running.send("INCR", "b");
+    running.flush();
+    try (RespClient other = cluster.connect()) {
+      await().atMost(WAIT_TIMEOUT).until(() -> other.call("TYPE", "b").text().startsWith("BUSY "));
+      // Each RESP version and confirmation policy has its own upstream connection.
+      for (String setup : List.of("PING", "SELECT 1", "CLIENT CONFIRM replica")) {
+        other.require(setup.split(" "));
+        for (String command :
+            List.of("INCR b", "MGET a b", "RENAME a b", "BLPOP b 0", "BLPOP a b 0")) {
+          assertThat(other.call(command.split(" ")).text())
+              .as(setup + ", " + command)
+              .startsWith("BUSY ");
+        }
+        other.require("MULTI");
+        other.require("INCR", "b");
+        assertThat(other.call("EXEC").text()).matches("EXECABORT .*: BUSY .*");
+      }
+      assertThat(other.call("TYPE", "a").text()).isEqualTo("none");
+      assertThat(other.call("SCRIPT", "KILL").text()).isEqualTo("OK");
+    }
+    assertThat(running.read().text()).startsWith("ERR Script killed");
+    assertThat(running.read()).isEqualTo(new Reply.Number(1));
+    running.require("CONFIG", "SET", "busy-reply-threshold", "5000");
   }
 
   /** A write that was in flight when its master failed may be answered by UNKNOWN. */

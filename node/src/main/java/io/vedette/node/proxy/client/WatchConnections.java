@@ -76,12 +76,12 @@ public final class WatchConnections {
 
   /** Whether any of the keys may have changed unseen, so that EXEC answers null. */
   boolean isBroken() {
-    return broken || upstreams.values().stream().anyMatch(UpstreamConnection::watchBroken);
+    return broken || upstreams.values().stream().anyMatch(each -> each.watch().isBroken());
   }
 
   /** Watches the keys of a WATCH, each at its shard. */
   void watch(CommandBatch batch, int command) {
-    if (upstreams.values().stream().anyMatch(UpstreamConnection::watchBroken)) {
+    if (upstreams.values().stream().anyMatch(each -> each.watch().isBroken())) {
       // EXEC will answer null, whatever else is watched.
       ok();
       return;
@@ -151,7 +151,7 @@ public final class WatchConnections {
   /** UNWATCH: ends watching, and answers OK. */
   void unwatch() {
     UpstreamConnection only = only();
-    if (only != null && !only.watchBroken()) {
+    if (only != null && !only.watch().isBroken()) {
       only.add(session.begin(Kind.READ, UNWATCH.length), UNWATCH, 0, UNWATCH.length);
     } else {
       isToForget = !upstreams.isEmpty();

@@ -120,7 +120,7 @@ final class MisroutedCommands {
     List<PendingCommand> lacking = new ArrayList<>();
     for (PendingCommand pending : all) {
       List<PendingCommand> waiting = pending.isOwn() ? null : behind.get(pending.client);
-      boolean isVoid = isOfWatch(pending) && upstream.watchBroken();
+      boolean isVoid = isOfWatch(pending) && upstream.watch().isBroken();
       if (waiting != null) {
         waiting.add(pending);
       } else if (pending.lockedKeys != null) {
@@ -138,7 +138,7 @@ final class MisroutedCommands {
         upstream.release(pending);
         core.answer(pending, UpstreamWaits.NONE);
       } else if (isOfWatch(pending)) {
-        upstream.breakWatch();
+        upstream.watch().markBroken();
         upstream.release(pending);
         core.answer(pending, pending.kind == Kind.WATCH ? OK : core.nullArray(upstream.protocol()));
       } else {

@@ -1,5 +1,9 @@
 package io.vedette.node.proxy.upstream;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
 /** A FIFO queue of pending commands, implemented as a growable ring buffer. */
 final class PendingQueue {
   private static final int INITIAL_CAPACITY = 64;
@@ -15,6 +19,10 @@ final class PendingQueue {
   /** The entry at {@code index}, 0 being the oldest. */
   PendingCommand get(int index) {
     return ring[(head + index) & (ring.length - 1)];
+  }
+
+  void set(int index, PendingCommand pending) {
+    ring[(head + index) & (ring.length - 1)] = pending;
   }
 
   void addLast(PendingCommand pending) {
@@ -36,9 +44,26 @@ final class PendingQueue {
   PendingCommand remove(int index) {
     PendingCommand removed = get(index);
     for (int i = index; i > 0; i--) {
-      ring[(head + i) & (ring.length - 1)] = get(i - 1);
+      set(i, get(i - 1));
     }
     removeFirst();
+    return removed;
+  }
+
+  /** Removes the matching entries from an index on, and returns them in order. */
+  List<PendingCommand> removeIf(int from, Predicate<PendingCommand> matches) {
+    List<PendingCommand> removed = new ArrayList<>();
+    int kept = from;
+    for (int i = from; i < size; i++) {
+      PendingCommand pending = get(i);
+      set(i, null);
+      if (matches.test(pending)) {
+        removed.add(pending);
+      } else {
+        set(kept++, pending);
+      }
+    }
+    size = kept;
     return removed;
   }
 

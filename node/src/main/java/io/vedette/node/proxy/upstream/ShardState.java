@@ -111,7 +111,7 @@ public final class ShardState {
       upstream.onSlotsLeft();
     }
     for (UpstreamConnection upstream : watchUpstreams.toArray(UpstreamConnection[]::new)) {
-      upstream.breakWatch();
+      upstream.watch().markBroken();
       upstream.onSlotsLeft();
     }
   }
@@ -193,8 +193,8 @@ public final class ShardState {
    * answered.
    */
   public void returnWatchUpstream(UpstreamConnection upstream) {
-    boolean isClean = !upstream.watchBroken();
-    upstream.resetWatch();
+    boolean isClean = !upstream.watch().isBroken();
+    upstream.watch().reset();
     if (isClean && idleWatchUpstreams.size() < MAX_IDLE_WATCH_LANES) {
       idleWatchUpstreams.add(upstream);
     } else {

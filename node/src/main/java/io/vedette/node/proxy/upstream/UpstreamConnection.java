@@ -49,6 +49,8 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   private final InFlightCommands inFlightCommands;
   private final FailoverBuffer bufferQuota;
   private final MisroutedCommands misrouted;
+  private final CommandsBehindScript behindScript;
+  private final WatchStatus watch = new WatchStatus();
 
   /** The commands that await a reply, followed by the unsent commands. */
   private PendingQueue queue = new PendingQueue();
@@ -90,21 +92,17 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   /** Whether the master may be tracking keys on this connection for client-side caching. */
   private boolean hasTrackedKeys;
 
-  /** Whether the master has accepted a WATCH from the client that holds this connection. */
-  private boolean watchAcknowledged;
-
-  private boolean watchBroken;
-
   UpstreamConnection(UpstreamContext core, ShardState shard, int protocol, ConfirmPolicy policy) {
     this.core = core;
     this.shard = shard;
     this.protocol = protocol;
     this.policy = policy;
     this.policyExchange = new ConfirmPolicyExchange(shard, policy);
-    this.waits = new UpstreamWaits(core, this);
+    this.waits = new UpstreamWaits(core, this, resendBuffer);
     this.inFlightCommands = new InFlightCommands(core, this, resendBuffer);
     this.bufferQuota = new FailoverBuffer(core.bufferLimit());
     this.misrouted = new MisroutedCommands(core, this);
+    this.behindScript = new CommandsBehindScript(core, resendBuffer);
   }
 
   @Override
@@ -156,7 +154,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Returns whether commands are waiting because no master accepts them. */
   boolean isWaitingForMaster() {
-    return !state.hasValidHandshake() && needsTick();
+    return !state.hasValidHandshake() && !behindScript.isBusy() && needsTick();
   }
 
   /** Returns the number of commands sent and not yet answered, including blocked commands. */
@@ -232,23 +230,6 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     core.markDirty(this);
   }
 
-  /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
-  void retryBlockedCommand(PendingCommand blocked, byte[] request, int blockReplies) {
-    PendingCommand resent = core.pool().take(blocked.client, blocked.kind);
-    resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
-    resent.whole = blocked;
-    resent.waitId = blocked.waitId;
-    resent.db = blocked.db;
-    resent.sinceMs = core.nowMs();
-    resendBuffer.store(resent, request, 0, request.length);
-    resent.blockReplies = blockReplies;
-    if (core.isRoutedCorrectly(this, resent.commands())) {
-      requeue(resent);
-    } else {
-      core.reroute(this, resent);
-    }
-  }
-
   /** Frees the stored request of a command that will not be sent from this connection again. */
   public void release(PendingCommand pending) {
     resendBuffer.release(pending);
@@ -263,7 +244,10 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
         && (state != UpstreamState.DISCONNECTED || inFlightCommands.isEmpty())) {
       return;
     }
-    if (state.needsHandshake() && sentCount == 0) {
+    if (behindScript.isBusy()) {
+      behindScript.rejectUnsent(queue, sentCount);
+      recountParking();
+    } else if (state.needsHandshake() && sentCount == 0) {
       connectIfDue();
     } else if (state.hasValidHandshake()) {
       if (sentCount == 0) {
@@ -373,9 +357,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   public boolean onReply(byte[] bytes, int from, int to) {
     byte type = bytes[from];
     if (type == '>') {
-      if (!core.handleInvalidation(bytes, from, to) && !policyExchange.onPush(bytes, from, to)) {
-        waits.onPush(bytes, from, to);
-      }
+      onPush(bytes, from, to);
       return true;
     }
     if (sentCount == 0) {
@@ -404,6 +386,19 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
     advanceIfAllAnswered();
     return true;
+  }
+
+  private void onPush(byte[] bytes, int from, int to) {
+    if (CommandsBehindScript.isBusyPush(bytes, from, to)) {
+      if (state.hasValidHandshake()) {
+        transitionTo(UpstreamState.REFUSED);
+      }
+      core.markDirty(this);
+      behindScript.begin(queue, sentCount, bytes, from, to);
+    } else if (!core.handleInvalidation(bytes, from, to)
+        && !policyExchange.onPush(bytes, from, to)) {
+      waits.onPush(bytes, from, to);
+    }
   }
 
   private void onRefused(PendingCommand pending) {
@@ -443,7 +438,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
           return;
         }
       }
-      case WATCH -> watchAcknowledged |= bytes[from] != '-';
+      case WATCH -> watch.onWatchReply(bytes[from] != '-');
       case READ, WRITE, WATCHED_EXEC, WATCHED_READS, PROBE, UNBLOCK, SCRIPT -> {}
     }
     resendBuffer.release(pending);
@@ -456,6 +451,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
    * can confirm them.
    */
   private void requeueRefused() {
+    behindScript.end();
     boolean isMasterHealthy = misrouted.areFromHealthyMaster();
     queue = misrouted.takeOut(inFlightCommands.takeForRetry(queue));
     if (shard.target().equals(handshakeTarget) && !isMasterHealthy) {
@@ -647,6 +643,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
 
   /** Enters DISCONNECTED and decides for each command whether it is retried or fails. */
   private void onDisconnected() {
+    behindScript.end();
     queue = misrouted.takeOut(inFlightCommands.decide(queue, sentCount));
     sentCount = 0;
     boolean wasEstablished = state.isEstablished();
@@ -657,7 +654,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
         hasTrackedKeys = false;
         core.onUpstreamLost();
       }
-      watchBroken |= watchAcknowledged;
+      watch.onSocketLost();
     }
     recountParking();
     inFlightCommands.answerEnded();
@@ -683,7 +680,9 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
   }
 
   private PendingCommand takeExpired() {
-    return isParking() ? bufferQuota.takeExpired(queue, sentCount, core.nowMs()) : null;
+    return isParking() && behindScript.allowsTimeouts()
+        ? bufferQuota.takeExpired(queue, sentCount, core.nowMs())
+        : null;
   }
 
   boolean needsTick() {
@@ -726,19 +725,7 @@ public final class UpstreamConnection implements SocketOwner, WaitLocation {
     }
   }
 
-  /** Returns whether keys watched on this connection may have changed undetected. */
-  public boolean watchBroken() {
-    return watchBroken;
-  }
-
-  /** Records that keys watched on this connection may have moved to another shard. */
-  void breakWatch() {
-    watchBroken = true;
-  }
-
-  /** Clears the WATCH status when the client returns this connection. */
-  void resetWatch() {
-    watchAcknowledged = false;
-    watchBroken = false;
+  public WatchStatus watch() {
+    return watch;
   }
 }

@@ -20,7 +20,7 @@ final class UpstreamErrors {
   private static final byte[] EXEC_ABORT = word("-EXECABORT");
 
   /** Begins the error of an EXEC that was refused itself; the refusal follows. */
-  private static final byte[] EXEC_REFUSED = word("-EXECABORT Transaction discarded because of: ");
+  private static final byte[] EXEC_REFUSED = word("-" + execRefused(""));
 
   private UpstreamErrors() {}
 
@@ -63,6 +63,11 @@ final class UpstreamErrors {
 
   static boolean isExecAbort(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(EXEC_ABORT, bytes, from, to);
+  }
+
+  /** Returns the error of an EXEC that was refused with the given error. */
+  static String execRefused(String error) {
+    return "EXECABORT Transaction discarded because of: " + error;
   }
 
   static String unknownFate(String shard) {

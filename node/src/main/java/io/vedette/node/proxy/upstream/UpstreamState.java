@@ -11,7 +11,8 @@ package io.vedette.node.proxy.upstream;
  *                CONNECT_RETRY  the handshake is for an old epoch, or is refused temporarily
  * CONNECT_RETRY  CONNECTING     work is waiting and the retry delay has passed
  * READY          STALLED        a reply is overdue and more commands are waiting
- *                REFUSED        the master refuses a command, the epoch changes, or slots move
+ *                REFUSED        a command is refused, a script is busy, the epoch changes, or slots
+ *                               move
  *                DRAINING       the master is replaced while commands are in flight
  * STALLED        READY          data arrives from the master
  *                REFUSED        the epoch changes, or slots move

@@ -28,14 +28,16 @@ public final class UpstreamWaits {
 
   private final UpstreamContext core;
   private final UpstreamConnection upstream;
+  private final ResendBuffer resendBuffer;
   private final Map<Long, PendingCommand> begun = new HashMap<>();
 
   /** Those of them that wait for keys. */
   private final Map<Long, MovableWait> movable = new HashMap<>();
 
-  UpstreamWaits(UpstreamContext core, UpstreamConnection upstream) {
+  UpstreamWaits(UpstreamContext core, UpstreamConnection upstream, ResendBuffer resendBuffer) {
     this.core = core;
     this.upstream = upstream;
+    this.resendBuffer = resendBuffer;
   }
 
   /** Has the next command wait under an id, or ends that. */
@@ -133,8 +135,7 @@ public final class UpstreamWaits {
       wait.client.onUnblocked(wait);
     }
     if (forKeys != null && forKeys.shouldContinue(bytes, countFrom, to)) {
-      upstream.retryBlockedCommand(
-          wait, forKeys.remainingRequest(core.nowMs()), forKeys.blockReplies);
+      resend(wait, forKeys);
       return;
     }
     boolean isReply = countFrom < to && ":*-".indexOf(bytes[countFrom]) >= 0;
@@ -142,6 +143,24 @@ public final class UpstreamWaits {
       core.answer(wait, bytes, countFrom, to);
     } else if (wait != null) {
       core.answer(wait, NONE);
+    }
+  }
+
+  /** Sends an interrupted blocking command again, to the shard that now owns its keys. */
+  private void resend(PendingCommand blocked, MovableWait wait) {
+    byte[] request = wait.remainingRequest(core.nowMs());
+    PendingCommand resent = core.pool().take(blocked.client, blocked.kind);
+    resent.gather = (part, bytes, from, to) -> core.answer(blocked, bytes, from, to);
+    resent.whole = blocked;
+    resent.waitId = blocked.waitId;
+    resent.db = blocked.db;
+    resent.sinceMs = core.nowMs();
+    resendBuffer.store(resent, request, 0, request.length);
+    resent.blockReplies = wait.blockReplies;
+    if (core.isRoutedCorrectly(upstream, resent.commands())) {
+      upstream.requeue(resent);
+    } else {
+      core.reroute(upstream, resent);
     }
   }
 

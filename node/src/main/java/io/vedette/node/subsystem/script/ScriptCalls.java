@@ -93,6 +93,9 @@ final class ScriptCalls {
     if (partial != null) {
       speculation.fail(partial);
     }
+    if (spec.mayReplicate()) {
+      speculation.beforeScriptWrite();
+    }
     if (speculation.isDoomed() && !speculation.tryContinue(spec)) {
       throw new ScriptKilled(FOREIGN_KEY);
     }

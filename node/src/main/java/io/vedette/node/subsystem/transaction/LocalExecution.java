@@ -33,7 +33,7 @@ record LocalExecution(
       Set<String> fullShards) {
     SpeculativeExecution speculation = context.speculation;
     EffectRouter router = new EffectRouter(context, steps, shipped.keySet(), fullShards);
-    speculation.beginCoordinated(shipped.isEmpty() ? null : router);
+    speculation.beginCoordinated(shipped.isEmpty() ? null : router, steps.scriptWriteRefusal());
     shipped.values().forEach(value -> install(context, speculation, value));
     byte[][] replies = new byte[steps.all().size()][];
     // These come first because they can fail, and a FLUSHDB that has run cannot be rolled back.

@@ -4,6 +4,7 @@ import io.vedette.node.engine.WriteConfirmation;
 import io.vedette.node.subsystem.transaction.PeerMessage.Acknowledged;
 import io.vedette.node.subsystem.transaction.PeerMessage.Inquire;
 import io.vedette.node.subsystem.transaction.TransactionCoordinator.Event;
+import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.store.command.CommandError;
@@ -80,9 +81,23 @@ final class RunningTransactions {
             proxy.protocol(),
             steps.isWrite() ? confirmation.writePolicy(proxy) : confirmation.readPolicy(proxy),
             request);
+    start(call, steps);
+    x.reply().simple(ProxyCommands.WAITING);
+  }
+
+  private void start(ClientCall call, TransactionSteps steps) {
     TransactionCoordinator transaction = new TransactionCoordinator(this, call, steps);
     context.post(() -> transaction.on(new Event.Start()));
-    x.reply().simple(ProxyCommands.WAITING);
+  }
+
+  /** Starts a refused transaction again as a read. It fails with the refusal if a script writes. */
+  void restartAsRead(ClientCall call, TransactionSteps steps, String refusal) {
+    steps.refuseScriptWrites(refusal);
+    ConfirmPolicy policy = confirmation.readPolicy(call.proxy());
+    start(
+        new ClientCall(
+            call.proxy(), call.waitId(), call.database(), call.protocol(), policy, call.request()),
+        steps);
   }
 
   private static TransactionRequest decode(Execution x) {

@@ -73,6 +73,9 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   /** Null unless a coordinator runs commands on shipped keys. */
   private ShippedKeys shipped;
 
+  /** Null unless a coordinator runs scripts as a read, because a shard refuses writes. */
+  private String writeRefusal;
+
   SpeculativeExecution(ShardCopyContext copy, WriteStream stream, HeldMessages messages) {
     this.state = copy.state();
     this.locks = copy.keyspace().locks();
@@ -94,10 +97,12 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
    * Begins a coordinator's commands, inside a transaction of the stream.
    *
    * @param keys null if none were shipped
+   * @param scriptWriteRefusal the error if a script tries to write; null if scripts may write
    */
-  void beginCoordinated(ShippedKeys keys) {
+  void beginCoordinated(ShippedKeys keys, String scriptWriteRefusal) {
     begin(true);
     shipped = keys;
+    writeRefusal = scriptWriteRefusal;
   }
 
   private void begin(boolean mayRetry) {
@@ -160,6 +165,13 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   /** Makes the run end with an error and no effect, unless keys are missing. */
   public void fail(String reason) {
     error = error == null ? reason : error;
+  }
+
+  /** Fails the run if its scripts must not write. Called before a script writes or publishes. */
+  public void beforeScriptWrite() {
+    if (writeRefusal != null) {
+      fail(writeRefusal);
+    }
   }
 
   @Override
@@ -243,6 +255,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     missing.clear();
     error = null;
     shipped = null;
+    writeRefusal = null;
     isOn = false;
     isRetryable = false;
     return result;

@@ -129,7 +129,19 @@ final class TransactionCoordinator {
         case DONE -> {}
       }
     } catch (CommandError e) {
-      fail(e.getMessage());
+      onRefused(e.getMessage());
+    }
+  }
+
+  /** Scripts often only read, so they get a second attempt as a read if writes are refused. */
+  private void onRefused(String error) {
+    if (steps.isWriteOnlyByScripts() && TransactionErrors.mayAdmitRead(error)) {
+      locks.releaseExcept(List.of());
+      state = State.DONE;
+      coordinator.unregister(id);
+      coordinator.restartAsRead(call, steps, error);
+    } else {
+      fail(error);
     }
   }
 
@@ -201,7 +213,7 @@ final class TransactionCoordinator {
       case Event.Received(String _, Refused refused)
           when refused.error().equals(TransactionErrors.CONFLICT) ->
           beginAttempt();
-      case Event.Received(String _, Refused refused) -> fail(refused.error());
+      case Event.Received(String _, Refused refused) -> onRefused(refused.error());
       case Event.Unreachable(String shard) when locks.awaits(shard) ->
           fail(TransactionErrors.retry(shard + " is unreachable or runs an earlier release"));
       case Event.Drain _, Event.Demoted _ ->

@@ -30,6 +30,13 @@ final class TransactionErrors {
     return "UNKNOWN The cross-shard command may or may not have been executed: " + reason + ".";
   }
 
+  /** Whether a shard that refused a writing transaction with this error may still admit a read. */
+  static boolean mayAdmitRead(String error) {
+    return error.startsWith("NOREPLICAS ")
+        || error.startsWith("MISCONF ")
+        || error.startsWith(ProxyCommands.AGAIN + " ");
+  }
+
   static String redirect(String shard) {
     return ProxyCommands.REDIRECT + " " + shard;
   }

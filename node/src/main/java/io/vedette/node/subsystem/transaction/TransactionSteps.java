@@ -42,10 +42,14 @@ final class TransactionSteps {
   private final List<TransactionStep> steps = new ArrayList<>();
   private final int commandCount;
   private Account actor;
-  private boolean isWrite;
+  private boolean hasWriteCommand;
+  private boolean hasWritableScript;
   private boolean runsScript;
   private boolean hasUndeclaredKeys;
   private boolean needsAllShards;
+
+  /** The error for the first write of a script, or null if scripts may write. */
+  private String scriptWriteRefusal;
 
   /** The words of split commands; null until there is one. */
   private CommandBatch pieces;
@@ -128,10 +132,11 @@ final class TransactionSteps {
   private void add(int command, int database, CommandSpec spec, CommandBatch batch) {
     runsScript |= spec.runsScript();
     hasUndeclaredKeys |= spec.hasUndeclaredKeys();
-    isWrite |= spec.mayReplicate() || spec.runsScript() && !spec.has(CommandFlag.READONLY);
+    hasWritableScript |= spec.runsScript() && !spec.has(CommandFlag.READONLY);
+    hasWriteCommand |= !spec.runsScript() && mayWrite(spec, batch.argumentCount(command));
     if (ON_ALL_SHARDS.contains(spec.name())) {
       needsAllShards = true;
-      isWrite |= !spec.has(CommandFlag.READONLY);
+      hasWriteCommand |= !spec.has(CommandFlag.READONLY);
       for (Shard shard : topology.shards()) {
         steps.add(
             new TransactionStep(command, database, spec, batch, command, List.of(), shard.name()));
@@ -156,6 +161,11 @@ final class TransactionSteps {
       shard = isOneShard && !spec.hasUndeclaredKeys() ? shard : null;
       steps.add(new TransactionStep(command, database, spec, batch, command, keys, shard));
     }
+  }
+
+  /** PFCOUNT caches its estimate only for a single key. */
+  private static boolean mayWrite(CommandSpec spec, int arguments) {
+    return spec.mayReplicate() && !(spec.name().equals("pfcount") && arguments > 2);
   }
 
   /** MSET, DEL, MGET and the like treat each key by itself. */
@@ -205,7 +215,21 @@ final class TransactionSteps {
   }
 
   boolean isWrite() {
-    return isWrite;
+    return hasWriteCommand || hasWritableScript && scriptWriteRefusal == null;
+  }
+
+  /** Whether the transaction counts as a write only because its scripts might write. */
+  boolean isWriteOnlyByScripts() {
+    return isWrite() && !hasWriteCommand;
+  }
+
+  /** Makes the transaction a read, which fails with the error if a script tries to write. */
+  void refuseScriptWrites(String error) {
+    scriptWriteRefusal = error;
+  }
+
+  String scriptWriteRefusal() {
+    return scriptWriteRefusal;
   }
 
   boolean runsScript() {

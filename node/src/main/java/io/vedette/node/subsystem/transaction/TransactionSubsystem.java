@@ -142,6 +142,12 @@ public final class TransactionSubsystem implements Subsystem {
   // ---- input
 
   private void onMessage(String shard, PeerMessage message) {
+    String busy = context.commands.busyError();
+    if (busy != null && message instanceof PeerMessage.Prepare) {
+      // Tasks wait for the end of the script, and the coordinator would hold its locks meanwhile.
+      context.peers.send(shard, new PeerMessage.Refused(message.id(), busy));
+      return;
+    }
     context.post(
         () -> {
           if (!context.isMaster()) {

@@ -13,6 +13,7 @@ import io.vedette.store.transaction.TransactionRecords;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -55,6 +56,44 @@ class TransactionFaultsTest {
     shardB.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
 
     assertThat(rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC")).contains("-NOREPLICAS");
+    assertThat(rig.call(client, "EXISTS a b")).isEqualTo(":0");
+    rig.awaitRest();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, NOREPLICAS too few",
+    "2, NOREPLICAS too few",
+    "0, MISCONF full",
+    "2, MISCONF full"
+  })
+  void scriptsThatOnlyReadRunWhileAShardRefusesWrites(int shard, String refusal) {
+    rig.call(client, "MSET a 1 b 2", "PFADD {a}h x", "PFADD {b}h y");
+    rig.shards.get(shard).state.writeRefusal = refusal;
+    String read = "return(redis.call('get','a')+redis.call('get','b'))";
+    String write = "redis.call('get','b')redis.call('incr','a')redis.call('incr','b')";
+
+    assertThat(rig.call(client, "EVAL " + read + " 2 a b")).isEqualTo(":3");
+    assertThat(rig.call(client, "EVAL " + read + " 1 a")).as("undeclared key").isEqualTo(":3");
+    assertThat(rig.call(client, "MULTI", "GET b", "EVAL " + read + " 2 a b", "EXEC"))
+        .endsWith("*2|$1|2|:3");
+    assertThat(rig.call(client, "PFCOUNT {a}h {b}h")).isEqualTo(":2");
+    assertThat(rig.call(client, "EVAL " + write + " 2 a b")).startsWith("-" + refusal);
+    assertThat(rig.call(client, "MGET a b")).isEqualTo("*2|$1|1|$1|2");
+    rig.awaitRest();
+  }
+
+  @Test
+  void aParticipantWithABusyScriptRefusesAtOnce() {
+    rig.call(client, "MULTI", "GET a", "GET b", "EXEC");
+    shardB.connect().send("EVAL \"while true do end\" 0");
+    shardB.nowMs += 6000;
+    shardB.fireTimers();
+
+    assertThat(rig.call(client, "MULTI", "INCR a", "INCR b", "EXEC")).contains("-BUSY ");
+
+    assertThat(rig.ask(0, "SCRIPT", "KILL")).contains("OK");
+    shardB.fireTimers();
     assertThat(rig.call(client, "EXISTS a b")).isEqualTo(":0");
     rig.awaitRest();
   }

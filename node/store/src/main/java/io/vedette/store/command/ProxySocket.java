@@ -62,14 +62,23 @@ public final class ProxySocket {
     return retriesLockedKeys;
   }
 
-  /** A command of this connection was refused with this error, code word first. */
+  /** Whether a proxy resends a command that was refused with this error. */
+  public static boolean isRetried(String error) {
+    return error.startsWith("READONLY")
+        || error.startsWith("LOADING")
+        || error.startsWith("MASTERDOWN")
+        || error.startsWith(ProxyCommands.ELSEWHERE)
+        || error.startsWith(ProxyCommands.LOCKED);
+  }
+
+  /** Records that a command was refused with this error, which starts with its prefix. */
   public void onRefused(String error) {
-    broken |=
-        error.startsWith("READONLY")
-            || error.startsWith("LOADING")
-            || error.startsWith("MASTERDOWN")
-            || error.startsWith(ProxyCommands.ELSEWHERE)
-            || error.startsWith(ProxyCommands.LOCKED);
+    broken |= isRetried(error);
+  }
+
+  /** Refuses the commands behind a busy script, which the proxy may already have rejected. */
+  public void onBusy() {
+    broken = true;
   }
 
   /**

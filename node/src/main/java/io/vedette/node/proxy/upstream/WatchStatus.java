@@ -1,0 +1,32 @@
+package io.vedette.node.proxy.upstream;
+
+/** Tracks whether the master still watches the keys of the client that holds a connection. */
+public final class WatchStatus {
+  private boolean isAcknowledged;
+  private boolean isBroken;
+
+  /** Returns whether the watched keys may have changed undetected. */
+  public boolean isBroken() {
+    return isBroken;
+  }
+
+  void onWatchReply(boolean isAccepted) {
+    isAcknowledged |= isAccepted;
+  }
+
+  /** A WATCH that the master has not acknowledged is sent again, so it is not lost. */
+  void onSocketLost() {
+    isBroken |= isAcknowledged;
+  }
+
+  /** Records that the watched keys may have moved to another shard. */
+  void markBroken() {
+    isBroken = true;
+  }
+
+  /** Clears the status when the client returns the connection. */
+  void reset() {
+    isAcknowledged = false;
+    isBroken = false;
+  }
+}

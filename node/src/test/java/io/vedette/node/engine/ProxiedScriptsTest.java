@@ -1,0 +1,73 @@
+package io.vedette.node.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.store.command.ProxySocket;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a master treats scripts on a proxy's connections. */
+class ProxiedScriptsTest {
+  private static final String ENDLESS = "EVAL \"while true do end\" 0";
+  private static final String READ = "EVAL \"return redis.call('get', 'k')\" 0";
+  private static final String WRITE = "EVAL \"return redis.call('incr', 'k')\" 0";
+
+  private final ShardRig rig = new ShardRig(DebugAccess.NO);
+  private final ShardRig.Connection direct = rig.connect();
+  private final ShardRig.Connection proxy = rig.connect();
+
+  ProxiedScriptsTest() {
+    proxy.client.session().proxy(new ProxySocket("proxy"));
+  }
+
+  private void exceedBusyThreshold() {
+    rig.nowMs += 6000;
+    rig.fireTimers();
+  }
+
+  @Test
+  void aBusyScriptIsReportedWithItsPositionAndNothingBehindItRuns() {
+    proxy.send(String.join("\r\n", "INCR a", "MULTI", "GET a", ENDLESS, "EXEC", "INCR a"));
+    exceedBusyThreshold();
+    assertThat(proxy.take()).startsWith(">3 $4 busy :4 -BUSY Redis is busy running a script.");
+
+    assertThat(direct.send("SCRIPT KILL")).isEqualTo("+OK");
+    rig.fireTimers();
+    assertThat(proxy.take())
+        .startsWith(":1 +OK +QUEUED +QUEUED *2 $1 1 -ERR Script killed")
+        .endsWith("-STALEPROXY An earlier command of this connection was refused.");
+    assertThat(direct.send("GET a")).isEqualTo("$1 1");
+  }
+
+  @Test
+  void aProxyChangesItsDatabaseAndSubscriptionsDuringAScript() {
+    ShardRig.Connection scripting = rig.connect();
+    scripting.send(ENDLESS);
+    assertThat(proxy.send("SELECT 1")).isEqualTo("+OK");
+    exceedBusyThreshold();
+
+    assertThat(scripting.take()).isEmpty();
+    assertThat(direct.send("SELECT 2")).startsWith("-BUSY ");
+    assertThat(proxy.send("SELECT 2\r\nGET a")).startsWith("+OK -BUSY ");
+    assertThat(proxy.send("SUBSCRIBE news")).endsWith("news :1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NOREPLICAS Not enough good replicas to write.", "MISCONF No AOF."})
+  void scriptsGetTheSameRepliesAsOnADirectConnectionWhileWritesAreRefused(String refusal) {
+    direct.send("SET k 1");
+    rig.state.writeRefusal = refusal;
+
+    assertThat(proxy.send(READ)).isEqualTo("$1 1");
+    assertThat(proxy.send("MULTI\r\n" + READ + "\r\nEXEC")).isEqualTo("+OK +QUEUED *1 $1 1");
+    assertThat(proxy.send(WRITE)).startsWith("-" + refusal).isEqualTo(direct.send(WRITE));
+  }
+
+  @Test
+  void aScriptThatMayWriteDoesNotStartIfTheProxyWillResendIt() {
+    rig.state.writeRefusal = "READONLY No lease.";
+
+    assertThat(proxy.send(READ)).isEqualTo("-READONLY No lease.");
+  }
+}
