@@ -53,70 +53,51 @@ archive_classes() (
   VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
-# Sets maxmemory to the value in the process's configuration, in bytes, or to 0. The last occurrence wins.
-find_maxmemory() {
-  local word value= text= argument
-  [ "${1:-}" = --config ] && shift
-  case ${1:-} in
-    '' | -*) ;;
-    *) [ -r "$1" ] && value=$(last_maxmemory "$1" <"$1") ;;
-  esac
-  if [ "${1:-}" = - ] || { [ $# -gt 0 ] && [ "${!#}" = - ]; }; then
-    # Standard input can be read only once, so the process gets a copy.
-    text=$(cat)
-    exec <<<"$text"
-  fi
-  for argument in "$@"; do
-    case $argument in
-      --*) text+=$'\n'"${argument#--} " ;;
-      *) text+="'$argument' " ;;
+# Sets memory_limit to the memory that this process may use, as a JVM size such as 512m, or to 0 if there is no limit.
+# The arguments replace /proc and /sys/fs/cgroup in tests.
+find_memory_limit() {
+  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0
+  memory_limit=0
+  for word in ${VEDETTE_JVM_OPTS:-}; do
+    case $word in
+      -XX:MaxRAM=*) memory_limit=${word#*=} ;;
+      -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return ;;
     esac
   done
-  case ${text,,} in
-    *maxmemory* | *include*) word=$(last_maxmemory <<<"$text") value=${word:-$value} ;;
-  esac
-  word=${value,,}
-  maxmemory=${word%%[!0-9]*}
-  case ${word#"$maxmemory"} in
-    k) maxmemory=${maxmemory}000 ;;
-    m) maxmemory=${maxmemory}000000 ;;
-    g) maxmemory=${maxmemory}000000000 ;;
-    kb) maxmemory=$((maxmemory << 10)) ;;
-    mb) maxmemory=$((maxmemory << 20)) ;;
-    gb) maxmemory=$((maxmemory << 30)) ;;
-  esac
-  maxmemory=${maxmemory:-0}
+  [ "$memory_limit" = 0 ] && [ "${VEDETTE_CGROUP:-}" != shared ] && [ -r "$proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers path; do
+    case ,$controllers, in
+      ,,) group=$path ;;
+      *,memory,*) group=$path mount=$mount/memory file=memory.limit_in_bytes && break ;;
+    esac
+  done <"$proc/self/cgroup"
+  # A container without a cgroup namespace has its own cgroup mounted as the root. The limits of parent cgroups are
+  # ignored, because other processes share them.
+  [ ! -d "$mount${group:-}" ] || mount=$mount${group:-}
+  { read -r bytes <"$mount/$file" && read -r _ total_kb _ <"$proc/meminfo"; } 2>/dev/null
+  if [[ $bytes =~ ^[0-9]+$ ]] && [ $((bytes >> 10)) -lt "$total_kb" ]; then memory_limit=$bytes; fi
 }
 
-# Prints the last maxmemory value on standard input, following includes. The argument lists the files that are being
-# read, one per line, to stop include cycles.
-last_maxmemory() {
-  local files=${1:-} name value file last=
-  while read -r name value; do
-    case $value in
-      \"*) value=${value#\"} value=${value%%\"*} ;;
-      \'*) value=${value#\'} value=${value%%\'*} ;;
-      *) value=${value%%[[:space:]]*} ;;
-    esac
-    case ${name,,} in
-      maxmemory) last=$value ;;
-      include)
-        while IFS= read -r file; do
-          case $'\n'$files$'\n' in *$'\n'"$file"$'\n'*) continue ;; esac
-          [ -f "$file" ] && [ -r "$file" ] && value=$(last_maxmemory "$files"$'\n'"$file" <"$file") && last=${value:-$last}
-        done < <(compgen -G "$value" | LC_ALL=C sort)
-        ;;
-    esac
-  done < <(grep -aiE '^[[:space:]]*(maxmemory|include)[[:space:]]')
-  printf '%s' "$last"
-}
-
-# Adds the JVM options that keep the process within 1.3 times maxmemory plus 200 MB. HeapCapacity uses the same formula.
+# Adds the JVM options that HeapOptions derives from the memory limit and maxmemory. That takes a short run of a JVM,
+# which is skipped if neither can be set.
 size_heap() {
-  find_maxmemory "$@"
-  [ "$maxmemory" -gt 0 ] || return
-  jvm+=(-XX:ZUncommitDelay=1)
-  jvm+=("-Xmx$(((maxmemory / 8 * 9 >> 20) + 80))m" "-XX:MaxDirectMemorySize=$(((maxmemory >> 22) + 32))m")
+  local input= file= options memory_limit
+  find_memory_limit
+  [ "${1:-}" != --config ] || shift
+  [ ! -f "${1:-}" ] || file=$1
+  if [ "${1:-}" = - ] || [ "${*: -1}" = - ]; then
+    # Standard input can be read only once, so the process gets a copy.
+    input=$(cat)
+    exec <<<"$input"
+  fi
+  [ "$memory_limit" != 0 ] || grep -qsiE 'maxmemory|include' -- - ${file:+"$file"} <<<"$* $input" || return
+  options=$(
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    "$java_home/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable -cp "$class_path" \
+      io.vedette.node.process.HeapOptions "$memory_limit" "$@" <<<"$input"
+  ) || say "cannot compute the heap size; using the JVM's default"
+  # shellcheck disable=SC2206
+  jvm+=($options)
 }
 
 # Tests whether a cache is newer than Vedette's jars. The JVM would accept an outdated cache and mix classes of two builds.

@@ -46,6 +46,7 @@ public final class BlockedClientHandler {
   private final WriteStream stream;
   private final CopyStats stats;
   private final HeldReplies held;
+  private final PushMessages pushes;
   private final ShardClock clock;
   private final Timer timer;
   private final BlockedClients blocked;
@@ -80,6 +81,7 @@ public final class BlockedClientHandler {
     this.stream = stream;
     this.stats = copy.stats();
     this.held = copy.held();
+    this.pushes = copy.pushes();
     this.clock = copy.clock();
     this.timer = copy.ports().timer();
     this.locks = locks;
@@ -87,7 +89,7 @@ public final class BlockedClientHandler {
     this.execution = new Execution(keyspace, server, reply, transaction -> {});
     this.execution.events(copy.events());
     clients.onLeave(blocked::remove);
-    this.proxied = new ProxiedBlockedClients(blocked, copy.pushes(), clients, held);
+    this.proxied = new ProxiedBlockedClients(blocked, pushes, clients, held);
   }
 
   /** Who waits. */
@@ -155,8 +157,9 @@ public final class BlockedClientHandler {
     }
     serving = true;
     try {
-      blocked.serve(this::attempt);
+      blocked.serve(this::attemptThenPush);
     } finally {
+      pushes.endDeferring();
       serving = false;
     }
   }
@@ -167,6 +170,12 @@ public final class BlockedClientHandler {
       lockedOut.forEach(blocked::signalKeysOf);
       lockedOut.clear();
     }
+  }
+
+  private boolean attemptThenPush(BlockedClient client) {
+    boolean served = attempt(client);
+    pushes.sendDeferred();
+    return served;
   }
 
   private boolean attempt(BlockedClient client) {
@@ -184,11 +193,13 @@ public final class BlockedClientHandler {
       stats.rejected(client.spec(), refusal);
       reply.error(refusal);
     } else {
+      pushes.beginDeferring(session);
       invoker.execute(execution, session, client.command(), 0, client.spec(), keyspace.nowMs());
       if (reply.isOverfull()) {
         invoker.fail(execution, 0, ShardCore.TOO_LARGE);
       }
       changed = invoker.propagateChanges(execution);
+      pushes.endDeferring();
       if (execution.waiting() != null) {
         invoker.shown(shownByOthers);
         return false;

@@ -1,10 +1,13 @@
 package io.vedette.node.engine;
 
-/** Frees memory before a command adds data. Confined to the shard's thread. */
+/** Frees memory before a command runs. Confined to the shard's thread. */
 public interface EvictionHook {
-  /** Makes room before a command, as far as time allows. */
+  /** Evicts keys before a command that may write, for as long as the eviction tenacity allows. */
   void evictIfNeeded();
 
-  /** Makes sure of the heap for a command of so many bytes. */
+  /** Evicts keys before a read-only command. */
+  void evictBeforeRead();
+
+  /** Checks that there is memory for a command of this size; if not, the copy counts as full. */
   void ensureHeapFor(int commandBytes);
 }

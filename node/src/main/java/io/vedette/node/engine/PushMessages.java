@@ -2,8 +2,11 @@ package io.vedette.node.engine;
 
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.Session;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /**
@@ -23,6 +26,13 @@ public final class PushMessages {
   private List<Session> unflushed = new ArrayList<>();
   private Session running;
 
+  /** The blocked client whose command is being executed again, or null. */
+  private Session unblocking;
+
+  private final Queue<DeferredPush> deferred = new ArrayDeque<>();
+
+  private record DeferredPush(Session session, byte[] bytes) {}
+
   /**
    * @param later runs a task on the shard's thread, after what waits there already
    */
@@ -38,9 +48,28 @@ public final class PushMessages {
     running = session;
   }
 
-  /** Whose commands are being executed, or null. */
+  /** Returns the client whose command is being executed, or null. */
   Session running() {
-    return running;
+    return unblocking != null ? unblocking : running;
+  }
+
+  /**
+   * Holds back the messages that a blocked client's command causes until {@link #sendDeferred}, so
+   * that they follow its reply.
+   */
+  void beginDeferring(Session blocked) {
+    unblocking = blocked;
+  }
+
+  /** Called before the reply is sent, because a reply to a proxy is itself a push message. */
+  void endDeferring() {
+    unblocking = null;
+  }
+
+  void sendDeferred() {
+    for (DeferredPush next = deferred.poll(); next != null; next = deferred.poll()) {
+      push(next.session, next.bytes, 0, next.bytes.length);
+    }
   }
 
   boolean isRunning(Session session) {
@@ -49,6 +78,10 @@ public final class PushMessages {
 
   /** Sends bytes to a client; to the one whose command is executed, after the reply. */
   public void push(Session session, byte[] bytes, int offset, int length) {
+    if (unblocking != null) {
+      deferred.add(new DeferredPush(session, Arrays.copyOfRange(bytes, offset, offset + length)));
+      return;
+    }
     if (session == running) {
       own.raw(bytes, offset, length);
       return;

@@ -300,9 +300,8 @@ public final class ShardCore {
       server.onCrossProtocolAttack(session);
       return;
     }
-    if (spec != null && !spec.has(CommandFlag.READONLY) && !scriptScheduler.isPaused()) {
-      evictor.evictIfNeeded();
-      evictor.ensureHeapFor(batch.rawEnd(command) - batch.rawStart(command));
+    if (spec != null && !scriptScheduler.isPaused()) {
+      evictBefore(spec, batch, command);
     }
     if (spec != null && batch.hasPages() && commands.originalName(spec) != null) {
       batch.inlineLargeValues(command);
@@ -347,6 +346,17 @@ public final class ShardCore {
       reply.truncate(before);
       reply.error(TOO_LARGE);
     }
+  }
+
+  private void evictBefore(CommandSpec spec, CommandBatch batch, int command) {
+    if (spec.has(CommandFlag.READONLY)) {
+      evictor.evictBeforeRead();
+    } else {
+      evictor.evictIfNeeded();
+      evictor.ensureHeapFor(batch.rawEnd(command) - batch.rawStart(command));
+    }
+    // The client learns of evicted keys before it gets a reply that depends on their absence.
+    pushes.appendOwn(execContext.reply());
   }
 
   /**

@@ -50,6 +50,7 @@ public final class HeapSizer {
 
   private final IdleGcPolicy garbage = new IdleGcPolicy();
   private final AtomicLong dataBytes = new AtomicLong();
+  private volatile boolean isCollectionRequested;
   private boolean follows;
 
   /** In the heap after the last collection; {@link #ANY} until one was looked at. */
@@ -78,6 +79,11 @@ public final class HeapSizer {
     dataBytes.addAndGet(moreBytes);
   }
 
+  /** Requests a garbage collection within a second, regardless of the load. Thread-safe. */
+  void requestCollection() {
+    isCollectionRequested = true;
+  }
+
   private void lookForEver() {
     LockSupport.parkNanos(this, LOOK_EVERY_NS);
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
@@ -99,7 +105,8 @@ public final class HeapSizer {
       follow();
     }
     long data = dataBytes.get();
-    if (garbage.isDue(rateBytes, usedBytes(), data)) {
+    if (garbage.isDue(rateBytes, usedBytes(), data) || isCollectionRequested) {
+      isCollectionRequested = false;
       if (stopsNobody()) {
         System.gc();
       }

@@ -66,7 +66,7 @@ public final class ProxyPort implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger("Proxy");
 
-  private final Transport transport = Transport.best();
+  private final Transport transport;
   private final ProxyConfig config;
   private final EventLoopGroup group;
   private final Map<EventLoop, ProxyLoop> loops = new ConcurrentHashMap<>();
@@ -82,7 +82,10 @@ public final class ProxyPort implements AutoCloseable {
   private ProxyPort(ProxyConfig config) {
     this.config = config;
     this.number = config.port();
-    this.group = transport.newEventLoops(config.eventLoops(), "proxy", config.processors());
+    Transport.Loops started =
+        Transport.best().startEventLoops(config.eventLoops(), "proxy", config.processors());
+    this.transport = started.transport();
+    this.group = started.group();
   }
 
   /**

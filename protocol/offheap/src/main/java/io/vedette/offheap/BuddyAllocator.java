@@ -2,6 +2,7 @@ package io.vedette.offheap;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -26,9 +27,11 @@ final class BuddyAllocator {
 
   private final IntFunction<ByteBuffer> system;
   private final Runnable grown;
+  private final BooleanSupplier mayGrow;
   private final int[] heads = new int[MAX_ORDER + 1];
   private Slab[] slabs = {};
   private long usedPages;
+  private int uncheckedPages;
   private long touchedFreePages;
 
   /** The least of {@link #touchedFreePages} since {@link #takeUnused} was asked. */
@@ -40,8 +43,10 @@ final class BuddyAllocator {
   /**
    * @param system gives memory
    * @param grown to be run when {@link #memoryBytes} grows by what was said there
+   * @param mayGrow checked after every 4 MiB of allocations, which fail while it returns false
    */
-  BuddyAllocator(IntFunction<ByteBuffer> system, Runnable grown) {
+  BuddyAllocator(IntFunction<ByteBuffer> system, Runnable grown, BooleanSupplier mayGrow) {
+    this.mayGrow = mayGrow;
     this.system = system;
     this.grown = grown;
     Arrays.fill(heads, Slab.NONE);
@@ -50,6 +55,7 @@ final class BuddyAllocator {
   /** Some pages in a row, but perhaps fewer than wanted: then more are to be asked for. */
   synchronized Extent allocate(int wantedPages) {
     int wanted = Math.min(wantedPages, 1 << MAX_ORDER);
+    checkGrowth(wanted);
     int order = Integer.SIZE - Integer.numberOfLeadingZeros(wanted - 1);
     int at = find(order);
     if (at == Slab.NONE) {
@@ -70,6 +76,16 @@ final class BuddyAllocator {
       grown.run();
     }
     return new Extent(at, pages, slab.slice(page, pages));
+  }
+
+  private void checkGrowth(int pages) {
+    if (uncheckedPages + pages < 1 << MAX_ORDER) {
+      uncheckedPages += pages;
+    } else if (mayGrow.getAsBoolean()) {
+      uncheckedPages = 0;
+    } else {
+      throw new OutOfMemoryError("a large value does not fit within the process's memory limit");
+    }
   }
 
   /** The smallest free block of this order or more; else the largest that is worth it. */

@@ -4,6 +4,7 @@ import io.vedette.runtime.process.PeriodicTask;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The process-wide off-heap pool for large values. A background thread returns memory to the
@@ -21,9 +22,11 @@ public final class PageMemory {
 
   private static final long LOOK_EVERY_NS = 1_000_000_000;
 
+  private static volatile BooleanSupplier growthCheck = () -> true;
+
   private final Thread thread = new Thread(this::giveBackForEver, "pages");
   private final BuddyAllocator pool =
-      new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread));
+      new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.getAsBoolean());
   private final OffHeapUsageNotifier heap = new OffHeapUsageNotifier();
   private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -40,6 +43,14 @@ public final class PageMemory {
       memory.thread.start();
       return memory;
     }
+  }
+
+  /**
+   * Sets the check that runs after every few megabytes of allocations. While it returns false,
+   * allocations fail with an {@link OutOfMemoryError}.
+   */
+  public static void setGrowthCheck(BooleanSupplier check) {
+    growthCheck = check;
   }
 
   static PageMemory ofProcess() {

@@ -1,6 +1,7 @@
 package io.vedette.offheap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ class BuddyAllocatorTest {
 
   private int slabs;
   private int told;
+  private boolean mayGrow = true;
 
   private final BuddyAllocator pool =
       new BuddyAllocator(
@@ -22,7 +24,8 @@ class BuddyAllocatorTest {
             slabs++;
             return ByteBuffer.allocate(bytes);
           },
-          () -> told++);
+          () -> told++,
+          () -> mayGrow);
 
   @Test
   void restOfABlockIsUsedByOthers() {
@@ -31,6 +34,16 @@ class BuddyAllocatorTest {
     assertThat(first.pages()).isEqualTo(13);
     assertThat(second.firstPage()).isEqualTo(first.firstPage() + 14);
     assertThat(pool.usedBytes()).isEqualTo(15 * BuddyAllocator.PAGE_BYTES);
+  }
+
+  @Test
+  void allocationsFailWhileTheProcessMayNotGrow() {
+    mayGrow = false;
+    pool.allocate(LARGEST - 1);
+    assertThatThrownBy(() -> pool.allocate(1)).isInstanceOf(OutOfMemoryError.class);
+    assertThat(pool.usedBytes()).isEqualTo((LARGEST - 1L) * BuddyAllocator.PAGE_BYTES);
+    mayGrow = true;
+    assertThat(pool.allocate(1).pages()).isOne();
   }
 
   @Test
@@ -60,7 +73,7 @@ class BuddyAllocatorTest {
   @Property(tries = 100)
   void pagesBelongToOne(@ForAll long seed) {
     slabs = 0;
-    BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {});
+    BuddyAllocator many = new BuddyAllocator(ByteBuffer::allocate, () -> {}, () -> true);
     Random random = new Random(seed);
     List<Extent> taken = new ArrayList<>();
     boolean[] used = new boolean[4 * Slab.PAGES];

@@ -68,7 +68,7 @@ class PagedBytesTest {
 
   @Test
   void whatIsForgottenIsFoundByTheCollector() {
-    BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {});
+    BuddyAllocator pool = new BuddyAllocator(java.nio.ByteBuffer::allocate, () -> {}, () -> true);
     PageLeakTracker claims = new PageLeakTracker(pool);
     fillAndForget(claims);
     assertThat(pool.usedBytes()).isPositive();

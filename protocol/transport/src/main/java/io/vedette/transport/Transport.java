@@ -34,13 +34,15 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import jdk.net.ExtendedSocketOptions;
+import org.slf4j.LoggerFactory;
 
 /**
  * The kernel interfaces for socket I/O (io_uring, epoll and NIO), in order of preference. A channel
- * works only on an event loop of the same transport, so a process calls {@link #best} once and
- * creates everything from the result.
+ * works only on an event loop of the same transport, so its creator must use the transport that
+ * {@link #startEventLoops} returns.
  */
 public enum Transport {
   IO_URING(
@@ -67,6 +69,9 @@ public enum Transport {
       Class<? extends ServerChannel> unixServer,
       Class<? extends Channel> client) {}
 
+  /** Event loops and the transport that their channels must use. */
+  public record Loops(Transport transport, IoEventLoopGroup group) {}
+
   /**
    * System property that forces a transport by name: {@code io_uring}, {@code epoll}, {@code nio}.
    */
@@ -82,6 +87,8 @@ public enum Transport {
    * came while a read was under way would be told to nobody, and the connection would stay.
    */
   private static final String POLLS_ONCE_FOR_ALL = "io.netty.iouring.pollAddMultishotEnabled";
+
+  private static volatile boolean hasIoUringFailed;
 
   static {
     for (String choice : List.of(RECORDED, POLLS_ONCE_FOR_ALL)) {
@@ -140,10 +147,33 @@ public enum Transport {
 
   public boolean isAvailable() {
     return switch (this) {
-      case IO_URING -> IoUring.isAvailable();
+      case IO_URING -> !hasIoUringFailed && IoUring.isAvailable();
       case EPOLL -> Epoll.isAvailable();
       case NIO -> true;
     };
+  }
+
+  /**
+   * Starts event loops on this transport, or on the next best if the kernel refuses their io_uring
+   * rings. No probe can predict that, because the rings of all processes of a user count against
+   * {@code RLIMIT_MEMLOCK}. A transport that {@value #PROPERTY} names is not replaced.
+   */
+  public Loops startEventLoops(int count, String name, CpuList processors) {
+    try {
+      return new Loops(this, newEventLoops(count, name, processors));
+    } catch (IllegalStateException e) {
+      if (this != IO_URING || System.getProperty(PROPERTY) != null) {
+        throw e;
+      }
+      hasIoUringFailed = true;
+      Transport next = best();
+      LoggerFactory.getLogger("Server")
+          .warn(
+              "Using {} because io_uring cannot be set up: {}",
+              next.label(),
+              Objects.requireNonNullElse(e.getCause(), e).getMessage());
+      return next.startEventLoops(count, name, processors);
+    }
   }
 
   /** Event loops, one thread each, named {@code <name>-1} and up. */

@@ -125,6 +125,8 @@ public final class Launcher {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().put("VEDETTE_BUILD", "never");
+    // The new process shares this process's cgroup, so it must not claim the whole memory limit.
+    builder.environment().put("VEDETTE_CGROUP", "shared");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder
         .environment()

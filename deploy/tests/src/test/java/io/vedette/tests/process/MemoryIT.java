@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.client.RespClient;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
@@ -111,17 +109,8 @@ class MemoryIT {
       assertThat(Long.parseLong(info(client, "memory", "used_memory")))
           .isLessThan((LIMIT_MIB + 5) * MIB);
       assertThat(Long.parseLong(info(client, "stats", "evicted_keys"))).isGreaterThan(500);
-      assertThat(peakResidentBytes()).isLessThan((long) (1.3 * LIMIT_MIB * MIB) + OWN_MIB * MIB);
+      assertThat(vedette.peakResidentBytes()).isLessThan((long) (1.3 * LIMIT_MIB * MIB) + OWN_MIB * MIB);
     }
-  }
-
-  private static long peakResidentBytes() throws IOException {
-    Path status = Path.of("/proc/" + vedette.process().pid() + "/status");
-    return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith("VmHWM:"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
-        .findFirst()
-        .orElseThrow();
   }
 
   @Test

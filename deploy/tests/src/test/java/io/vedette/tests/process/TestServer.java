@@ -10,6 +10,7 @@ import io.vedette.cluster.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,15 @@ public final class TestServer implements AutoCloseable {
 
   ProcessId process() {
     return process;
+  }
+
+  long peakResidentBytes() throws IOException {
+    Path status = Path.of("/proc/" + process.pid() + "/status");
+    return Files.readAllLines(status).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The end of what it printed. */

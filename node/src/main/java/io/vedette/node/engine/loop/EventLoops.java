@@ -23,10 +23,11 @@ public final class EventLoops {
   private final List<MuxPorts> muxPorts = new ArrayList<>();
   private final List<Dialer> dialers = new ArrayList<>();
 
-  /** Starts the given number of loops on the given transport and processors. */
-  public EventLoops(Transport transport, int count, CpuList processors) {
-    this.transport = transport;
-    this.group = transport.newEventLoops(count, "loop", processors);
+  /** Starts the given number of loops on the given processors, if possible with that transport. */
+  public EventLoops(Transport preferred, int count, CpuList processors) {
+    Transport.Loops started = preferred.startEventLoops(count, "loop", processors);
+    this.transport = started.transport();
+    this.group = started.group();
     for (int i = 0; i < count; i++) {
       loops.add(group.next());
       muxPorts.add(new MuxPorts());

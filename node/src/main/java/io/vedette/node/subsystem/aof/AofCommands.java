@@ -22,8 +22,8 @@ public final class AofCommands {
       throw new CommandError(
           "ERR There is no append only file to rewrite; enable it with CONFIG SET appendonly yes");
     }
-    // The first base of a fresh AOF is nobody's rewrite: a request waits for it.
-    if (aof.rewrite().isShown()) {
+    // The base that is written at startup does not count as a rewrite; a request waits for it.
+    if (aof.isRewriting()) {
       throw new CommandError("ERR Background append only file rewriting already in progress");
     }
     x.reply()

@@ -33,7 +33,7 @@ public final class AofInfo {
   public static void report(StatsSink out, AppendOnlyFile aof, long nowNs) {
     AofRewrite rewrite = aof.rewrite();
     boolean enabled = aof.isEnabled();
-    boolean rewriting = rewrite.isShown();
+    boolean rewriting = aof.isRewriting();
     out.count("aof_enabled", enabled ? 1 : 0);
     out.count("aof_rewrite_in_progress", rewriting ? 1 : 0);
     out.count("aof_rewrite_scheduled", aof.awaitsRewrite() ? 1 : 0);

@@ -364,6 +364,11 @@ final class AofLifecycle {
         && (state == State.OFF || state == State.REPLACED || state == State.LOST);
   }
 
+  /** Whether that base begins as soon as the directory is ready, because nothing else delays it. */
+  boolean isPreparingFirstBase() {
+    return awaitsFirstBase() && state == State.OFF && !bases.isBusy();
+  }
+
   boolean isClosing() {
     return state == State.ENDING;
   }

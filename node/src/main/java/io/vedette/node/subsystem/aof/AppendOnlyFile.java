@@ -288,6 +288,14 @@ public final class AppendOnlyFile implements Durability {
     return life.rewrite();
   }
 
+  /**
+   * Whether clients see a rewrite in progress. As in Redis, this is so directly after {@code CONFIG
+   * SET appendonly yes}.
+   */
+  boolean isRewriting() {
+    return life.rewrite().isShown() || life.isPreparingFirstBase();
+  }
+
   /** Whether a rewrite, or the creation of the first base file, is waiting to begin. */
   boolean awaitsRewrite() {
     return life.rewrite().isScheduled() || life.awaitsFirstBase();

@@ -6,6 +6,7 @@ import io.vedette.node.engine.PartialWriteError;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.WriteStream;
+import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
@@ -19,8 +20,8 @@ import java.util.Locale;
 import java.util.concurrent.Executor;
 
 /**
- * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before a command that
- * needs memory, for as long as the eviction tenacity allows, and continues between later commands.
+ * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before each command,
+ * for as long as the eviction tenacity allows, and continues between later commands.
  * Confined to the shard's thread.
  */
 public final class MaxMemoryEnforcer implements EvictionHook {
@@ -33,6 +34,9 @@ public final class MaxMemoryEnforcer implements EvictionHook {
   private static final long MICROS_NS = 1000;
 
   private static final int LONG_COMMAND_BYTES = 64 * 1024;
+
+  /** The process's memory is measured after writes of this total size. */
+  private static final int CHECK_EVERY_BYTES = 1024 * 1024;
 
   /** Up to here a step of tenacity adds 50 microseconds, beyond it 15 percent. */
   private static final int LINEAR_TENACITY = 10;
@@ -59,11 +63,12 @@ public final class MaxMemoryEnforcer implements EvictionHook {
   private long clientBytes;
   private int ticksUnmeasured;
 
-  /** What the process was told that the copy holds. */
-  private long reportedBytes;
+  private long reportedDataBytes;
+  private long reportedLogBytes;
 
   private long peakBytes;
   private boolean full;
+  private long uncheckedBytes;
   private boolean continues;
   private long overSinceMs;
   private long totalOverMs;
@@ -88,11 +93,11 @@ public final class MaxMemoryEnforcer implements EvictionHook {
 
   /** Has new settings count at once. */
   public void settingsChanged() {
-    limitBytes = share.of(settings.maxBytes);
+    updateShare();
     proceed();
   }
 
-  /** Makes room before a command, as far as time allows. */
+  @Override
   public void evictIfNeeded() {
     if (countedBytes() > limitBytes) {
       evict();
@@ -101,12 +106,26 @@ public final class MaxMemoryEnforcer implements EvictionHook {
     }
   }
 
+  /** A read does not repeat a search that found nothing to evict; the next tick does. */
+  @Override
+  public void evictBeforeRead() {
+    if (!full) {
+      evictIfNeeded();
+    }
+  }
+
   /**
-   * Makes sure of the heap for a long command, once the collector has freed what it can: a write
-   * that ended in its midst for want of memory would end the process.
+   * A long command gets a trial allocation, because running out of heap in the middle of a write
+   * would stop the process.
    */
   @Override
   public void ensureHeapFor(int commandBytes) {
+    uncheckedBytes += commandBytes;
+    if (uncheckedBytes + Math.abs(dataBytes() - reportedDataBytes) >= CHECK_EVERY_BYTES) {
+      uncheckedBytes = 0;
+      updateShare();
+      share.processLimit().checkHeap();
+    }
     if (commandBytes < LONG_COMMAND_BYTES) {
       return;
     }
@@ -118,9 +137,9 @@ public final class MaxMemoryEnforcer implements EvictionHook {
     }
   }
 
-  /** Whether no room could be made for the command that runs or is to run. */
+  /** Returns whether commands that need memory must be refused. */
   public boolean isFull() {
-    return full;
+    return full || share.isExhausted();
   }
 
   /** Does what time asks for; to be called about ten times a second. */
@@ -129,12 +148,26 @@ public final class MaxMemoryEnforcer implements EvictionHook {
       ticksUnmeasured = 0;
       clientBytes = measureClients();
     }
-    long heldBytes = countedBytes();
-    share.changed(heldBytes - reportedBytes);
-    reportedBytes = heldBytes;
-    limitBytes = share.of(settings.maxBytes);
+    updateShare();
     peakBytes = Math.max(peakBytes, usedBytes());
+    share.processLimit().tick();
     evictIfNeeded();
+  }
+
+  /** Reports this copy's memory to the process, and recomputes its limit. */
+  private void updateShare() {
+    ReplicationLog log = stream.log();
+    long dataBytes = dataBytes();
+    long logBytes = log.memoryBytes();
+    share.changed(dataBytes - reportedDataBytes, logBytes - reportedLogBytes);
+    reportedDataBytes = dataBytes;
+    reportedLogBytes = logBytes;
+    limitBytes = share.of(settings.maxBytes);
+    if (evicts()) {
+      // Only the backlog counts here: a lagging replica must not cost keys.
+      long backlogBytes = log.keepsBacklog() ? Math.min(logBytes, log.backlogBytes()) : 0;
+      limitBytes = Math.min(limitBytes, withOverhead(share.evictionThresholdBytes(backlogBytes)));
+    }
   }
 
   private void evict() {
@@ -172,13 +205,19 @@ public final class MaxMemoryEnforcer implements EvictionHook {
     overSinceMs = 0;
   }
 
-  /** The collector's own tables take about an eighth of what it looks after. */
   private long countedBytes() {
-    long data =
-        keyspace.memoryBytes()
-            + keyspace.locks().memoryBytes()
-            + keyspace.commitRecords().memoryBytes();
-    return data + (data >> 3) + clientBytes;
+    return withOverhead(dataBytes()) + clientBytes;
+  }
+
+  /** Adds an eighth for the garbage collector's tables. */
+  private static long withOverhead(long dataBytes) {
+    return dataBytes + (dataBytes >> 3);
+  }
+
+  private long dataBytes() {
+    return keyspace.memoryBytes()
+        + keyspace.locks().memoryBytes()
+        + keyspace.commitRecords().memoryBytes();
   }
 
   private long budgetNs() {

@@ -1,50 +1,82 @@
 package io.vedette.node.subsystem.memory;
 
+import io.vedette.node.machine.ProcessMemoryLimit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /**
  * Divides a process's memory equally among its shard copies. A master must not use memory that
  * other copies leave free, because its replicas run on nodes where that memory may be taken.
+ * Thread-safe.
  */
 public final class MemoryShare {
-  private final long roomBytes;
-  private final LongConsumer changes;
+  /** A copy that evicts leaves this much for writes that its replicas have not read yet. */
+  private static final long REPLICA_LAG_BYTES = 16L << 20;
+
+  private final long capacityBytes;
+  private final long maxLiveBytes;
+  private final ProcessMemoryLimit processLimit;
+  private final LongConsumer dataChanges;
   private final AtomicInteger copies = new AtomicInteger();
+  private final AtomicLong liveBytes = new AtomicLong();
 
   /**
-   * Divides what there is.
+   * Creates the shares of one process.
    *
-   * @param roomBytes most that all copies together may hold, whatever is configured
-   * @param changes told by all of them how many bytes more, or less, they hold
+   * @param dataChanges receives each change in the bytes of data that a copy holds
    */
-  public MemoryShare(long roomBytes, LongConsumer changes) {
-    this.roomBytes = roomBytes;
-    this.changes = changes;
+  MemoryShare(HeapCapacity heap, ProcessMemoryLimit processLimit, LongConsumer dataChanges) {
+    this.capacityBytes = heap.dataBytes();
+    this.maxLiveBytes = heap.liveBytes();
+    this.processLimit = processLimit;
+    this.dataChanges = dataChanges;
   }
 
-  /** A copy holds so many bytes more, or less, than before. */
-  void changed(long moreBytes) {
-    changes.accept(moreBytes);
+  ProcessMemoryLimit processLimit() {
+    return processLimit;
   }
 
-  /** There is one copy more. */
+  /** Records by how much a copy's data and replication log have grown or shrunk. */
+  void changed(long dataBytes, long logBytes) {
+    dataChanges.accept(dataBytes);
+    liveBytes.addAndGet(dataBytes + logBytes);
+  }
+
+  /** Returns whether the process has no memory for further writes, regardless of the shares. */
+  boolean isExhausted() {
+    return liveBytes.get() > maxLiveBytes || processLimit.isNear();
+  }
+
+  /** Adds a copy. */
   public void joined() {
     copies.incrementAndGet();
   }
 
-  /** There is one copy less. */
+  /** Removes a copy. */
   public void left() {
     copies.decrementAndGet();
   }
 
   /**
-   * Returns one copy's share of a configured limit. With 0 (no limit), one copy may use all
+   * Returns one copy's share of {@code maxmemory}. With 0 (no limit), one copy may use all
    * available memory.
    */
   long of(long limitBytes) {
-    return limitBytes == 0
-        ? roomBytes
-        : Math.min(limitBytes, roomBytes) / Math.max(1, copies.get());
+    return limitBytes == 0 ? capacityBytes : Math.min(limitBytes, capacityBytes) / copyCount();
+  }
+
+  /**
+   * Returns how much data a copy that evicts may hold beside its backlog. Eviction must start
+   * before the process {@linkplain #isExhausted is exhausted}, or a cache would refuse writes.
+   */
+  long evictionThresholdBytes(long backlogBytes) {
+    long share = maxLiveBytes / copyCount();
+    long lagBytes = backlogBytes == 0 ? 0 : REPLICA_LAG_BYTES / copyCount();
+    return Math.max(share / 4, share - share / 32 - backlogBytes - lagBytes);
+  }
+
+  private int copyCount() {
+    return Math.max(1, copies.get());
   }
 }

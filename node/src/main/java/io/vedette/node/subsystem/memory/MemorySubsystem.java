@@ -7,9 +7,11 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.WriteStream;
 import io.vedette.node.machine.HeapSizer;
+import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.offheap.PageMemory;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.config.Directive;
 import io.vedette.store.keyspace.AccessClock;
@@ -62,15 +64,17 @@ public final class MemorySubsystem implements Subsystem {
               LAZYFREE_LAZY_SERVER_DEL),
           MemoryInfo.METRICS);
 
-  /** What the copies of this process have together. */
+  /** Starts managing the memory of this process, and returns the share of its copies. */
   public static MemoryShare ofThisProcess() {
     HeapSizer heap = HeapSizer.begin();
-    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), heap::dataChanged);
+    ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
+    PageMemory.setGrowthCheck(limit::checkOffHeap);
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, limit, heap::dataChanged);
   }
 
   /** Returns the memory share for an embedded server, whose application manages the heap. */
   public static MemoryShare ofGuest() {
-    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS.dataBytes(), _ -> {});
+    return new MemoryShare(HeapCapacity.OF_THIS_PROCESS, ProcessMemoryLimit.none(), _ -> {});
   }
 
   private final ShardCopyContext copy;

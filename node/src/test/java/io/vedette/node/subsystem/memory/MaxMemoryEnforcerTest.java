@@ -144,14 +144,20 @@ class MaxMemoryEnforcerTest {
   }
 
   @Test
-  void severalCopiesShareTheLimitEvenly() {
-    MemoryShare share = new MemoryShare(1000, _ -> {});
-    share.joined();
-    assertThat(share.of(0)).isEqualTo(1000);
-    assertThat(share.of(600)).isEqualTo(600);
-    share.joined();
-    share.joined();
-    assertThat(share.of(600)).isEqualTo(200);
-    assertThat(share.of(6000)).isEqualTo(333);
+  void aReadEvictsAndItsClientIsToldBeforeTheReply() {
+    client.send("HELLO 3");
+    client.send("CLIENT TRACKING ON");
+    client.send("SETEX v 1000 x");
+    client.send("GET v");
+    set("maxmemory-policy", "volatile-random", "maxmemory", "300kb");
+    client.send("SETBIT big 8000000 0");
+    assertThat(client.send("GETBIT big 0")).isEqualTo(">2 $10 invalidate *1 $1 v :0");
+  }
+
+  @Test
+  void aStringCreatedAtAnOffsetTakesOnlyItsLength() {
+    long before = rig.memory.usedBytes();
+    client.send("SETRANGE sparse 100000 x");
+    assertThat(rig.memory.usedBytes() - before).isBetween(100_000L, 120_000L);
   }
 }

@@ -51,6 +51,20 @@ class CacheInvalidationTest {
   }
 
   @Test
+  void anUnblockedCommandRepliesBeforeItsInvalidation() {
+    writer.send("RPUSH k a");
+    reads("CLIENT TRACKING ON", "LRANGE k 0 -1", "BLMOVE source k LEFT LEFT 0");
+    assertThat(heardAfter("RPUSH source b")).isEqualTo("$1 b " + OF_K);
+  }
+
+  @Test
+  void noLoopDoesNotHideTheWriteOfAnUnblockedClient() {
+    reads("CLIENT TRACKING ON NOLOOP", "LRANGE k 0 -1");
+    writer.send("BLMOVE source k LEFT LEFT 0");
+    assertThat(reader.send("RPUSH source b")).isEqualTo(":1 " + OF_K);
+  }
+
+  @Test
   void expiryAndFlushingAreTold() {
     reads("CLIENT TRACKING ON");
     writer.send("SET k 1 PX 10");

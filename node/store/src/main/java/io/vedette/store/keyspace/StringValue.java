@@ -81,7 +81,8 @@ public final class StringValue implements Value {
       pages.copyTo(0, now, 0, length);
       replace(now, length);
     } else if (end > bytes.length) {
-      bytes = Arrays.copyOf(bytes, capacityFor(end));
+      // Only a string that has grown once is likely to grow again.
+      bytes = Arrays.copyOf(bytes, length == 0 ? end : capacityFor(end));
     }
     System.arraycopy(source, offset, bytes, at, count);
     length = Math.max(length, end);

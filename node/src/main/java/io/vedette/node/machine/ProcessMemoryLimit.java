@@ -1,0 +1,125 @@
+package io.vedette.node.machine;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Compares the memory that the process really uses with its limit, such as that of its container.
+ * The maximum heap size alone does not keep the process within the limit, because large values and
+ * socket buffers lie outside the heap, and the JVM returns unused heap only after some seconds.
+ * Thread-safe.
+ */
+public final class ProcessMemoryLimit {
+  /** The system property in which the launcher passes the limit, in bytes. */
+  public static final String PROPERTY = "vedette.memory.limit";
+
+  /** Left for mapped program files and for the kernel's socket buffers. */
+  private static final long RESERVED_BYTES = 16L << 20;
+
+  /** Left for values that are still being received when writes begin to be refused. */
+  private static final long IN_FLIGHT_BYTES = 16L << 20;
+
+  /** Well below the default failure detection time. */
+  private static final int MAX_STALL_MS = 100;
+
+  private static final String ANONYMOUS = "RssAnon:";
+
+  /**
+   * A measurement of the process's memory.
+   *
+   * @param heapUsedBytes the part of the heap that holds objects, including garbage
+   * @param otherBytes all memory outside the heap
+   */
+  public record Footprint(long heapBytes, long heapUsedBytes, long otherBytes) {}
+
+  private final long limitBytes;
+  private final Supplier<Footprint> meter;
+  private final Runnable collectGarbage;
+  private volatile boolean isNear;
+
+  /** Creates a limit; 0 stands for none. */
+  public ProcessMemoryLimit(long limitBytes, Supplier<Footprint> meter, Runnable collectGarbage) {
+    this.limitBytes = limitBytes;
+    this.meter = meter;
+    this.collectGarbage = collectGarbage;
+  }
+
+  /** Returns a limit that is never reached. */
+  public static ProcessMemoryLimit none() {
+    return new ProcessMemoryLimit(0, ProcessMemoryLimit::measure, () -> {});
+  }
+
+  /** Returns the limit that the launcher has found for this process. */
+  public static ProcessMemoryLimit ofThisProcess(HeapSizer heap) {
+    return new ProcessMemoryLimit(
+        Long.getLong(PROPERTY, 0), ProcessMemoryLimit::measure, heap::requestCollection);
+  }
+
+  /** Returns whether the last measurement was so near the limit that writes must be refused. */
+  public boolean isNear() {
+    return isNear;
+  }
+
+  /** Measures again if the limit is near, so that writes resume once the heap has shrunk. */
+  public void tick() {
+    if (isNear) {
+      update();
+    }
+  }
+
+  /**
+   * Measures, and stalls the caller briefly if garbage is about to grow the heap beyond the limit.
+   * The JVM does the same only at the maximum heap size.
+   */
+  public void checkHeap() {
+    for (int ms = 0; limitBytes > 0 && ms < MAX_STALL_MS; ms++) {
+      Footprint now = update();
+      if (now.heapUsedBytes + now.otherBytes + RESERVED_BYTES + IN_FLIGHT_BYTES <= limitBytes) {
+        return;
+      }
+      LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  /** Measures, and returns whether more off-heap memory may be allocated. */
+  public boolean checkOffHeap() {
+    return limitBytes == 0 || freeBytes(update()) >= 0;
+  }
+
+  private Footprint update() {
+    Footprint now = meter.get();
+    isNear = freeBytes(now) < IN_FLIGHT_BYTES;
+    if (isNear) {
+      collectGarbage.run();
+    }
+    return now;
+  }
+
+  private long freeBytes(Footprint now) {
+    return limitBytes - RESERVED_BYTES - now.heapBytes - now.otherBytes;
+  }
+
+  /** ZGC's heap is shared memory, so it is not part of the anonymous memory. */
+  private static Footprint measure() {
+    Runtime heap = Runtime.getRuntime();
+    long heapBytes = heap.totalMemory();
+    return new Footprint(heapBytes, heapBytes - heap.freeMemory(), anonymousBytes());
+  }
+
+  private static long anonymousBytes() {
+    try (FileInputStream file = new FileInputStream("/proc/self/status")) {
+      String status = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+      int at = status.indexOf(ANONYMOUS);
+      if (at < 0) {
+        return 0;
+      }
+      String kilobytes = status.substring(at + ANONYMOUS.length(), status.indexOf("kB", at));
+      return Long.parseLong(kilobytes.strip()) << 10;
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+}

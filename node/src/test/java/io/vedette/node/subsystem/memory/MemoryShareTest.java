@@ -1,0 +1,45 @@
+package io.vedette.node.subsystem.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.machine.ProcessMemoryLimit;
+import org.junit.jupiter.api.Test;
+
+class MemoryShareTest {
+  private static final long MIB = 1 << 20;
+
+  private final MemoryShare share =
+      new MemoryShare(new HeapCapacity(364 * MIB), ProcessMemoryLimit.none(), _ -> {});
+
+  @Test
+  void copiesShareTheLimitEqually() {
+    share.joined();
+    assertThat(share.of(0)).isEqualTo(300 * MIB);
+    assertThat(share.of(600)).isEqualTo(600);
+    share.joined();
+    share.joined();
+    assertThat(share.of(600)).isEqualTo(200);
+    assertThat(share.of(6000 * MIB)).isEqualTo(100 * MIB);
+  }
+
+  @Test
+  void theDataAndLogsOfAllCopiesTogetherExhaustTheProcess() {
+    share.changed(130 * MIB, 16 * MIB);
+    share.changed(130 * MIB, 16 * MIB);
+    assertThat(share.isExhausted()).isFalse();
+    share.changed(0, 30 * MIB);
+    assertThat(share.isExhausted()).isTrue();
+    share.changed(0, -30 * MIB);
+    assertThat(share.isExhausted()).isFalse();
+  }
+
+  @Test
+  void copiesThatEvictDoNotExhaustTheProcess() {
+    share.joined();
+    share.joined();
+    share.joined();
+    long backlogBytes = 16 * MIB;
+    share.changed(3 * share.evictionThresholdBytes(backlogBytes), 3 * backlogBytes + 16 * MIB);
+    assertThat(share.isExhausted()).isFalse();
+  }
+}
