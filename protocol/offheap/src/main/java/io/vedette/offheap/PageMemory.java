@@ -26,7 +26,8 @@ public final class PageMemory {
 
   private final Thread thread = new Thread(this::giveBackForEver, "pages");
   private final BuddyAllocator pool =
-      new BuddyAllocator(SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.getAsBoolean());
+      new BuddyAllocator(
+          SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.getAsBoolean());
   private final OffHeapUsageNotifier heap = new OffHeapUsageNotifier();
   private final PageLeakTracker leakTracker = new PageLeakTracker(pool);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

@@ -109,7 +109,8 @@ class MemoryIT {
       assertThat(Long.parseLong(info(client, "memory", "used_memory")))
           .isLessThan((LIMIT_MIB + 5) * MIB);
       assertThat(Long.parseLong(info(client, "stats", "evicted_keys"))).isGreaterThan(500);
-      assertThat(vedette.peakResidentBytes()).isLessThan((long) (1.3 * LIMIT_MIB * MIB) + OWN_MIB * MIB);
+      assertThat(vedette.peakResidentBytes())
+          .isLessThan((long) (1.3 * LIMIT_MIB * MIB) + OWN_MIB * MIB);
     }
   }
 

@@ -20,9 +20,9 @@ import java.util.Locale;
 import java.util.concurrent.Executor;
 
 /**
- * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before each command,
- * for as long as the eviction tenacity allows, and continues between later commands.
- * Confined to the shard's thread.
+ * Keeps a shard copy within its share of {@code maxmemory}. It evicts keys before each command, for
+ * as long as the eviction tenacity allows, and continues between later commands. Confined to the
+ * shard's thread.
  */
 public final class MaxMemoryEnforcer implements EvictionHook {
   private static final byte[] DELETE = "DEL".getBytes(StandardCharsets.US_ASCII);
