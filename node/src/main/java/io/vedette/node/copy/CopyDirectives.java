@@ -2,6 +2,7 @@ package io.vedette.node.copy;
 
 import io.vedette.http.WebDirectives;
 import io.vedette.node.subsystem.acl.AccessDirectives;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -43,8 +44,12 @@ public final class CopyDirectives {
     all.add(Watchdog.EXIT);
     all.addAll(NoOpDirectives.all());
     all.addAll(UnsupportedDirectives.all());
-    all.addAll(ValkeyDirectives.all());
+    all.addAll(NewerDirectives.all());
+    boolean isNode = more.contains(ClusterDirectives.CLUSTER_CLIENTS);
+    for (Directive<?> directive : ClusterDirectives.dependent()) {
+      all.add(isNode ? directive : directive.noOp("a standalone server has no cluster clients"));
+    }
     all.addAll(more);
-    return Directives.of(all).alsoNamed(ValkeyDirectives.NAMES);
+    return Directives.of(all).alsoNamed(NewerDirectives.NAMES);
   }
 }

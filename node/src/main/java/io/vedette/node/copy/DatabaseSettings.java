@@ -1,6 +1,6 @@
 package io.vedette.node.copy;
 
-import io.vedette.node.subsystem.slots.SlotsSubsystem;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.runtime.config.ConfigSet;
@@ -38,7 +38,7 @@ public final class DatabaseSettings {
   /** Lazy holder: loaded on first use. */
   private static final class Known {
     static final Directives DIRECTIVES =
-        CopyDirectives.with(List.of(SlotsSubsystem.CLUSTER_CLIENTS));
+        CopyDirectives.with(List.of(ClusterDirectives.CLUSTER_CLIENTS));
   }
 
   private final ConfigSet config;
@@ -63,7 +63,12 @@ public final class DatabaseSettings {
     return Optional.<Directive<?>>ofNullable(Known.DIRECTIVES.find(name.toLowerCase(Locale.ROOT)))
         .filter(directive -> !directive.isGuarded())
         .map(Directive::name)
-        .filter(proper -> !OWN.contains(proper) && !proper.startsWith("tls-"));
+        .filter(
+            proper -> !OWN.contains(proper) && !isAddress(proper) && !proper.startsWith("tls-"));
+  }
+
+  private static boolean isAddress(String name) {
+    return ClusterDirectives.ADDRESS.stream().anyMatch(directive -> directive.name().equals(name));
   }
 
   /**
@@ -82,6 +87,11 @@ public final class DatabaseSettings {
   }
 
   private void take(String name, String value) {
+    if (isAddress(name)) {
+      // Earlier releases stored it without effect. Now it would give all nodes the same address.
+      log.accept("Ignoring the database-wide value of " + name + "; set it on each node instead");
+      return;
+    }
     try {
       config.change(List.of(name, value), false);
     } catch (InvalidValueException e) {

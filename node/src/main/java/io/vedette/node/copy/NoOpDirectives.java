@@ -6,11 +6,11 @@ import java.util.List;
 
 /** Redis directives that are accepted but need no effect in Vedette. They have Redis's defaults. */
 final class NoOpDirectives {
-  private static final String COLLECTED = "the JVM frees and compacts memory in the background";
+  static final String COLLECTED = "the JVM frees and compacts memory in the background";
   private static final String STEADY =
       "hash tables grow incrementally, expired keys are found without sampling, and"
           + " periodic tasks use their own timers";
-  private static final String DISKLESS =
+  static final String DISKLESS =
       "full resyncs are always diskless on both sides and do not fork, and writes to"
           + " replicas are batched";
   private static final String LOGGED =
@@ -28,7 +28,7 @@ final class NoOpDirectives {
   private static final String FAILURES =
       "a write that fails only on a replica is counted, and replication continues";
   private static final String NO_MODULES = "modules are not supported";
-  private static final String NO_CLUSTER = "these apply only with cluster-enabled yes";
+  static final String NO_CLUSTER = "the sentinels manage the cluster, and there is no cluster bus";
 
   private NoOpDirectives() {}
 
@@ -117,13 +117,10 @@ final class NoOpDirectives {
         text("cluster-config-file", "nodes.conf", NO_CLUSTER).immutable(),
         number("cluster-node-timeout", 15_000, 0, Long.MAX_VALUE, NO_CLUSTER),
         number("cluster-port", 0, 0, 65_535, NO_CLUSTER).immutable(),
-        text("cluster-announce-ip", "", NO_CLUSTER),
-        text("cluster-announce-hostname", "", NO_CLUSTER),
-        text("cluster-announce-human-nodename", "", NO_CLUSTER),
-        number("cluster-announce-port", 0, 0, 65_535, NO_CLUSTER),
-        number("cluster-announce-bus-port", 0, 0, 65_535, NO_CLUSTER),
-        number("cluster-announce-tls-port", 0, 0, 65_535, NO_CLUSTER),
-        choice("cluster-preferred-endpoint-type", EndpointType.IP, NO_CLUSTER),
+        text(
+            "cluster-announce-human-nodename",
+            "",
+            "log messages identify a node by its name directive"),
         number("cluster-migration-barrier", 1, 0, Integer.MAX_VALUE, NO_CLUSTER),
         yesNo("cluster-allow-replica-migration", true, NO_CLUSTER),
         yesNo("cluster-require-full-coverage", true, NO_CLUSTER),
@@ -165,7 +162,9 @@ final class NoOpDirectives {
   private enum DisklessLoad {
     DISABLED,
     ON_EMPTY_DB,
-    SWAPDB
+    SWAPDB,
+    FLUSHDB,
+    FLUSH_BEFORE_LOAD
   }
 
   private enum PropagationErrors {
@@ -178,11 +177,5 @@ final class NoOpDirectives {
     NO,
     YES,
     LOCAL
-  }
-
-  private enum EndpointType {
-    IP,
-    HOSTNAME,
-    UNKNOWN_ENDPOINT
   }
 }

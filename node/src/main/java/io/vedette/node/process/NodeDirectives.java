@@ -3,8 +3,8 @@ package io.vedette.node.process;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.proxy.ProxyDirectives;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
-import io.vedette.node.subsystem.slots.SlotsSubsystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -57,7 +57,7 @@ public final class NodeDirectives {
         PROXY_PORT,
         TRUNK_MIN_COPIES,
         DrillSubsystem.ENABLE_DRILLS,
-        SlotsSubsystem.CLUSTER_CLIENTS,
+        ClusterDirectives.CLUSTER_CLIENTS,
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.ATOMIC);

@@ -30,6 +30,15 @@ class DatabaseSettingsTest {
   }
 
   @Test
+  void anAnnouncedAddressIsNeverDatabaseWide() {
+    assertThat(DatabaseSettings.nameOf("cluster-announce-ip")).isEmpty();
+    assertThat(DatabaseSettings.nameOf("cluster-preferred-endpoint-type")).isPresent();
+    settings.applySettings(Map.of("cluster-announce-ip", "192.0.2.1"));
+    assertThat(value("cluster-announce-ip")).isEmpty();
+    assertThat(log).singleElement().asString().endsWith("set it on each node instead");
+  }
+
+  @Test
   void whatIsNotPossibleHereIsToldAndKeepsNothingElseAway() {
     settings.applySettings(Map.of("of-a-later-release", "1", "hll-sparse-max-bytes", "100"));
     assertThat(value("hll-sparse-max-bytes")).isEqualTo("100");

@@ -49,6 +49,7 @@ public final class HealthMonitor {
   private final Map<String, Map<String, CopyFailureDetector>> copies = new HashMap<>();
   private final DownQuorum detector;
   private final DownVoteSender downVoteSender;
+  private final ClusterStatusSender statusSender;
   private final AdvertisedProxy advertisedProxy;
   private final Set<Endpoint> downedMembers = new HashSet<>();
   private final DesiredState desiredState;
@@ -62,6 +63,7 @@ public final class HealthMonitor {
     this.advertisedProxy = new AdvertisedProxy(config.database());
     this.detector = new DownQuorum(config.quorum());
     this.downVoteSender = new DownVoteSender(config, ledger);
+    this.statusSender = new ClusterStatusSender(config.control(), members, copies.values());
     this.desiredState = new DesiredState(config);
     config.peers().forEach(peer -> peers.put(peer, new PeerObservation(peer)));
   }
@@ -115,6 +117,9 @@ public final class HealthMonitor {
     if (!announce.database().equals(config.database())) {
       return;
     }
+    if (announce.role() == Role.NODE) {
+      statusSender.onAnnounce(announce, nowMs, out);
+    }
     members.onAnnounce(announce, nowMs);
     if (isOutdated(announce.known())) {
       TopologyUpdate update = new TopologyUpdate(config.control(), ledger.committed());
@@ -153,6 +158,7 @@ public final class HealthMonitor {
     if (!copy.onReport(report, awake.at(nowMs), nowMs)) {
       return;
     }
+    statusSender.onReport(before, report, nowMs, out);
     CopyLocation place = copy.copy();
     boolean newProcess = before.isPresent() && before.get().incarnation() != report.incarnation();
     if (newProcess) {

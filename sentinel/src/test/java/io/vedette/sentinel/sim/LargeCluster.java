@@ -4,6 +4,7 @@ import io.vedette.control.lease.Lease;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
+import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
@@ -293,7 +294,7 @@ final class LargeCluster {
             copy(check.shard()).ifPresent(copy -> send(check.from(), copy.onCheck(check)));
         case Fence fence ->
             copy(fence.shard()).ifPresent(copy -> send(fence.from(), copy.onFence(fence)));
-        case Published _ -> {
+        case Published _, ClusterStatus _ -> {
           // Nobody listens.
         }
         case CatchUp asked ->

@@ -4,6 +4,7 @@ import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.lease.SuspendAwareClock;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
@@ -178,7 +179,7 @@ final class SimNode extends Process {
               () ->
                   Optional.ofNullable(copies.get(fence.shard()))
                       .ifPresent(copy -> copy.onFence(fence)));
-      case Published _ -> {
+      case Published _, ClusterStatus _ -> {
         // Nobody listens.
       }
     }

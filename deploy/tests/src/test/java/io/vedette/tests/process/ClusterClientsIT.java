@@ -202,6 +202,53 @@ class ClusterClientsIT {
     }
   }
 
+  @Test
+  @Order(1)
+  void everyNodeReportsAnAnnouncedAddressAndTheStateOfAllCopies() throws Exception {
+    Address asked = cluster.masterOf(0);
+    Address announcing = cluster.masterOf(1);
+    try {
+      set(announcing, "cluster-announce-hostname", "db1.example");
+      set(asked, "cluster-preferred-endpoint-type", "hostname");
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(Servers.call(asked, "CLUSTER", "NODES").text())
+                      .containsPattern(":" + announcing.port() + "@\\d+,db1.example master")
+                      .doesNotContain("disconnected"));
+      assertThat(Servers.call(asked, "GET", "a"))
+          .asString()
+          .contains("MOVED 15495 db1.example:" + announcing.port());
+    } finally {
+      set(asked, "cluster-preferred-endpoint-type", "ip");
+      set(announcing, "cluster-announce-hostname", "");
+    }
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .until(() -> !Servers.call(asked, "CLUSTER", "NODES").text().contains("db1.example"));
+    commands.set("a", "1");
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        Servers.call(asked, "CLUSTER", "SHARDS")
+                            .items()
+                            .getLast()
+                            .fields()
+                            .get("nodes")
+                            .items())
+                    .hasSizeGreaterThan(1)
+                    .noneMatch(
+                        node ->
+                            node.fields().get("replication-offset").equals(new Reply.Number(0))));
+  }
+
+  private static void set(Address copy, String directive, String value) throws IOException {
+    assertThat(Servers.call(copy, "CONFIG", "SET", directive, value).text()).isEqualTo("OK");
+  }
+
   /** redis-cli asks for them when it starts. */
   @Test
   @Order(0)

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.vedette.node.engine.ClientInputQueue;
 import io.vedette.node.engine.ShardInbox;
 import io.vedette.node.engine.ShardMessage;
@@ -417,6 +418,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
       ended = true;
       disconnected();
     }
+  }
+
+  @Override
+  public boolean isEncrypted() {
+    return channel.pipeline().get(SslHandler.class) != null;
   }
 
   /** As Redis writes it; all clients of a unix socket have its path, and no port. */

@@ -49,9 +49,9 @@ final class ClusterCommands {
   /** What each command does. */
   Map<String, CommandHandler> handlers() {
     Map<String, CommandHandler> all = new LinkedHashMap<>();
-    all.put("cluster|slots", x -> replies().slots(x.reply()));
-    all.put("cluster|shards", x -> replies().shards(x.reply()));
-    all.put("cluster|nodes", x -> x.reply().verbatim(replies().nodes(copy.clock().wallMs())));
+    all.put("cluster|slots", x -> replies(x).slots(x.reply()));
+    all.put("cluster|shards", x -> replies(x).shards(x.reply()));
+    all.put("cluster|nodes", x -> x.reply().verbatim(replies(x).nodes(copy.clock().wallMs())));
     all.put("cluster|info", x -> x.reply().verbatim(state()));
     all.put("cluster|myid", x -> x.reply().bulk(ownId()));
     all.put("cluster|myshardid", x -> x.reply().bulk(known().shardId(membership.shard())));
@@ -93,8 +93,15 @@ final class ClusterCommands {
     return map;
   }
 
-  private ClusterReplies replies() {
-    return new ClusterReplies(known(), surroundings);
+  private ClusterReplies replies(Execution x) {
+    ClusterMap current = known();
+    return new ClusterReplies(
+        current,
+        surroundings,
+        node ->
+            membership
+                .directory()
+                .endpoint(current.topology(), node.shard(), node.location(), x.session().client()));
   }
 
   private String state() {
@@ -124,7 +131,7 @@ final class ClusterCommands {
     x.reply().array(nodes.size() - 1);
     nodes.stream()
         .skip(1)
-        .forEach(replica -> x.reply().bulk(replies().line(replica, copy.clock().wallMs())));
+        .forEach(replica -> x.reply().bulk(replies(x).line(replica, copy.clock().wallMs())));
   }
 
   /** The streams between masters and replicas: other connections between copies there are none. */

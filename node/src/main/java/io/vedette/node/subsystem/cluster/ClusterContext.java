@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.DownReports;
 import io.vedette.node.subsystem.replication.ReplicaProgress;
 import io.vedette.node.subsystem.replication.Replication;
@@ -21,16 +22,19 @@ final class ClusterContext implements ClusterReplies.Knowledge {
   private final ShardCopyContext copy;
   private final CopyMembership membership;
   private final Replication replication;
+  private final CopyRoleController control;
   private final DownReports reports;
 
   ClusterContext(
       ShardCopyContext copy,
       CopyMembership membership,
       Replication replication,
+      CopyRoleController control,
       DownReports reports) {
     this.copy = copy;
     this.membership = membership;
     this.replication = replication;
+    this.control = control;
     this.reports = reports;
   }
 
@@ -50,7 +54,14 @@ final class ClusterContext implements ClusterReplies.Knowledge {
     return failureReports(node) > membership.sentinels() / 2;
   }
 
-  /** A master hears from its replicas how far they are. */
+  @Override
+  public boolean hasSynced(ClusterNode node) {
+    return isSelf(node)
+        ? control.hasSynced()
+        : membership.directory().hasSynced(node.shard().name(), node.name());
+  }
+
+  /** Prefers a replica's direct acknowledgement to the value relayed by the sentinels. */
   @Override
   public long offset(ClusterNode node) {
     if (isSelf(node)) {
@@ -59,8 +70,9 @@ final class ClusterContext implements ClusterReplies.Knowledge {
     return replication.replicas().attached().stream()
         .filter(replica -> is(replica, node))
         .mapToLong(ReplicaProgress::appliedOffset)
+        .filter(offset -> offset > 0)
         .findAny()
-        .orElse(-1);
+        .orElseGet(() -> membership.directory().offsetBytes(node.shard().name(), node.name()));
   }
 
   /** The connections by which this copy follows its master, or is followed. */
@@ -83,8 +95,8 @@ final class ClusterContext implements ClusterReplies.Knowledge {
   }
 
   private static boolean is(ReplicaProgress replica, ClusterNode node) {
-    return replica.listeningPort() == node.endpoint().port()
-        && replica.host().equals(node.endpoint().host());
+    return replica.listeningPort() == node.location().endpoint().port()
+        && replica.host().equals(node.location().endpoint().host());
   }
 
   @Override

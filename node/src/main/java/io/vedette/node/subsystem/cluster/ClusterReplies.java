@@ -1,64 +1,86 @@
 package io.vedette.node.subsystem.cluster;
 
+import io.vedette.node.subsystem.control.ClientEndpoint;
+import io.vedette.node.subsystem.control.ClusterDirectives.EndpointType;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Formats CLUSTER replies as Redis 7.2 does. */
 final class ClusterReplies {
-  /** What a copy knows of itself and others beside the topology. */
+  /** What the answering copy knows in addition to the topology. */
   interface Knowledge {
-    /** Whether it is the copy that answers. */
+    /** Whether the node is the copy that answers. */
     boolean isSelf(ClusterNode node);
 
-    /** Whether most sentinels find it down. */
+    /** Whether a majority of sentinels considers the node down. */
     boolean isDown(ClusterNode node);
 
-    /** Its place in the replication stream; negative: it is not known here. */
+    /** Whether the node has received its shard's data since its process started. */
+    boolean hasSynced(ClusterNode node);
+
+    /** Returns the node's last known replication offset; 0 if none is known. */
     long offset(ClusterNode node);
 
-    /** Whether copies take unencrypted connections at their ports. */
+    /** Whether copies accept unencrypted connections. */
     boolean isPlain();
 
-    /** Whether they take encrypted ones there. */
+    /** Whether copies accept TLS connections. */
     boolean isEncrypted();
   }
 
   private final ClusterMap map;
   private final Knowledge knowledge;
+  private final Function<ClusterNode, ClientEndpoint> endpoints;
 
-  ClusterReplies(ClusterMap map, Knowledge knowledge) {
+  /**
+   * @param endpoints returns a node's address for the client that asks
+   */
+  ClusterReplies(
+      ClusterMap map, Knowledge knowledge, Function<ClusterNode, ClientEndpoint> endpoints) {
     this.map = map;
     this.knowledge = knowledge;
+    this.endpoints = endpoints;
   }
 
-  /** CLUSTER SLOTS: ranges in their order, with the nodes that serve them. */
+  /** CLUSTER SLOTS: the ranges in order, each with its master and its usable replicas. */
   void slots(ReplyBuffer reply) {
     reply.array(map.ranges().size());
     for (ClusterMap.Range range : map.ranges()) {
       List<ClusterNode> nodes =
           map.nodesOf(range.shard()).stream()
-              .filter(node -> node.isMaster() || !knowledge.isDown(node))
+              .filter(node -> node.isMaster() || isOnline(node))
               .toList();
       reply.array(2 + nodes.size());
       reply.integer(range.slots().first());
       reply.integer(range.slots().last());
-      for (ClusterNode node : nodes) {
-        reply.array(4);
-        reply.bulk(node.endpoint().host());
-        reply.integer(node.endpoint().port());
-        reply.bulk(node.id());
-        String name = node.hostName();
-        reply.map(name == null ? 0 : 1);
-        if (name != null) {
-          reply.bulk("hostname");
-          reply.bulk(name);
-        }
-      }
+      nodes.forEach(node -> describeInSlots(reply, node));
     }
+  }
+
+  /** The metadata map holds the names that are not the preferred endpoint. */
+  private void describeInSlots(ReplyBuffer reply, ClusterNode node) {
+    ClientEndpoint endpoint = endpoints.apply(node);
+    reply.array(4);
+    if (endpoint.type() == EndpointType.UNKNOWN_ENDPOINT) {
+      reply.nullBulk();
+    } else {
+      reply.bulk(endpoint.host());
+    }
+    reply.integer(endpoint.port());
+    reply.bulk(node.id());
+    Map<String, Object> metadata = new LinkedHashMap<>();
+    if (endpoint.type() != EndpointType.IP) {
+      metadata.put("ip", endpoint.ip());
+    }
+    if (endpoint.type() != EndpointType.HOSTNAME && !endpoint.hostname().isEmpty()) {
+      metadata.put("hostname", endpoint.hostname());
+    }
+    write(reply, metadata);
   }
 
   /** CLUSTER SHARDS: the shards with all their nodes. */
@@ -77,30 +99,32 @@ final class ClusterReplies {
       reply.bulk("nodes");
       List<ClusterNode> nodes = map.nodesOf(shard);
       reply.array(nodes.size());
-      nodes.forEach(node -> describe(reply, node));
+      nodes.forEach(node -> describeInShards(reply, node));
     }
   }
 
-  private void describe(ReplyBuffer reply, ClusterNode node) {
+  private void describeInShards(ReplyBuffer reply, ClusterNode node) {
+    ClientEndpoint endpoint = endpoints.apply(node);
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", node.id());
     if (knowledge.isPlain()) {
-      fields.put("port", node.endpoint().port());
+      fields.put("port", endpoint.plainPort());
     }
     if (knowledge.isEncrypted()) {
-      fields.put("tls-port", node.endpoint().port());
+      fields.put("tls-port", endpoint.tlsPort());
     }
-    fields.put("ip", node.endpoint().host());
-    fields.put("endpoint", node.endpoint().host());
-    if (node.hostName() != null) {
-      fields.put("hostname", node.hostName());
+    fields.put("ip", endpoint.ip());
+    fields.put("endpoint", endpoint.host());
+    if (!endpoint.hostname().isEmpty()) {
+      fields.put("hostname", endpoint.hostname());
     }
     fields.put("role", node.isMaster() ? "master" : "replica");
-    long offset = knowledge.offset(node);
-    if (offset >= 0) {
-      fields.put("replication-offset", offset);
-    }
-    fields.put("health", health(node, offset));
+    fields.put("replication-offset", knowledge.offset(node));
+    fields.put("health", isOnline(node) ? "online" : knowledge.isDown(node) ? "fail" : "loading");
+    write(reply, fields);
+  }
+
+  private static void write(ReplyBuffer reply, Map<String, Object> fields) {
     reply.map(fields.size());
     fields.forEach(
         (name, value) -> {
@@ -113,11 +137,8 @@ final class ClusterReplies {
         });
   }
 
-  private String health(ClusterNode node, long offset) {
-    if (knowledge.isDown(node)) {
-      return "fail";
-    }
-    return !node.isMaster() && offset == 0 ? "loading" : "online";
+  private boolean isOnline(ClusterNode node) {
+    return !knowledge.isDown(node) && (node.isMaster() || knowledge.hasSynced(node));
   }
 
   /** CLUSTER NODES: a line for each node. */
@@ -127,20 +148,23 @@ final class ClusterReplies {
     return text.toString();
   }
 
-  /** What CLUSTER NODES says of one. */
+  /**
+   * Returns a node's line. The format has no loading state, so an unsynced replica is disconnected.
+   */
   String line(ClusterNode node, long nowMs) {
     boolean isSelf = knowledge.isSelf(node);
     boolean isDown = knowledge.isDown(node);
     ClusterNode master = map.nodesOf(node.shard()).getFirst();
-    String name = node.hostName();
+    ClientEndpoint endpoint = endpoints.apply(node);
     StringBuilder line = new StringBuilder(node.id());
-    line.append(' ').append(node.endpoint().host()).append(':').append(node.endpoint().port());
-    line.append('@').append(node.busPort()).append(name == null ? "" : "," + name);
+    line.append(' ').append(endpoint.ip()).append(':').append(endpoint.port());
+    line.append('@').append(endpoint.busPort());
+    line.append(endpoint.hostname().isEmpty() ? "" : "," + endpoint.hostname());
     line.append(isSelf ? " myself," : " ").append(node.isMaster() ? "master" : "slave");
     line.append(isDown ? ",fail " : " ").append(node.isMaster() ? "-" : master.id());
     line.append(" 0 ").append(isSelf || isDown ? 0 : nowMs);
     line.append(' ').append(node.shard().epoch());
-    line.append(isDown ? " disconnected" : " connected");
+    line.append(isOnline(node) ? " connected" : " disconnected");
     if (node.isMaster()) {
       for (SlotRange range : node.shard().slots().ranges()) {
         line.append(' ').append(range.first());

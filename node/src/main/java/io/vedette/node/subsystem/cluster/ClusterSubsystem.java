@@ -2,12 +2,12 @@ package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
-import io.vedette.node.subsystem.slots.SlotsSubsystem;
 
 /**
  * Enables the Redis Cluster commands and cluster-wide publishing while {@code cluster-clients} is
@@ -22,15 +22,15 @@ public final class ClusterSubsystem implements Subsystem {
       SlotMigrationState slots,
       PubSub pubSub) {
     ClusterContext surroundings =
-        new ClusterContext(copy, membership, replication, control.downReports());
+        new ClusterContext(copy, membership, replication, control.control(), control.downReports());
     ClusterCommands commands =
         new ClusterCommands(copy, membership, slots, control.control(), surroundings);
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
     control.onFenceAck(new CopyMaintenanceNotifier(copy, membership.shard(), slots)::onFenceAck);
-    copy.settings().subscribe(SlotsSubsystem.CLUSTER_CLIENTS, broadcasts::follow);
+    copy.settings().subscribe(ClusterDirectives.CLUSTER_CLIENTS, broadcasts::follow);
     copy.settings()
         .subscribe(
-            SlotsSubsystem.CLUSTER_CLIENTS,
+            ClusterDirectives.CLUSTER_CLIENTS,
             isOn ->
                 commands
                     .handlers()

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.auth.acl.UserReplication;
 import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.CopyWeight;
 import io.vedette.control.message.Fence;
@@ -218,6 +219,9 @@ public final class ControlSubsystem implements Subsystem {
       }
       case CatchUp asked -> slots.onCatchUp(asked);
       case Published published -> listener.accept(published);
+      case ClusterStatus _ -> {
+        // The node keeps it in the EndpointDirectory that its copies share.
+      }
       case TopologyUpdate update -> {
         long epoch = control.epoch();
         boolean changed = control.onTopology(update.topology(), clock.leaseMs());

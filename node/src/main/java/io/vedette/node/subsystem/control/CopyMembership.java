@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
  * @param peers sends a published message to the node at a control address, best effort
  * @param users replicates the database-wide users
  * @param admission authenticates other cluster members
+ * @param directory shared by all copies of the node
  */
 public record CopyMembership(
     String shard,
@@ -21,4 +22,5 @@ public record CopyMembership(
     HeartbeatResponders outbox,
     BiConsumer<Endpoint, Published> peers,
     SettingsReplication users,
-    PeerAuthentication admission) {}
+    PeerAuthentication admission,
+    EndpointDirectory directory) {}

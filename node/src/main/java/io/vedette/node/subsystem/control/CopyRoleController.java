@@ -58,6 +58,10 @@ public final class CopyRoleController {
   private Optional<Endpoint> master = Optional.empty();
   private TopologyVersion known = TopologyVersion.NONE;
   private boolean intact;
+
+  /** Whether this replica has caught up with the master of {@link #roleEpoch}. */
+  private boolean caughtUp;
+
   private boolean retired;
   private int priority = 100;
   private boolean announced = true;
@@ -222,6 +226,7 @@ public final class CopyRoleController {
     role = CopyRole.REPLICA;
     roleEpoch = shard.epoch();
     master = endpoint;
+    caughtUp = false;
     lease.revoke();
     replication.follow(of.endpoint(), shard.epoch());
   }
@@ -237,6 +242,22 @@ public final class CopyRoleController {
    */
   public void onSynced() {
     intact = true;
+    caughtUp = true;
+  }
+
+  /** Whether this copy has been the master, or has synced with one, since it joined the shard. */
+  public boolean hasSynced() {
+    return intact;
+  }
+
+  /**
+   * Whether this replica's data covers exactly the slots of the topology that it knows. Slots move
+   * only between epochs, so the data and the topology must be of the same epoch. Older data may
+   * lack the slots that have arrived. In newer data, the slots that have left may already be
+   * deleted.
+   */
+  public boolean hasDataOfOwnSlots() {
+    return caughtUp && replication.dataEpoch() <= roleEpoch;
   }
 
   /**

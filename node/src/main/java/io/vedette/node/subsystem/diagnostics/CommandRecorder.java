@@ -137,7 +137,7 @@ public final class CommandRecorder implements CommandObserver {
     if (settings.slowerThanMicros >= 0
         && micros >= settings.slowerThanMicros
         && !spec.has(CommandFlag.SKIP_SLOWLOG)) {
-      slowLog.add(spec, by, batch, command, atMs, micros, settings.slowLogEntries);
+      slowLog.add(spec, by, batch, command, atMs, micros, settings);
     }
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
   }

@@ -13,6 +13,10 @@ public final class DiagnosticsDirectives {
       Directive.of("slowlog-log-slower-than", new Micros(), 10_000L);
   public static final Directive<Integer> SLOWLOG_MAX_LEN =
       Directive.integer("slowlog-max-len", 128, 0, Integer.MAX_VALUE);
+  static final Directive<Integer> SLOWLOG_ENTRY_MAX_ARGC =
+      Directive.integer("slowlog-entry-max-argc", 32, 2, Integer.MAX_VALUE);
+  static final Directive<Integer> SLOWLOG_ENTRY_MAX_STRING_LEN =
+      Directive.integer("slowlog-entry-max-string-len", 128, 1, Integer.MAX_VALUE);
   public static final Directive<Integer> LATENCY_MONITOR_THRESHOLD =
       Directive.integer("latency-monitor-threshold", 0, 0, Integer.MAX_VALUE);
   public static final Directive<Boolean> LATENCY_TRACKING =
@@ -30,6 +34,8 @@ public final class DiagnosticsDirectives {
     return List.of(
         SLOWLOG_LOG_SLOWER_THAN,
         SLOWLOG_MAX_LEN,
+        SLOWLOG_ENTRY_MAX_ARGC,
+        SLOWLOG_ENTRY_MAX_STRING_LEN,
         LATENCY_MONITOR_THRESHOLD,
         LATENCY_TRACKING,
         INFO_PERCENTILES,

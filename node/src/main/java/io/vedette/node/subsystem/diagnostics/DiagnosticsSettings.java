@@ -12,6 +12,12 @@ public final class DiagnosticsSettings {
   /** {@code slowlog-max-len}. */
   public int slowLogEntries = 128;
 
+  /** {@code slowlog-entry-max-argc}; the last argument that is kept counts the omitted ones. */
+  public int slowLogArguments = 32;
+
+  /** {@code slowlog-entry-max-string-len}. */
+  public int slowLogArgumentBytes = 128;
+
   /** {@code latency-monitor-threshold}, milliseconds; 0: nothing is monitored. */
   public long latencyThresholdMs;
 

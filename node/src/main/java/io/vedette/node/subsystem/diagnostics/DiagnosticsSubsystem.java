@@ -41,10 +41,15 @@ public final class DiagnosticsSubsystem implements Subsystem {
     settings.subscribe(
         List.of(
             DiagnosticsDirectives.SLOWLOG_LOG_SLOWER_THAN,
+            DiagnosticsDirectives.SLOWLOG_ENTRY_MAX_ARGC,
+            DiagnosticsDirectives.SLOWLOG_ENTRY_MAX_STRING_LEN,
             DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD,
             DiagnosticsDirectives.INFO_PERCENTILES),
         () -> {
           own.slowerThanMicros = settings.get(DiagnosticsDirectives.SLOWLOG_LOG_SLOWER_THAN);
+          own.slowLogArguments = settings.get(DiagnosticsDirectives.SLOWLOG_ENTRY_MAX_ARGC);
+          own.slowLogArgumentBytes =
+              settings.get(DiagnosticsDirectives.SLOWLOG_ENTRY_MAX_STRING_LEN);
           own.latencyThresholdMs = settings.get(DiagnosticsDirectives.LATENCY_MONITOR_THRESHOLD);
           own.percentiles = settings.get(DiagnosticsDirectives.INFO_PERCENTILES);
         });

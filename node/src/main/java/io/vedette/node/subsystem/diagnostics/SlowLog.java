@@ -11,12 +11,6 @@ import java.util.Iterator;
 
 /** The latest commands that took long. Shard's thread only. */
 public final class SlowLog {
-  /** Most arguments kept of a command; what is left out is counted in the last one. */
-  private static final int MAX_ARGUMENTS = 32;
-
-  /** Most bytes kept of an argument. */
-  private static final int MAX_ARGUMENT_BYTES = 128;
-
   private final ArrayDeque<SlowCommand> latestFirst = new ArrayDeque<>();
   private long nextId;
 
@@ -27,13 +21,13 @@ public final class SlowLog {
       int command,
       long atMs,
       long tookMicros,
-      int maxEntries) {
-    byte[][] arguments = arguments(spec, batch, command);
+      DiagnosticsSettings limits) {
+    byte[][] arguments = arguments(spec, batch, command, limits);
     // A script has no address; the entry of its call says whose it is.
     String address = by.client() == by ? by.remoteAddress() : "";
     latestFirst.addFirst(
         new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name()));
-    shrink(maxEntries);
+    shrink(limits.slowLogEntries);
   }
 
   /** Forgets the oldest entries beyond a number. */
@@ -43,30 +37,32 @@ public final class SlowLog {
     }
   }
 
-  private static byte[][] arguments(CommandSpec spec, CommandBatch batch, int command) {
+  private static byte[][] arguments(
+      CommandSpec spec, CommandBatch batch, int command, DiagnosticsSettings limits) {
+    int maxArguments = limits.slowLogArguments;
     int all = batch.argumentCount(command);
-    byte[][] kept = new byte[Math.min(all, MAX_ARGUMENTS)][];
+    byte[][] kept = new byte[Math.min(all, maxArguments)][];
     for (int i = 0; i < kept.length; i++) {
-      if (i == MAX_ARGUMENTS - 1 && all > MAX_ARGUMENTS) {
-        kept[i] = text("... (" + (all - MAX_ARGUMENTS + 1) + " more arguments)");
+      if (i == maxArguments - 1 && all > maxArguments) {
+        kept[i] = text("... (" + (all - maxArguments + 1) + " more arguments)");
       } else if (SecretArguments.isSecret(spec, batch, command, i)) {
         kept[i] = text(SecretArguments.REDACTED);
       } else {
-        kept[i] = argument(batch, command, i);
+        kept[i] = argument(batch, command, i, limits.slowLogArgumentBytes);
       }
     }
     return kept;
   }
 
-  private static byte[] argument(CommandBatch batch, int command, int argument) {
-    byte[] first = batch.copy(command, argument, MAX_ARGUMENT_BYTES);
+  private static byte[] argument(CommandBatch batch, int command, int argument, int maxBytes) {
+    byte[] first = batch.copy(command, argument, maxBytes);
     int length = batch.length(command, argument);
-    if (length <= MAX_ARGUMENT_BYTES) {
+    if (length <= maxBytes) {
       return first;
     }
-    byte[] rest = text("... (" + (length - MAX_ARGUMENT_BYTES) + " more bytes)");
-    byte[] shown = Arrays.copyOf(first, MAX_ARGUMENT_BYTES + rest.length);
-    System.arraycopy(rest, 0, shown, MAX_ARGUMENT_BYTES, rest.length);
+    byte[] rest = text("... (" + (length - maxBytes) + " more bytes)");
+    byte[] shown = Arrays.copyOf(first, maxBytes + rest.length);
+    System.arraycopy(rest, 0, shown, maxBytes, rest.length);
     return shown;
   }
 

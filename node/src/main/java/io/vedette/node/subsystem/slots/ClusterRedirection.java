@@ -1,15 +1,17 @@
 package io.vedette.node.subsystem.slots;
 
+import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardCopyContext;
+import io.vedette.node.subsystem.control.ClientEndpoint;
 import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.slot.Slots;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
@@ -26,17 +28,25 @@ final class ClusterRedirection {
   private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
   private static final String DOWN = "CLUSTERDOWN The cluster is down";
   private static final String UNBOUND = "CLUSTERDOWN Hash slot not served";
+  private static final String NOT_SYNCED =
+      "LOADING This replica has not synchronized with its master yet";
 
   private final CopyRoleController control;
   private final CopyState state;
   private final ShardClock clock;
   private final SlotMigrationState moving;
+  private final EndpointDirectory directory;
 
-  ClusterRedirection(ShardCopyContext copy, CopyRoleController control, SlotMigrationState moving) {
+  ClusterRedirection(
+      ShardCopyContext copy,
+      CopyRoleController control,
+      SlotMigrationState moving,
+      EndpointDirectory directory) {
     this.control = control;
     this.state = copy.state();
     this.clock = copy.clock();
     this.moving = moving;
+    this.directory = directory;
   }
 
   /** The error, code word first; null if the command is served here. */
@@ -46,8 +56,17 @@ final class ClusterRedirection {
       return refusalOf(transaction, session);
     }
     int slot = slotOf(spec, batch, command, NO_KEY);
-    String refusal = slot == NO_KEY ? null : refusal(slot, spec, session, spec.isWrite());
+    String refusal =
+        slot == NO_KEY ? keylessRefusal(spec) : refusal(slot, spec, session, spec.isWrite());
     return refusal == null ? wrongDatabase(spec, batch, command) : refusal;
+  }
+
+  /** Reads such as SCAN and DBSIZE have no slot to redirect to, but must not see an empty copy. */
+  private String keylessRefusal(CommandSpec spec) {
+    boolean isEmptyReplica = control.role() == CopyRole.REPLICA && !control.hasSynced();
+    return isEmptyReplica && (spec.has(CommandFlag.READONLY) || spec.runsScript())
+        ? NOT_SYNCED
+        : null;
   }
 
   private String refusalOf(Transaction transaction, Session session) {
@@ -69,15 +88,15 @@ final class ClusterRedirection {
     if (own == null || !own.slots().contains(slot)) {
       Shard owner = moving.topology().shardOfSlot(slot).orElse(null);
       if (owner != null) {
-        return moved(slot, owner);
+        return moved(slot, owner, session);
       }
       // A copy that has just started says that it loads.
       return state.isLoading() ? null : UNBOUND;
     }
     return switch (control.role()) {
       case MASTER -> mayServe(writes) ? null : DOWN;
-      case REPLICA -> isForReplicas(spec, session, writes) ? null : moved(slot, own);
-      case NONE -> control.isAppointed(own) ? DOWN : moved(slot, own);
+      case REPLICA -> isForReplicas(spec, session, writes) ? null : moved(slot, own, session);
+      case NONE -> control.isAppointed(own) ? DOWN : moved(slot, own, session);
     };
   }
 
@@ -86,17 +105,22 @@ final class ClusterRedirection {
         || (control.isHandingOver() ? !writes : control.mayAcknowledge(clock.lastLeaseMs()));
   }
 
-  /** Messages come to replicas in the stream, but do not leave them. */
-  private static boolean isForReplicas(CommandSpec spec, Session session, boolean writes) {
+  /** Replicas receive published messages through the replication stream, but cannot send any. */
+  private boolean isForReplicas(CommandSpec spec, Session session, boolean writes) {
     return spec.has(CommandFlag.PUBSUB)
         ? !spec.has(CommandFlag.PUBLISHES)
-        : session.readsReplicas() && !writes;
+        : session.readsReplicas() && !writes && control.hasDataOfOwnSlots();
   }
 
-  /** As Redis writes it, which puts no brackets around addresses. */
-  static String moved(int slot, Shard owner) {
-    Endpoint master = owner.masterCopy().endpoint();
-    return "MOVED " + slot + " " + master.host() + ":" + master.port();
+  private String moved(int slot, Shard owner, Session session) {
+    ClientEndpoint master =
+        directory.endpoint(moving.topology(), owner, owner.masterCopy(), session);
+    return moved(slot, master.host(), master.port());
+  }
+
+  /** Formats a redirection. As in Redis, an IPv6 address has no brackets. */
+  static String moved(int slot, String host, int port) {
+    return "MOVED " + slot + " " + host + ":" + port;
   }
 
   /** The slot of all keys so far; {@link #NO_KEY}, {@link #SEVERAL}. */

@@ -104,7 +104,8 @@ final class SlotOwnership implements SlotGuard {
         return moving
             .topology()
             .shardOfSlot(slot)
-            .map(owner -> ClusterRedirection.moved(slot, owner))
+            .map(owner -> owner.masterCopy().endpoint())
+            .map(master -> ClusterRedirection.moved(slot, master.host(), master.port()))
             .orElse(null);
       }
     }

@@ -10,6 +10,7 @@ import io.vedette.node.engine.Subsystem;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.NodeIdentity;
@@ -27,7 +28,6 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
-import io.vedette.runtime.config.Directive;
 import io.vedette.store.command.ClientKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,10 +48,6 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       moving_keys_deleted vedette_moving_keys_deleted 1 \
       Keys deleted because their slots belong to another shard
       """;
-
-  /** Whether clients are those of Redis Cluster. */
-  public static final Directive<Boolean> CLUSTER_CLIENTS =
-      Directive.yesNo("cluster-clients", false);
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
 
@@ -129,10 +125,10 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    */
   public void connect() {
     ClusterRedirection redirection =
-        new ClusterRedirection(copy, control.control(), migrationState);
+        new ClusterRedirection(copy, control.control(), migrationState, membership.directory());
     copy.settings()
         .subscribe(
-            CLUSTER_CLIENTS,
+            ClusterDirectives.CLUSTER_CLIENTS,
             isOn -> {
               own.redirect(isOn ? redirection : null);
               if (isOn) {

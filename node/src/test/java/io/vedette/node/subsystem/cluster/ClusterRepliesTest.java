@@ -2,6 +2,13 @@ package io.vedette.node.subsystem.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.AnnouncedAddress;
+import io.vedette.control.message.ClusterStatus;
+import io.vedette.control.message.ClusterStatus.CopyStatus;
+import io.vedette.control.message.ClusterStatus.NodeAddress;
+import io.vedette.node.copy.CopyDirectives;
+import io.vedette.node.process.NodeDirectives;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -10,6 +17,10 @@ import io.vedette.protocol.topology.SlotRange;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.InvalidValueException;
+import io.vedette.store.command.ClientSocket;
+import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -33,7 +44,48 @@ class ClusterRepliesTest {
                       "a",
                       1,
                       List.of(copy("a", 2), copy("b", 2))))));
-  private final ClusterReplies replies = new ClusterReplies(map, new Known());
+  private final ConfigSet config = new ConfigSet(CopyDirectives.with(NodeDirectives.all()));
+  private final EndpointDirectory directory = new EndpointDirectory("a", config);
+  private final Socket socket = new Socket();
+  private Session client = new Session(1, "10.0.0.9:1", "10.0.0.1:1", 0, socket);
+  private final ClusterReplies replies =
+      new ClusterReplies(
+          map,
+          new Known(),
+          node -> directory.endpoint(map.topology(), node.shard(), node.location(), client));
+
+  private static final class Socket implements ClientSocket {
+    private boolean isEncrypted;
+
+    @Override
+    public boolean isEncrypted() {
+      return isEncrypted;
+    }
+
+    @Override
+    public boolean isWritable() {
+      return true;
+    }
+
+    @Override
+    public void send(byte[] bytes, int offset, int length) {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public void abort() {}
+  }
+
+  private void set(String pairs) throws InvalidValueException {
+    config.change(List.of(pairs.split(" ")), false);
+  }
+
+  private void report(AnnouncedAddress ofB, CopyStatus... copies) {
+    directory.onStatus(
+        new ClusterStatus(
+            new Endpoint("s", 1), List.of(new NodeAddress("b", ofB)), List.of(copies)));
+  }
 
   private static CopyLocation copy(String node, int port) {
     String host = node.equals("a") ? "10.0.0.1" : "host-b";
@@ -41,20 +93,25 @@ class ClusterRepliesTest {
   }
 
   /** The copy of the first shard on node a answers; that of the second on node b is down. */
-  private static final class Known implements ClusterReplies.Knowledge {
+  private final class Known implements ClusterReplies.Knowledge {
     @Override
     public boolean isSelf(ClusterNode node) {
-      return node.name().equals("a") && node.endpoint().port() == 1;
+      return node.name().equals("a") && node.location().endpoint().port() == 1;
     }
 
     @Override
     public boolean isDown(ClusterNode node) {
-      return node.name().equals("b") && node.endpoint().port() == 2;
+      return node.name().equals("b") && node.location().endpoint().port() == 2;
     }
 
     @Override
     public long offset(ClusterNode node) {
-      return isSelf(node) ? 0 : -1;
+      return directory.offsetBytes(node.shard().name(), node.name());
+    }
+
+    @Override
+    public boolean hasSynced(ClusterNode node) {
+      return directory.hasSynced(node.shard().name(), node.name());
     }
 
     @Override
@@ -121,10 +178,74 @@ class ClusterRepliesTest {
 
   @Test
   void shardsSayWhatIsKnownOfTheirNodes() {
+    report(AnnouncedAddress.NONE, new CopyStatus("shard-1", "b", true, 42));
     assertThat(written(ClusterReplies::shards))
         .startsWith(
-            "*2 *4 slots *4 :0 :99 :200 :200 nodes *2 *16 id " + id(0, 0) + " port :1 tls-port :1")
+            "*2 *4 slots *4 :0 :99 :200 :200 nodes *2 *18 id " + id(0, 0) + " port :1 tls-port :1")
         .contains("role replica replication-offset :0 health loading")
-        .endsWith("endpoint host-b hostname host-b role replica health fail");
+        .endsWith(
+            "endpoint host-b hostname host-b role replica replication-offset :42 health fail");
+  }
+
+  @Test
+  void aReplicaIsUsableOnlyOnceItHasSynced() {
+    report(AnnouncedAddress.NONE, new CopyStatus("shard-0", "a", false, 7));
+    assertThat(written(ClusterReplies::slots)).doesNotContain(id(0, 1));
+    assertThat(written(ClusterReplies::shards)).contains(":7 health loading");
+    assertThat(replies.nodes(5)).contains(" 0 0 7 disconnected\n");
+    report(AnnouncedAddress.NONE, new CopyStatus("shard-0", "a", true, 8));
+    assertThat(written(ClusterReplies::slots)).contains(id(0, 1));
+    assertThat(written(ClusterReplies::shards)).contains(":8 health online");
+    assertThat(replies.nodes(5)).contains(" 0 0 7 connected\n");
+    directory.onTopology(map.topology().with(map.topology().shards().getFirst().withoutCopy("a")));
+    directory.onTopology(map.topology());
+    assertThat(written(ClusterReplies::slots)).as("added again").doesNotContain(id(0, 1));
+  }
+
+  @Test
+  void announcedAddressesReplaceInternalOnes() throws Exception {
+    set("cluster-announce-ip 192.0.2.1 cluster-announce-port 100 cluster-announce-bus-port 99");
+    report(new AnnouncedAddress("192.0.2.2", "", "", 200, 300, 0));
+    assertThat(replies.nodes(5))
+        .contains(
+            " 192.0.2.1:100@99 ", " 192.0.2.1:101@99 ", " 192.0.2.2:200@9 ", " 192.0.2.2:201@9 ");
+    assertThat(written(ClusterReplies::shards))
+        .contains("port :201 tls-port :301 ip 192.0.2.2 endpoint 192.0.2.2 role")
+        .doesNotContain("host-b", "10.0.0.1");
+    assertThat(written(ClusterReplies::slots)).contains("192.0.2.2 :200", "192.0.2.1 :101");
+    socket.isEncrypted = true;
+    assertThat(written(ClusterReplies::slots)).contains("192.0.2.2 :300", "192.0.2.1 :101");
+  }
+
+  @Test
+  void thePreferredEndpointComesFirstAndTheOtherNamesAreMetadata() throws Exception {
+    report(new AnnouncedAddress("192.0.2.2", "", "b.example", 0, 0, 0));
+    set("cluster-preferred-endpoint-type hostname");
+    assertThat(written(ClusterReplies::slots))
+        .contains(
+            "b.example :1 " + id(0, 0) + " *2 ip 192.0.2.2", "10.0.0.1 :2 " + id(1, 0) + " *0");
+    set("cluster-preferred-endpoint-type unknown-endpoint");
+    assertThat(written(ClusterReplies::slots))
+        .contains("$-1 :1 " + id(0, 0) + " *4 ip 192.0.2.2 hostname b.example");
+  }
+
+  @Test
+  void valkeysClientDirectivesTakePrecedence() throws Exception {
+    set("cluster-announce-ip 10.1.1.1 cluster-announce-client-ipv4 192.0.2.1");
+    set("cluster-announce-port 100 cluster-announce-client-port 200");
+    set("cluster-announce-client-ipv6 2001:db8::1");
+    assertThat(replies.nodes(5)).contains(" 192.0.2.1:201@9 ");
+    client = new Session(2, "[2001:db8::9]:1", "[2001:db8::1]:1", 0, socket);
+    assertThat(replies.nodes(5)).contains(" 2001:db8::1:201@9 ");
+  }
+
+  @Test
+  void anAddressThatCannotApplyCausesAWarning() throws Exception {
+    assertThat(directory.ownAddressWarning(map.topology())).isEmpty();
+    set("cluster-announce-port 65535");
+    assertThat(directory.ownAddressWarning(map.topology())).contains("cluster-clients");
+    set("cluster-clients yes");
+    assertThat(directory.ownAddressWarning(map.topology())).contains("too high for 2 shards");
+    assertThat(replies.nodes(5)).contains(" 10.0.0.1:65535@9 ", " 10.0.0.1:2@9 ");
   }
 }

@@ -47,6 +47,25 @@ class CopyRoleControllerTest {
   }
 
   @Test
+  void aReplicaHasItsSlotsOnlyWhileDataAndTopologyAreOfOneEpoch() {
+    dataEpoch = 5;
+    copy.onRecovered(5);
+    copy.onTopology(appointing("node-2", 5), 0);
+    assertThat(copy.hasDataOfOwnSlots()).as("recovered files may lack keys").isFalse();
+    copy.onSynced();
+    assertThat(copy.hasDataOfOwnSlots()).isTrue();
+    copy.onTopology(appointing("node-2", 6), 0);
+    assertThat(copy.hasDataOfOwnSlots()).as("slots may have arrived").isFalse();
+    assertThat(copy.hasSynced()).isTrue();
+    dataEpoch = 6;
+    copy.onSynced();
+    assertThat(copy.hasDataOfOwnSlots()).isTrue();
+    dataEpoch = 7;
+    copy.onSynced();
+    assertThat(copy.hasDataOfOwnSlots()).as("slots may have left").isFalse();
+  }
+
+  @Test
   void aMasterAcknowledgesOnlyUnderTheLeaseOfAMajority() {
     assertThat(copy.onTopology(appointing("node-1", 5), 0)).isTrue();
     assertThat(told).containsExactly("master 5");

@@ -42,6 +42,16 @@ class CommandRecorderTest {
   }
 
   @Test
+  void theSizeOfSlowLogEntriesIsConfigurable() {
+    rig.observe.slowerThanMicros = 0;
+    rig.observe.slowLogArguments = 3;
+    rig.observe.slowLogArgumentBytes = 4;
+    client.send("MGET abcdef b c");
+    assertThat(client.send("SLOWLOG GET 1"))
+        .contains("*3 $4 MGET $22 abcd... (2 more bytes) $22 ... (2 more arguments)");
+  }
+
+  @Test
   void theSlowLogKeepsNoSecrets() {
     rig.observe.slowerThanMicros = 0;
     client.send("AUTH me secret");

@@ -4,10 +4,14 @@ import static io.vedette.node.subsystem.slots.MigratingKeysRig.in;
 import static io.vedette.node.subsystem.slots.MigratingKeysRig.out;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.AnnouncedAddress;
+import io.vedette.control.message.ClusterStatus;
 import io.vedette.node.engine.ShardRig.Connection;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.ProxySocket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterRedirectionTest {
@@ -84,11 +88,41 @@ class ClusterRedirectionTest {
   void aReplicaServesThoseWhoSaySo() {
     begin();
     rig.replaced();
+    rig.synced();
     assertThat(client.send("GET " + out(0))).isEqualTo(moved(out(0), 7002));
     client.client.session().readsReplicas(true);
     assertThat(client.send("GET " + out(0))).isEqualTo("$-1");
     assertThat(client.send("SET " + out(0) + " 1")).isEqualTo(moved(out(0), 7002));
     assertThat(client.send("SPUBLISH " + out(0) + " 1")).isEqualTo(moved(out(0), 7002));
+  }
+
+  @Test
+  void aReplicaWithoutDataRedirectsReadsAndRefusesThoseWithoutKeys() {
+    rig.joined();
+    rig.redirect();
+    client.client.session().readsReplicas(true);
+    assertThat(client.send("GET " + out(0))).isEqualTo(moved(out(0), 7002));
+    assertThat(client.send("SCAN 0")).startsWith("-LOADING");
+    assertThat(client.send("PING")).isEqualTo("+PONG");
+    rig.synced();
+    assertThat(client.send("GET " + out(0))).isEqualTo("$-1");
+    assertThat(client.send("DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aRedirectionNamesTheAnnouncedAddress() throws Exception {
+    begin();
+    AnnouncedAddress address = new AnnouncedAddress("192.0.2.1", "", "db1.example", 30_000, 0, 0);
+    rig.directory.onStatus(
+        new ClusterStatus(
+            new Endpoint("s", 1),
+            List.of(new ClusterStatus.NodeAddress("node-1", address)),
+            List.of()));
+    assertThat(client.send("GET " + in(0))).startsWith("-MOVED").endsWith(" 192.0.2.1:30001");
+    rig.nodeConfig.change(List.of("cluster-preferred-endpoint-type", "hostname"), false);
+    assertThat(client.send("GET " + in(0))).endsWith(" db1.example:30001");
+    rig.nodeConfig.change(List.of("cluster-preferred-endpoint-type", "unknown-endpoint"), false);
+    assertThat(client.send("GET " + in(0))).endsWith(" :30001");
   }
 
   @Test

@@ -4,8 +4,10 @@ import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.node.engine.DebugAccess;
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ClusteredReplication;
 import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
@@ -15,6 +17,8 @@ import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,8 @@ final class MigratingKeysRig {
       new SlotOwnership(shard.copy, moving, shard.pubSub, shard.blocking::onSlotsLeft);
   final HiddenKeys hidden =
       new HiddenKeys(shard.copy, moving, shard.replication, shard::isScriptPaused);
+  final ConfigSet nodeConfig = new ConfigSet(Directives.of(ClusterDirectives.dependent()));
+  final EndpointDirectory directory = new EndpointDirectory("node-0", nodeConfig);
   private final CopyRoleController control =
       new CopyRoleController(
           new Endpoint("127.0.0.1", 17000),
@@ -120,7 +126,20 @@ final class MigratingKeysRig {
 
   /** Clients are those of Redis Cluster. */
   void redirect() {
-    own.redirect(new ClusterRedirection(shard.copy, control, moving));
+    own.redirect(new ClusterRedirection(shard.copy, control, moving, directory));
+  }
+
+  /** The replica catches up with its master. */
+  void synced() {
+    control.onSynced();
+  }
+
+  /** The copy starts empty, as a replica. */
+  void joined() {
+    epoch++;
+    Shard first = shard(0, SlotSet.even(0, 1));
+    topology = new Topology(new TopologyVersion(epoch, 1), List.of(first));
+    replaced();
   }
 
   /** A sentinel lets the master serve for a minute. */

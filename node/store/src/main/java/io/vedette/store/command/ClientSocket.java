@@ -51,6 +51,11 @@ public interface ClientSocket {
     return 0;
   }
 
+  /** Whether the client is connected with TLS. */
+  default boolean isEncrypted() {
+    return false;
+  }
+
   /** Number of the socket in this process, -1 if there is none. */
   default int fileDescriptor() {
     return -1;

@@ -156,6 +156,11 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
+  public boolean isEncrypted() {
+    return connection.isEncrypted();
+  }
+
+  @Override
   public int fileDescriptor() {
     return connection.fileDescriptor();
   }

@@ -2,6 +2,7 @@ package io.vedette.control.message;
 
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
+import java.util.Optional;
 
 /**
  * The heartbeat that a node or proxy sends to every sentinel: at startup, every second, and
@@ -23,6 +24,8 @@ import io.vedette.protocol.topology.TopologyVersion;
  *     releases keep running it
  * @param capacityBytes the total capacity for the node's copies, limited by its heap and its
  *     machine; 0 if not reported
+ * @param clientAddress present if the node serves Redis Cluster clients; the sentinel then replies
+ *     with {@link ClusterStatus}
  */
 public record Announce(
     Endpoint from,
@@ -38,7 +41,8 @@ public record Announce(
     String trouble,
     boolean movesSlots,
     boolean dropsCopies,
-    long capacityBytes)
+    long capacityBytes,
+    Optional<AnnouncedAddress> clientAddress)
     implements ToSentinel {
 
   /** Of a process that stays. */
@@ -66,33 +70,43 @@ public record Announce(
         "",
         false,
         false,
-        0);
+        0,
+        Optional.empty());
   }
 
   public Announce withLeaving(boolean now) {
-    return with(now, trouble, movesSlots, dropsCopies, capacityBytes);
+    return with(now, trouble, movesSlots, dropsCopies, capacityBytes, clientAddress);
   }
 
   public Announce withTrouble(String told) {
-    return with(leaving, told, movesSlots, dropsCopies, capacityBytes);
+    return with(leaving, told, movesSlots, dropsCopies, capacityBytes, clientAddress);
   }
 
   /** Of a release that knows how slots move from shard to shard. */
   public Announce withMovesSlots() {
-    return with(leaving, trouble, true, dropsCopies, capacityBytes);
+    return with(leaving, trouble, true, dropsCopies, capacityBytes, clientAddress);
   }
 
   /** Of a release whose nodes are rid of copies that the topology does not name any more. */
   public Announce withDropsCopies() {
-    return with(leaving, trouble, movesSlots, true, capacityBytes);
+    return with(leaving, trouble, movesSlots, true, capacityBytes, clientAddress);
   }
 
   public Announce withCapacity(long bytes) {
-    return with(leaving, trouble, movesSlots, dropsCopies, bytes);
+    return with(leaving, trouble, movesSlots, dropsCopies, bytes, clientAddress);
+  }
+
+  public Announce withClientAddress(Optional<AnnouncedAddress> address) {
+    return with(leaving, trouble, movesSlots, dropsCopies, capacityBytes, address);
   }
 
   private Announce with(
-      boolean nowLeaving, String told, boolean nowMoves, boolean nowDrops, long bytes) {
+      boolean nowLeaving,
+      String told,
+      boolean nowMoves,
+      boolean nowDrops,
+      long bytes,
+      Optional<AnnouncedAddress> address) {
     return new Announce(
         from,
         database,
@@ -107,6 +121,7 @@ public record Announce(
         told,
         nowMoves,
         nowDrops,
-        bytes);
+        bytes,
+        address);
   }
 }

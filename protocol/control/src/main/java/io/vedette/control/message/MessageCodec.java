@@ -32,6 +32,7 @@ public final class MessageCodec {
   private static final int CATCH_UP = 12;
   private static final int CAUGHT_UP = 13;
   private static final int PUBLISHED = 14;
+  private static final int CLUSTER_STATUS = 15;
 
   private MessageCodec() {}
 
@@ -68,6 +69,7 @@ public final class MessageCodec {
       case CatchUp m -> MemberMessages.write(start(out, CATCH_UP, m), m);
       case CaughtUp m -> MemberMessages.write(start(out, CAUGHT_UP, m), m);
       case Published m -> MemberMessages.write(start(out, PUBLISHED, m), m);
+      case ClusterStatus m -> ClusterStatus.write(start(out, CLUSTER_STATUS, m), m);
     }
     return out.toByteArray();
   }
@@ -84,6 +86,8 @@ public final class MessageCodec {
         out.writeBoolean(announce.movesSlots());
         out.writeBoolean(announce.dropsCopies());
         out.writeLong(announce.capacityBytes());
+        out.writeBoolean(announce.clientAddress().isPresent());
+        announce.clientAddress().ifPresent(address -> AnnouncedAddress.write(out, address));
       }
       case DownVotes opinions -> out.writeBoolean(opinions.movesSlots());
       case HealthCheck check -> writeDown(out, check.down());
@@ -103,7 +107,10 @@ public final class MessageCodec {
         Announce troubled = in.hasMore() ? leaving.withTrouble(in.readString()) : leaving;
         Announce moving = in.hasMore() && in.readBoolean() ? troubled.withMovesSlots() : troubled;
         Announce dropping = in.hasMore() && in.readBoolean() ? moving.withDropsCopies() : moving;
-        yield in.hasMore() ? dropping.withCapacity(in.readLong()) : dropping;
+        Announce sized = in.hasMore() ? dropping.withCapacity(in.readLong()) : dropping;
+        yield in.hasMore() && in.readBoolean()
+            ? sized.withClientAddress(Optional.of(AnnouncedAddress.read(in)))
+            : sized;
       }
       case DownVotes opinions -> opinions.withMovesSlots(in.readBoolean());
       case HealthCheck check -> check.with(readDown(in));
@@ -163,6 +170,7 @@ public final class MessageCodec {
       case CATCH_UP -> MemberMessages.readCatchUp(from, in);
       case CAUGHT_UP -> MemberMessages.readCaughtUp(from, in);
       case PUBLISHED -> MemberMessages.readPublished(from, in);
+      case CLUSTER_STATUS -> ClusterStatus.read(from, in);
       default -> throw new MalformedMessageException("control message of unknown type " + type);
     };
   }

@@ -101,8 +101,20 @@ class MessageCodecTest {
     Samples samples = new Samples(2);
     Announce announce = (Announce) samples.all().getFirst();
     byte[] told = MessageCodec.encodeExtended(announce.withMovesSlots().withCapacity(0));
-    assertThat(MessageCodec.decode(Arrays.copyOf(told, told.length - 1)))
+    assertThat(MessageCodec.decode(Arrays.copyOf(told, told.length - 2)))
         .isEqualTo(announce.withMovesSlots());
+  }
+
+  @Test
+  void theClientAddressIsAppendedToWhatThePreviousReleaseSends() {
+    Announce plain = ((Announce) new Samples(2).all().getFirst()).withCapacity(7);
+    Announce addressed =
+        plain.withClientAddress(Optional.of(new AnnouncedAddress("a", "b", "c", 1, 2, 3)));
+    byte[] current = MessageCodec.encodeExtended(plain);
+    byte[] previous = Arrays.copyOf(current, current.length - 1);
+    assertThat(MessageCodec.decode(previous)).isEqualTo(plain);
+    assertThat(MessageCodec.encodeExtended(addressed)).startsWith(previous);
+    assertThat(MessageCodec.decode(MessageCodec.encodeExtended(addressed))).isEqualTo(addressed);
   }
 
   @Test

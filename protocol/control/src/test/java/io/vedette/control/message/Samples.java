@@ -85,6 +85,12 @@ final class Samples {
         new TopologyUpdate(from, topology()),
         new CatchUp(from, text(), version(), number(), "0".repeat(40), number()),
         new CaughtUp(from, text(), text(), random.nextLong(), version(), "0".repeat(40), number()),
+        new ClusterStatus(
+            from,
+            List.of(
+                new ClusterStatus.NodeAddress(
+                    text(), new AnnouncedAddress(text(), text(), text(), 1, 2, 3))),
+            List.of(new ClusterStatus.CopyStatus(text(), text(), random.nextBoolean(), number()))),
         new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));
   }
 

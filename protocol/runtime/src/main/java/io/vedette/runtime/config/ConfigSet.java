@@ -45,6 +45,7 @@ public final class ConfigSet {
   private final Directives directives;
   private final List<Application> applications = new ArrayList<>();
   private final List<Listener<?>> listeners = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private volatile Map<Directive<?>, Object> values = Map.of();
 
   /** All directives at their defaults. */
@@ -115,10 +116,23 @@ public final class ConfigSet {
     }
     List<String> arguments = line.arguments();
     // A single argument may hold several words, as in --save '900 1'.
-    parseLineInto(
-        next,
-        directive,
-        arguments.size() == 1 ? words(directive, arguments.getFirst()) : arguments);
+    try {
+      parseLineInto(
+          next,
+          directive,
+          arguments.size() == 1 ? words(directive, arguments.getFirst()) : arguments);
+    } catch (InvalidValueException e) {
+      if (!directive.isLenientInFiles()) {
+        throw e;
+      }
+      warnings.add(
+          "Ignoring '" + line.name() + " " + String.join(" ", arguments) + "': " + e.getMessage());
+    }
+  }
+
+  /** Returns a message for each {@linkplain Directive#lenientInFiles skipped} line. */
+  public synchronized List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** The directives that were set and have no effect, by the reasons why they need none. */

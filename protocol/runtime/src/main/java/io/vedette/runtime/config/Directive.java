@@ -22,6 +22,7 @@ public final class Directive<T> {
     REREAD,
     ONLY_IN_FILES,
     UNLISTED,
+    LENIENT,
     HIDDEN
   }
 
@@ -130,6 +131,18 @@ public final class Directive<T> {
   /** The same, shown by CONFIG GET only to who asks by its very name. */
   public Directive<T> unlisted() {
     return with(Trait.UNLISTED);
+  }
+
+  /**
+   * Returns a directive whose invalid values in a file are skipped with a warning, because earlier
+   * releases started with them. CONFIG SET still rejects them.
+   */
+  public Directive<T> lenientInFiles() {
+    return with(Trait.LENIENT);
+  }
+
+  boolean isLenientInFiles() {
+    return traits.contains(Trait.LENIENT);
   }
 
   boolean isUnlisted() {

@@ -16,6 +16,7 @@ import io.vedette.control.wire.SettingsReplicationAccess;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
@@ -168,7 +169,8 @@ public final class SimNode extends SimProcess {
             outbox,
             (_, _) -> {},
             SettingsReplicationAccess.unconnected(),
-            openAdmission());
+            openAdmission(),
+            new EndpointDirectory(host(), config));
     Endpoint port = shard.copy(host()).orElseThrow().endpoint();
     return new SimCopy(this, port, disk.directory(shard.name()), membership);
   }

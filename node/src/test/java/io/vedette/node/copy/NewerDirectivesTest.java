@@ -1,0 +1,67 @@
+package io.vedette.node.copy;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vedette.node.subsystem.standalone.ServerDirectives;
+import io.vedette.runtime.config.ConfigException;
+import io.vedette.runtime.config.ConfigLine;
+import io.vedette.runtime.config.ConfigReader;
+import io.vedette.runtime.config.ConfigSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NewerDirectivesTest {
+  private final ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
+
+  private void load(String text) throws ConfigException {
+    config.load(ConfigReader.readText("test.conf", text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis-8.8.conf", "redis-8.8-defaults.conf", "valkey-9.1-defaults.conf"})
+  void everyDirectiveLoadsAndCanBeRead(String file) throws Exception {
+    String text = new String(getClass().getResourceAsStream(file).readAllBytes(), US_ASCII);
+    List<ConfigLine> lines = ConfigReader.readText(file, text);
+    config.load(lines);
+    CopyDirectives.check(config);
+    assertThat(config.warnings()).isEmpty();
+    assertThat(lines)
+        .extracting(ConfigLine::name)
+        .filteredOn(name -> config.matching(List.of(name)).isEmpty())
+        .isEmpty();
+  }
+
+  @Test
+  void directivesWithoutEffectAreReported() throws Exception {
+    load("array-slice-size 8192\ncluster-announce-ip 192.0.2.1\nrepl-diskless-load flushdb");
+    assertThat(CopyDirectives.idle(config))
+        .hasSize(3)
+        .contains(
+            "Ignoring array-slice-size: Vedette does not have this feature",
+            "Ignoring cluster-announce-ip: a standalone server has no cluster clients");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hash-seed abc", "rdma-port 6379", "import-mode yes", "log-format json"})
+  void valuesThatAreUnsafeToIgnorePreventTheStart(String line) {
+    assertThatThrownBy(() -> load(line)).hasMessageContaining("' is supported: ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tls-auth-clients-user CN", "cluster-announce-ip 192.0.2.1:7000"})
+  void aValueThatEarlierReleasesAcceptedIsAWarningInFilesAndAnErrorAtRuntime(String line)
+      throws Exception {
+    load(line);
+    assertThat(config.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("Ignoring '" + line + "': ");
+    List<String> pair = List.of(line.split(" "));
+    assertThat(config.matching(pair.subList(0, 1))).doesNotContainValue(pair.getLast());
+    assertThatThrownBy(() -> config.change(pair, true)).hasMessageContaining("CONFIG SET failed");
+  }
+}
