@@ -208,25 +208,25 @@ class ClusterClientsIT {
     Address asked = cluster.masterOf(0);
     Address announcing = cluster.masterOf(1);
     try {
-      set(announcing, "cluster-announce-hostname", "db1.example");
+      set(announcing, "cluster-announce-hostname", "localhost");
       set(asked, "cluster-preferred-endpoint-type", "hostname");
       await()
           .atMost(WAIT_TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(Servers.call(asked, "CLUSTER", "NODES").text())
-                      .containsPattern(":" + announcing.port() + "@\\d+,db1.example master")
+                      .containsPattern(":" + announcing.port() + "@\\d+,localhost master")
                       .doesNotContain("disconnected"));
       assertThat(Servers.call(asked, "GET", "a"))
           .asString()
-          .contains("MOVED 15495 db1.example:" + announcing.port());
+          .contains("MOVED 15495 localhost:" + announcing.port());
     } finally {
       set(asked, "cluster-preferred-endpoint-type", "ip");
       set(announcing, "cluster-announce-hostname", "");
     }
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(() -> !Servers.call(asked, "CLUSTER", "NODES").text().contains("db1.example"));
+        .until(() -> !Servers.call(asked, "CLUSTER", "NODES").text().contains("localhost"));
     commands.set("a", "1");
     await()
         .atMost(WAIT_TIMEOUT)
