@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -7,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.ClusterStatus;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Published;
@@ -17,6 +19,7 @@ import io.vedette.control.message.WireMessage;
 import io.vedette.node.engine.ShardClock;
 import io.vedette.node.engine.ShardMessage;
 import io.vedette.node.subsystem.control.ControlSubsystem;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.topology.Endpoint;
@@ -86,6 +89,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
   private final Stay stay;
+  private final EndpointDirectory directory;
   private final TimerScheduler<WireMessage> timers;
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
@@ -97,6 +101,8 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
 
   /** Why a copy that this node is to have is not here; empty if all are. */
   private String trouble = "";
+
+  private String loggedAddressWarning = "";
 
   /** Null unless the node is about to end, like {@link #handOver}. */
   private Leave leave;
@@ -110,15 +116,19 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       List<Endpoint> sentinels,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay) {
+      Stay stay,
+      EndpointDirectory directory) {
     super(context);
     this.stay = stay;
+    this.directory = directory;
     this.timers = timers;
     this.identity = identity;
     this.sentinels = List.copyOf(sentinels);
     this.outbox = outbox;
     this.starter = starter;
     timers.startTimerWithFixedDelay(Tick.ANNOUNCE, Duration.ZERO, ANNOUNCE_EVERY_AT_START);
+    ActorRef<WireMessage> self = context.getSelf();
+    directory.onOwnAddressChange(() -> self.tell(Tick.ANNOUNCE));
   }
 
   static Behavior<WireMessage> create(
@@ -126,12 +136,14 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       List<Endpoint> sentinels,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay) {
+      Stay stay,
+      EndpointDirectory directory) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new NodeActor(context, timers, identity, sentinels, outbox, starter, stay)));
+                    new NodeActor(
+                        context, timers, identity, sentinels, outbox, starter, stay, directory)));
   }
 
   @Override
@@ -147,6 +159,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
           copies.keySet().stream()
               .filter(shard -> !published.isKnownTo(shard, identity.name()))
               .forEach(shard -> tell(shard, published));
+      case ClusterStatus status -> directory.onStatus(status);
       case TopologyUpdate update -> onTopology(update);
       case Tick tick when tick == Tick.LEAVE -> askToLeave();
       case Tick _ -> {
@@ -198,6 +211,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
     boolean isFirst = topology.isNone();
     topology = update.topology();
     newest = update;
+    directory.onTopology(topology);
     startOrTell(update, isFirst);
     announce();
   }
@@ -274,6 +288,11 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   }
 
   private void announce() {
+    String warning = directory.ownAddressWarning(topology);
+    if (!warning.isEmpty() && !warning.equals(loggedAddressWarning)) {
+      getContext().getLog().warn("{}", warning);
+    }
+    loggedAddressWarning = warning;
     Announce announce = announcement();
     sentinels.forEach(sentinel -> outbox.send(sentinel, announce));
   }
@@ -292,6 +311,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         .withTrouble(trouble.isEmpty() ? Watchdog.ofProcess().trouble() : trouble)
         .withMovesSlots()
         .withDropsCopies()
-        .withCapacity(NodeCapacity.bytes());
+        .withCapacity(NodeCapacity.bytes())
+        .withClientAddress(directory.ownAddress());
   }
 }

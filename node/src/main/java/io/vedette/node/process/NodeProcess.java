@@ -28,6 +28,7 @@ import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.proxy.ProxyActor;
 import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
@@ -85,6 +86,7 @@ public final class NodeProcess {
         .configure(
             config, () -> config.get(NodeDirectives.PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER);
     CopyDirectives.idle(config).forEach(LoggerFactory.getLogger("Node")::info);
+    config.warnings().forEach(LoggerFactory.getLogger("Node")::warn);
     SentinelDiscovery.check(config, NodeDirectives.SENTINELS);
     NodeIdentity identity = identity(config);
     if (config.get(DrillSubsystem.ENABLE_DRILLS)) {
@@ -282,6 +284,7 @@ public final class NodeProcess {
           HeartbeatResponders outbox =
               new HeartbeatResponders(
                   (sentinel, message) -> controlTransport.send(Role.SENTINEL, sentinel, message));
+          EndpointDirectory directory = new EndpointDirectory(identity.name(), host.config());
           NodeActor.CopyStarter starter =
               (parent, shard, index, role) -> {
                 int loop = loopOf(host, index);
@@ -310,7 +313,8 @@ public final class NodeProcess {
                                 outbox,
                                 (peer, message) -> controlTransport.send(Role.NODE, peer, message),
                                 controlTransport.users(),
-                                peerAuthentication)),
+                                peerAuthentication,
+                                directory)),
                         () -> {},
                         () -> {}),
                     listener);
@@ -322,7 +326,8 @@ public final class NodeProcess {
                       sentinels,
                       outbox,
                       starter,
-                      stay(identity, host.gracefulShutdown(), controlTransport)),
+                      stay(identity, host.gracefulShutdown(), controlTransport),
+                      directory),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);

@@ -65,6 +65,7 @@ public final class ServerProcess {
         RedisVersion.REPORTED,
         ProcessHandle.current().pid());
     CopyDirectives.idle(config).forEach(log::info);
+    config.warnings().forEach(log::warn);
     EventLoops loops =
         new EventLoops(
             Transport.best(),

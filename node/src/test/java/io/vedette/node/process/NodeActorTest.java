@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.message.WireMessage;
+import io.vedette.node.subsystem.control.EndpointDirectory;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.topology.CopyLocation;
@@ -15,6 +16,8 @@ import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -95,7 +98,8 @@ class NodeActorTest {
                   public void end() {
                     happened.getRef().tell("end");
                   }
-                }));
+                },
+                new EndpointDirectory("node-0", new ConfigSet(Directives.of()))));
     node.tell(shards(2, 1));
     expect("shard-0 started", "shard-1 started");
     node.tell(shards(1, 2));

@@ -44,7 +44,7 @@ public final class ServerDirectives {
 
   /** One of Valkey's. */
   public static final Directive<String> UNIXSOCKETGROUP =
-      Directive.text("unixsocketgroup", "").onlyInFiles();
+      Directive.text("unixsocketgroup", "").immutable().unlisted();
 
   public static final Directive<List<CommandRename>> RENAME_COMMAND =
       Directive.of("rename-command", new CommandRenamesType(), List.<CommandRename>of())
