@@ -133,6 +133,14 @@ public final class ServingState implements CopyState, Subsystem {
         : null;
   }
 
+  /** A handover does not wait for the lease, so the successor may already accept writes. */
+  @Override
+  public String fencedReadRefusal(Session client) {
+    return control != null && control.isHandingOver() && confirm.guardsReads(client)
+        ? "MASTERDOWN This master is handing over, so its data may be stale."
+        : null;
+  }
+
   @Override
   public String diskRefusal() {
     String refusal = aof.writeRefusal();

@@ -70,6 +70,11 @@ public final class CommandPreconditions {
     return spec.name().equals(Transaction.EXEC) && transaction.mayReplicate();
   }
 
+  /** Whether the command may return data without being a write. Scripts and EXEC may. */
+  static boolean mayReadKeys(CommandSpec spec) {
+    return spec != null && (spec.has(CommandFlag.READONLY) || spec.runsScript());
+  }
+
   /** Returns the error that refuses the command, including its prefix, or null if it may run. */
   public String refusal(CommandSpec spec, Session session, CommandBatch batch, int command) {
     int arguments = batch.argumentCount(command);
@@ -170,6 +175,10 @@ public final class CommandPreconditions {
       if (refusal != null) {
         return refusal;
       }
+    }
+    String fenced = mayReadKeys(spec) ? copy.fencedReadRefusal(session) : null;
+    if (fenced != null) {
+      return fenced;
     }
     if (!copy.isLoading()) {
       return null;

@@ -22,6 +22,14 @@ public interface CopyState {
   String readRefusal(Session client);
 
   /**
+   * Returns the error with which a fenced master refuses to return keys to this client, or null.
+   * Unlike {@link #readRefusal}, it does not apply to PSYNC, which the successor may still need.
+   */
+  default String fencedReadRefusal(Session client) {
+    return null;
+  }
+
+  /**
    * Returns the error with which clients' writes are refused ({@code READONLY ...}, {@code
    * NOREPLICAS ...}), or null if they are accepted.
    *
@@ -61,8 +69,8 @@ public interface CopyState {
   }
 
   /**
-   * Whether writes wait for a handover to finish, so that clients can be redirected to the new
-   * master. Proxies do not need this, because they find the new master themselves.
+   * Whether commands that a fenced master would refuse wait for the handover to finish, so that
+   * clients can be redirected to the new master. Proxies do not need this, because they find the new master themselves.
    */
   default boolean awaitsSuccessor() {
     return false;

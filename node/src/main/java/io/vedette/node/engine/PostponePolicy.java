@@ -24,7 +24,13 @@ record PostponePolicy(
     if (locks.isNeeded() && locks.tryQueue(session, spec, batch, command)) {
       return true;
     }
-    boolean holdsWrites = copy.holdsWrites() || copy.awaitsSuccessor() && session.proxy() == null;
+    boolean awaitsSuccessor = copy.awaitsSuccessor() && session.proxy() == null;
+    if (awaitsSuccessor
+        && CommandPreconditions.mayReadKeys(spec)
+        && copy.fencedReadRefusal(session) != null) {
+      return true;
+    }
+    boolean holdsWrites = copy.holdsWrites() || awaitsSuccessor;
     return isHeld(session, spec, copy.holdsCommands(), holdsWrites)
             && !isForTheMaster(session, spec)
         // Who is refused in any case need not wait for the end of a pause to hear of it.
