@@ -1,13 +1,13 @@
 package io.vedette.cluster;
 
+import io.vedette.runtime.file.SharedFile;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Writes files that contain secrets and that only their owner may read. */
 public final class PrivateFile {
@@ -22,19 +22,9 @@ public final class PrivateFile {
     write(file, List.of(HexFormat.of().formatHex(random)));
   }
 
-  /** Writes the file atomically: a concurrent reader sees either the old or the new content. */
+  /** Replaces the file as described for {@link SharedFile}. */
   public static void write(Path file, List<String> lines) throws IOException {
-    Path fresh =
-        Files.createTempFile(
-            file.getParent(),
-            file.getFileName().toString(),
-            ".new",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    try {
-      Files.write(fresh, lines);
-      Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(fresh);
-    }
+    String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    SharedFile.writeSecret(file, text.getBytes(StandardCharsets.UTF_8));
   }
 }

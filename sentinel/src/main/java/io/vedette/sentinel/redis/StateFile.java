@@ -1,23 +1,17 @@
 package io.vedette.sentinel.redis;
 
-import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
-import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
-
 import io.vedette.runtime.config.ConfigTokenizer;
-import io.vedette.sentinel.journal.DurableDirectory;
+import io.vedette.runtime.file.SharedFile;
 import io.vedette.sentinel.redis.core.StateLine;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Saves a sentinel's state in its configuration file. Comments and unrelated lines are preserved,
@@ -34,8 +28,8 @@ final class StateFile {
   /** After a failed write the file may read well, and not be on the disk. */
   private boolean isInDoubt;
 
-  StateFile(Path path) throws IOException {
-    file = path.toRealPath();
+  StateFile(Path path) {
+    file = path.toAbsolutePath();
   }
 
   Path path() {
@@ -56,20 +50,10 @@ final class StateFile {
     }
     if (!next.equals(present) || isInDoubt) {
       isInDoubt = true;
-      keepRights(file);
-      ByteBuffer bytes = ByteBuffer.wrap(next.getBytes(StandardCharsets.ISO_8859_1));
-      DurableDirectory.open(file.getParent()).replace(file, bytes);
+      SharedFile.write(file, next.getBytes(StandardCharsets.ISO_8859_1));
       isInDoubt = false;
     }
     changed.clear();
-  }
-
-  /** There are passwords in it: what will take its place is never open to more people. */
-  private static void keepRights(Path file) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.deleteIfExists(next);
-    Files.createFile(next, PosixFilePermissions.asFileAttribute(Set.of(OWNER_READ, OWNER_WRITE)));
-    Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
   }
 
   /** The new text of a file whose present text is given; one char a byte. */

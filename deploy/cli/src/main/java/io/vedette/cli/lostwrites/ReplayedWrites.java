@@ -1,12 +1,12 @@
 package io.vedette.cli.lostwrites;
 
 import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.runtime.file.SharedFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 
 /**
  * Records which writes of a lost-writes file have been replayed, so that non-idempotent commands
@@ -45,12 +45,12 @@ final class ReplayedWrites {
   }
 
   void save() throws IOException {
-    List<String> lines = new ArrayList<>();
+    StringBuilder text = new StringBuilder();
     for (int first = numbers.nextSetBit(0); first >= 0; ) {
       int end = numbers.nextClearBit(first);
-      lines.add(first + "-" + (end - 1));
+      text.append(first).append('-').append(end - 1).append('\n');
       first = numbers.nextSetBit(end);
     }
-    Files.write(path, lines);
+    SharedFile.write(path, text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -37,7 +37,7 @@ public record UserFile(Users users, Path path) implements UserStore {
   public void save() throws IOException {
     String text = String.join("\n", users.lines()) + "\n";
     try {
-      SharedFile.write(path, text.getBytes(StandardCharsets.ISO_8859_1), SharedFile.OWNER_ONLY);
+      SharedFile.write(path, text.getBytes(StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
       LOG.warn("ACL SAVE failed: {}", e.toString());
       throw e;

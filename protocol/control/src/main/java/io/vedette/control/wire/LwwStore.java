@@ -68,7 +68,7 @@ public interface LwwStore {
     private void write(List<String> lines) {
       try {
         byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
-        SharedFile.write(file, text, SharedFile.OWNER_ONLY);
+        SharedFile.writeSecret(file, text);
       } catch (IOException e) {
         LOG.error("Cannot write {}: {}", file, e.getMessage());
       }

@@ -26,6 +26,6 @@ public final class ConfigFile {
   public void rewrite(ConfigSet config) throws IOException {
     String present = Files.exists(path) ? ConfigText.read(path) : "";
     byte[] text = ConfigRewriter.rewrite(present, config).getBytes(StandardCharsets.ISO_8859_1);
-    SharedFile.write(path, text, SharedFile.permissions(path));
+    SharedFile.write(path, text);
   }
 }

@@ -2,53 +2,72 @@ package io.vedette.runtime.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Rewrites a small file that the operator also manages, and that may therefore be a symbolic link
- * or a single-file mount in a container. Writes block until they are durable.
+ * Rewrites a small text file that the operator also manages, such as a configuration or ACL file.
+ * The file keeps its owner and group, a symbolic link is followed, and a write blocks until it is
+ * durable.
+ *
+ * <p>The file is replaced atomically by a rename. It is overwritten in place if it is a mount
+ * point, if its directory is read-only, or if a new file cannot be given the same owner and group.
  */
 public final class SharedFile {
-  public static final Set<PosixFilePermission> OWNER_ONLY =
+  static final Set<PosixFilePermission> OWNER_ONLY =
       Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+  private static final int MAX_LINKS = 40;
 
   private SharedFile() {}
 
-  /** Who may do what with a file; if it is new, only its owner. */
-  public static Set<PosixFilePermission> permissions(Path file) throws IOException {
-    return Files.exists(file) ? Files.getPosixFilePermissions(file) : OWNER_ONLY;
+  /** Keeps the file's mode. A new file is accessible only to its owner. */
+  public static void write(Path file, byte[] text) throws IOException {
+    Path target = followLinks(file);
+    write(target, text, Files.exists(target) ? Files.getPosixFilePermissions(target) : OWNER_ONLY);
   }
 
-  /**
-   * Replaces the file's content atomically by renaming a temporary file. If that is impossible (the
-   * file is a mount point, or its directory is read-only), writes in place and keeps the existing
-   * permissions. Leaves no temporary file behind.
-   */
-  public static void write(Path file, byte[] text, Set<PosixFilePermission> permissions)
+  /** Makes the file accessible only to its owner, whatever its mode was. */
+  public static void writeSecret(Path file, byte[] text) throws IOException {
+    write(followLinks(file), text, OWNER_ONLY);
+  }
+
+  /** Unlike {@link Path#toRealPath}, accepts a link whose target does not exist yet. */
+  private static Path followLinks(Path file) throws IOException {
+    Path target = file.toAbsolutePath();
+    for (int links = 0; Files.isSymbolicLink(target); links++) {
+      if (links == MAX_LINKS) {
+        throw new FileSystemException(file.toString(), null, "Too many levels of symbolic links");
+      }
+      target = target.resolveSibling(Files.readSymbolicLink(target));
+    }
+    return target;
+  }
+
+  private static void write(Path target, byte[] text, Set<PosixFilePermission> mode)
       throws IOException {
-    Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-    try {
-      replace(target, text, permissions);
-    } catch (FileSystemException whyNotReplaced) {
-      boolean renaming = whyNotReplaced.getOtherFile() != null;
-      if (!renaming && Files.isWritable(target.getParent())) {
-        throw whyNotReplaced; // A full disk would take a part of the text.
+    boolean canOverwrite = Files.isRegularFile(target) && Files.isWritable(target);
+    if (canOverwrite && !Files.isWritable(target.getParent())
+        || !tryReplace(target, text, mode, canOverwrite)) {
+      if (!Files.getPosixFilePermissions(target).equals(mode)) {
+        Files.setPosixFilePermissions(target, mode);
       }
-      try {
-        DurableFile.write(target, ByteBuffer.wrap(text));
-      } catch (IOException e) {
-        e.addSuppressed(whyNotReplaced);
-        throw e;
-      }
+      overwrite(target, text);
     }
   }
 
-  private static void replace(Path target, byte[] text, Set<PosixFilePermission> permissions)
+  /** Returns false if the file must be overwritten instead. Leaves no temporary file behind. */
+  private static boolean tryReplace(
+      Path target, byte[] text, Set<PosixFilePermission> mode, boolean canOverwrite)
       throws IOException {
     Path temporary =
         Files.createTempFile(
@@ -57,10 +76,68 @@ public final class SharedFile {
             ".new",
             PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     try {
-      Files.setPosixFilePermissions(temporary, permissions);
-      DurableFile.replace(target, temporary, ByteBuffer.wrap(text));
+      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+        if (Files.exists(target) && !tryCopyOwnership(target, temporary) && canOverwrite) {
+          return false;
+        }
+        Files.setPosixFilePermissions(temporary, mode);
+        writeFrom(0, text, channel);
+        channel.force(true);
+      }
+      try {
+        DurableFile.rename(temporary, target);
+      } catch (FileSystemException e) {
+        if (canOverwrite) {
+          return false;
+        }
+        throw e;
+      }
+      DurableFile.syncDirectory(target.getParent());
+      return true;
     } finally {
       Files.deleteIfExists(temporary);
+    }
+  }
+
+  private static boolean tryCopyOwnership(Path from, Path to) throws IOException {
+    PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
+    PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+    PosixFileAttributes present = view.readAttributes();
+    try {
+      if (!present.group().equals(wanted.group())) {
+        view.setGroup(wanted.group());
+      }
+      if (!present.owner().equals(wanted.owner())) {
+        view.setOwner(wanted.owner());
+      }
+      return true;
+    } catch (FileSystemException notPermitted) {
+      return false;
+    }
+  }
+
+  /**
+   * Pads with blank lines, first to claim the space and then to cover the old tail. A full disk or
+   * a killed process therefore leaves the old or the new text.
+   */
+  static void overwrite(Path target, byte[] text) throws IOException {
+    try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {
+      int oldSize = Math.toIntExact(channel.size());
+      byte[] padded = new byte[Math.max(oldSize, text.length)];
+      Arrays.fill(padded, (byte) '\n');
+      writeFrom(oldSize, padded, channel);
+      System.arraycopy(text, 0, padded, 0, text.length);
+      writeFrom(0, padded, channel);
+      channel.truncate(text.length);
+      channel.force(true);
+    }
+  }
+
+  private static void writeFrom(int offset, byte[] content, FileChannel channel)
+      throws IOException {
+    ByteBuffer rest = ByteBuffer.wrap(content).position(offset);
+    while (rest.hasRemaining()) {
+      channel.write(rest, rest.position());
     }
   }
 }
