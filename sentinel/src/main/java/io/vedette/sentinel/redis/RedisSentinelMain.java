@@ -153,7 +153,7 @@ public final class RedisSentinelMain {
     LocalSentinel self =
         new LocalSentinel(
             id,
-            port(),
+            settings.announcedPort(),
             settings.get(LoginDirectives.REQUIREPASS),
             settings.get(ServiceDirectives.LOGLEVEL),
             path -> NotificationScripts.canRun(settings.dir().toFile(), path));

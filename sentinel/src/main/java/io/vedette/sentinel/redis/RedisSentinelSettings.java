@@ -83,6 +83,11 @@ final class RedisSentinelSettings {
     return values.get(directive);
   }
 
+  /** The port at which other sentinels connect to this one. */
+  int announcedPort() {
+    return TlsDirectives.announcedPort(values, get(PORT));
+  }
+
   Path dir() {
     return Path.of(get(DIR));
   }

@@ -70,9 +70,7 @@ public final class ServerDirectives {
 
   /** The port under which a master and its sentinels know this server. */
   public static int announcedPort(ConfigSet config) {
-    int plain = config.get(PORT);
-    int tls = config.get(TlsDirectives.PORT);
-    return tls != 0 && (plain == 0 || config.get(TlsDirectives.REPLICATION)) ? tls : plain;
+    return TlsDirectives.announcedPort(config, config.get(PORT));
   }
 
   /** Permissions of a file in octal. */

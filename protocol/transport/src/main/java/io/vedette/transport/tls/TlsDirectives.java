@@ -1,5 +1,6 @@
 package io.vedette.transport.tls;
 
+import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.Directives;
 import java.util.List;
@@ -71,6 +72,16 @@ public final class TlsDirectives {
           CACHE_SECONDS);
 
   private TlsDirectives() {}
+
+  /**
+   * The port to announce to peers, which are assumed to have the same {@code tls-replication}.
+   *
+   * @param plainPort the value of {@code port}
+   */
+  public static int announcedPort(ConfigSet config, int plainPort) {
+    int tlsPort = config.get(PORT);
+    return tlsPort != 0 && (plainPort == 0 || config.get(REPLICATION)) ? tlsPort : plainPort;
+  }
 
   /** These and the other directives of a process. */
   public static Directives with(Directive<?>... others) {

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
  * The identity and startup settings of this sentinel process.
  *
  * @param id 40 hex digits, stable across restarts
- * @param port port of the Sentinel API
+ * @param port the port to announce to other sentinels, unless announce-port is set
  * @param password required from clients, and by default sent to other sentinels; empty if none
  * @param logLevel the initial log level
  * @param isProgram tests whether a path is an executable file
