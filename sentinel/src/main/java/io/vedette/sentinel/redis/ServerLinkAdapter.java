@@ -76,8 +76,11 @@ final class ServerLinkAdapter {
   }
 
   void open() {
-    commands.open();
-    if (hellos != null) {
+    if (hellos == null) {
+      commands.open();
+    } else {
+      // A sentinel must reach a restarted master before the replicas do.
+      commands.openEagerly();
       hellos.open();
     }
   }

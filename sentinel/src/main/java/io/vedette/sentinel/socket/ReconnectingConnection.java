@@ -46,6 +46,10 @@ public final class ReconnectingConnection {
 
   private static final int CONNECT_TIMEOUT_MS = 1_000;
   private static final int RETRY_MS = 100;
+  private static final int MIN_RETRY_MS = 5;
+
+  /** An eager retry waits for this fraction of the time since the connection was lost. */
+  private static final int EAGER_RETRY_DIVISOR = 16;
 
   private final EventLoop loop;
   private final Transport transport;
@@ -55,7 +59,9 @@ public final class ReconnectingConnection {
   private final Listener listener;
   private Channel channel;
   private long openedNanos;
+  private long closedNanos;
   private int openings;
+  private boolean isEager;
   private boolean wasBrief;
   private boolean isEnded;
 
@@ -76,6 +82,12 @@ public final class ReconnectingConnection {
     this.greeting = greeting;
     this.readers = readers;
     this.listener = listener;
+  }
+
+  /** Like {@link #open}, but retries faster after a lost connection, to see a restart early. */
+  public void openEagerly() {
+    isEager = true;
+    open();
   }
 
   public void open() {
@@ -169,6 +181,7 @@ public final class ReconnectingConnection {
     if (isEnded) {
       return;
     }
+    closedNanos = System.nanoTime();
     listener.closed();
     // A port that accepts and closes again, such as one with too many clients, is not pestered.
     // Once it may be a dying process, whose port outlasts its connections by a moment.
@@ -176,14 +189,19 @@ public final class ReconnectingConnection {
     boolean isHabit = isBrief && wasBrief;
     wasBrief = isBrief;
     if (isHabit) {
-      retryLater();
+      loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
     } else {
       connect();
     }
   }
 
   private void retryLater() {
-    loop.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
+    long delayMs = RETRY_MS;
+    if (isEager && openings > 0) {
+      long lostMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - closedNanos);
+      delayMs = Math.clamp(lostMs / EAGER_RETRY_DIVISOR, MIN_RETRY_MS, RETRY_MS);
+    }
+    loop.schedule(this::connect, delayMs, TimeUnit.MILLISECONDS);
   }
 
   private static boolean isConnectedToItself(Channel connected) {

@@ -50,7 +50,11 @@ class RedisSentinelIT {
     firstPort = Servers.ports(2 * SERVERS);
     for (int i = 0; i < SERVERS; i++) {
       RealRedis server = startServer(i);
-      master = i == 0 ? server : master;
+      if (i == 0) {
+        master = server;
+        // Only for this process: after a restart the master has the default delay again.
+        Servers.call(server.address(), "CONFIG", "SET", "repl-diskless-sync-delay", "0");
+      }
     }
     for (int i = 1; i < SERVERS; i++) {
       int port = firstPort + i;
@@ -228,6 +232,25 @@ class RedisSentinelIT {
     awaitAcquaintance();
     assertThat(mastersToldOf()).containsExactly(Integer.toString(successor));
     awaitTrue(() -> follows(firstPort, successor));
+  }
+
+  @Test
+  void aMasterThatRestartsEmptyIsReplacedWithTheVoteOfARedisSentinel() throws Exception {
+    startServers("redis-sentinel-empty");
+    try (Jedis client = new Jedis("127.0.0.1", firstPort)) {
+      client.set("key", "written");
+      assertThat(client.waitReplicas(SERVERS - 1, WAIT_TIMEOUT.toMillis())).isEqualTo(SERVERS - 1);
+    }
+    startOurs(sentinelFile(0));
+    startTheirs(sentinelFile(1));
+    awaitAcquaintance();
+    master.close();
+    startServer(0);
+    awaitSuccessor(firstPort);
+    int successor = Integer.parseInt(mastersToldOf().iterator().next());
+    try (Jedis client = new Jedis("127.0.0.1", successor)) {
+      assertThat(client.get("key")).isEqualTo("written");
+    }
   }
 
   @Test

@@ -33,6 +33,7 @@ public final class FailoverWarmup {
   private final Map<Integer, String> leaders = new HashMap<>(Map.of(2, "1", 3, "1"));
 
   private long masterLink;
+  private boolean hasMasterRestarted;
   private long nowMs = ROUND_MS;
 
   public FailoverWarmup(RandomGenerator random) {
@@ -49,8 +50,10 @@ public final class FailoverWarmup {
     sentinelCore.closed(masterLink, nowMs);
     sentinelCore.refused(masterLink, nowMs);
     ask("is-master-down-by-addr", HOST, "1", "0", "*");
+    hasMasterRestarted = true;
+    sentinelCore.onConnected(masterLink, HOST, nowMs);
     goOn();
-    boolean isReplaced = leaders.equals(Map.of(3, "2"));
+    boolean isReplaced = leaders.equals(Map.of(FORMER, "2", 3, "2"));
     ask("is-master-down-by-addr", HOST, "2", "2", PEER_ID);
     hear(3, 2);
     ask("get-master-addr-by-name", NAME);
@@ -87,7 +90,7 @@ public final class FailoverWarmup {
   private RedisReply reply(int port, List<String> words) {
     return switch (words.getFirst()) {
       case "PING" -> line("PONG");
-      case "INFO" -> line(info(port));
+      case "INFO" -> line(dataset(port) + role(port));
       case "SENTINEL" ->
           new RedisReply('*', null, List.of(line("1"), line(words.get(5)), line(words.get(4))));
       case "SLAVEOF" -> {
@@ -98,7 +101,13 @@ public final class FailoverWarmup {
     };
   }
 
-  private String info(int port) {
+  private String dataset(int port) {
+    return port == FORMER && hasMasterRestarted
+        ? "run_id:empty\n"
+        : "run_id:" + port + "\nmaster_replid:a\ndb0:keys=1\n";
+  }
+
+  private String role(int port) {
     return leaders.containsKey(port)
         ? "role:slave\nmaster_link_status:up\nmaster_host:"
             + HOST

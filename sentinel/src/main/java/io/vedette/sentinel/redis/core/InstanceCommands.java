@@ -56,6 +56,12 @@ final class InstanceCommands {
     context.send(server.link, done, name("EXEC"));
   }
 
+  /** Disconnects a master's replicas and blocks all its clients, so that no resync can start. */
+  void suspendReplication(RedisInstance server, long ms, Consumer<RedisReply> done) {
+    send(server, "CLIENT", "KILL", "TYPE", "slave");
+    context.send(server.link, done, name("CLIENT"), "PAUSE", Long.toString(ms));
+  }
+
   private void send(RedisInstance server, String... words) {
     words[0] = name(words[0]);
     context.send(server.link, reply -> {}, words);
@@ -97,7 +103,7 @@ final class InstanceCommands {
 
   private void answered(Instance instance, RedisReply reply) {
     InstanceLink link = instance.link;
-    link.answeredMs = context.nowMs;
+    link.onPingAnswered(context.nowMs);
     link.roundTripMs = context.nowMs - link.pingedMs;
     boolean isLoading = reply.beginsWith("LOADING");
     if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {

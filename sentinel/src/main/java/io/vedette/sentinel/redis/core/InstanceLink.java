@@ -17,6 +17,7 @@ final class InstanceLink {
   private boolean lost;
   private boolean refused;
   private long openedMs;
+  private boolean isAwaitingFirstPing;
 
   /** The opening that was asked for a password; 0 if a later one was let in, or none was asked. */
   private int shutOutOpening;
@@ -48,6 +49,17 @@ final class InstanceLink {
     openedMs = nowMs;
     pingedMs = 0;
     localHost = host;
+    isAwaitingFirstPing = true;
+  }
+
+  void onPingAnswered(long nowMs) {
+    answeredMs = nowMs;
+    isAwaitingFirstPing = false;
+  }
+
+  /** Whether the latest connection has not answered a ping yet. */
+  boolean isAwaitingFirstPing() {
+    return isAwaitingFirstPing;
   }
 
   void closed() {

@@ -11,6 +11,10 @@ import java.util.Map;
  */
 final class MasterMonitor {
   private static final long BUSY_INFO_MS = 1_000;
+
+  /** The INFO interval for a server that is about to have another dataset. */
+  private static final long CHANGING_INFO_MS = 200;
+
   private static final long MIN_PING_MS = 20;
 
   /** A master that calls itself a replica is down so many INFOs later than one that is silent. */
@@ -31,6 +35,7 @@ final class MasterMonitor {
   private final SentinelContext context;
   private final RedisElection election;
   private final ReplicaReconfiguration reconfiguration;
+  private final MasterRestartGuard restartGuard;
   private final Map<Long, MasterMonitor> byLink;
   private long blankUntilMs;
 
@@ -44,6 +49,7 @@ final class MasterMonitor {
     this.election = new RedisElection(context);
     this.commands = new InstanceCommands(context, master, this::onInfo);
     this.reconfiguration = new ReplicaReconfiguration(context, master, commands);
+    this.restartGuard = new MasterRestartGuard(context, master, commands);
     this.failover = new RedisFailover(context, master, election, commands, reconfiguration);
   }
 
@@ -98,6 +104,7 @@ final class MasterMonitor {
     reconfiguration.cancel();
     drop(master.server);
     master.server = connect(master.endpoint(), true);
+    master.trusted = master.server.info;
     master.agreedDownMs = -1;
     blankUntilMs = context.nowMs + BLANK_MS;
     context.warn(master, "+reset-master", master.describe());
@@ -120,10 +127,14 @@ final class MasterMonitor {
   }
 
   void onConnected(Instance instance) {
-    commands.ping(instance);
+    if (instance == master.server) {
+      restartGuard.onMasterConnected();
+    }
+    // INFO goes first, so that a master is not marked up before its dataset is known.
     if (instance instanceof RedisInstance server && context.nowMs >= blankUntilMs) {
       commands.requestInfo(server);
     }
+    commands.ping(instance);
     commands.hello(instance);
   }
 
@@ -158,21 +169,32 @@ final class MasterMonitor {
     if (nowMs - instance.helloSentMs >= context.ms(SentinelInterval.PUBLISH_PERIOD)) {
       commands.hello(instance);
     }
-    long infoMs = context.ms(SentinelInterval.INFO_PERIOD);
-    boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
     if (instance instanceof RedisInstance server
-        && nowMs - server.infoAskedMs >= (isBusy ? Math.min(BUSY_INFO_MS, infoMs) : infoMs)) {
+        && nowMs - server.infoAskedMs >= infoIntervalMs(server)) {
       commands.requestInfo(server);
     }
   }
 
+  private long infoIntervalMs(RedisInstance server) {
+    long periodMs = context.ms(SentinelInterval.INFO_PERIOD);
+    ReplicationStatus info = server.info;
+    boolean isChanging =
+        info.isLoading() || !info.isMaster() && !info.linkUp() && !master.server.isDown();
+    if (isChanging && server.link.awaited.isEmpty()) {
+      return Math.min(CHANGING_INFO_MS, periodMs);
+    }
+    boolean isBusy = master.server.isDown() || failover.step() != RedisFailover.Step.NONE;
+    return isBusy ? Math.min(BUSY_INFO_MS, periodMs) : periodMs;
+  }
+
   /**
    * Reevaluates the state of all instances and acts on it. In tilt mode, a missing reply is no
-   * evidence of failure, but a refused connection still is.
+   * evidence of failure, but a refused connection or lost data still is.
    */
   void evaluate(boolean isTilted) {
+    restartGuard.advance();
     for (Instance instance : instances()) {
-      if (!isTilted || instance.isDown() || instance.link.isProvenDead()) {
+      if (!isTilted || instance.isDown() || hasProvablyFailed(instance)) {
         judge(instance);
       }
     }
@@ -195,7 +217,11 @@ final class MasterMonitor {
   }
 
   boolean considersMasterDown(boolean isTilted) {
-    return master.server.isDown() && (!isTilted || master.server.link.isProvenDead());
+    return master.server.isDown() && (!isTilted || hasProvablyFailed(master.server));
+  }
+
+  private boolean hasProvablyFailed(Instance instance) {
+    return instance.link.isProvenDead() || instance == master.server && restartGuard.isHolding();
   }
 
   /**
@@ -237,7 +263,9 @@ final class MasterMonitor {
 
   private boolean isUseless(RedisInstance server) {
     MasterSettings settings = master.settings;
-    return !server.info.isMaster()
+    return restartGuard.isHolding()
+        || server.isDown() && server.link.isAwaitingFirstPing()
+        || !server.info.isMaster()
             && context.nowMs - server.roleSinceMs
                 > settings.downAfterMs + WRONG_ROLE_INFOS * context.ms(SentinelInterval.INFO_PERIOD)
         || server.rebootedMs >= 0
@@ -247,7 +275,9 @@ final class MasterMonitor {
 
   private void agree() {
     int downVotes = election.countDownVotes(master);
-    boolean isAgreed = master.server.isDown() && downVotes >= master.settings.quorum;
+    // Lost data needs no quorum: a network fault cannot fake it, and Redis Sentinel cannot see it.
+    boolean isAgreed =
+        master.server.isDown() && (downVotes >= master.settings.quorum || restartGuard.isHolding());
     if (isAgreed && master.agreedDownMs < 0) {
       master.agreedDownMs = context.nowMs;
       String count = " #quorum " + downVotes + "/" + master.settings.quorum;
@@ -276,6 +306,10 @@ final class MasterMonitor {
     server.hasFollowed |= !info.isMaster();
     server.info = info;
     server.recordInfo(text, askedMs, context.nowMs);
+    server.wasInSync |= server == master.server || info.linkUp() && master.leads(server);
+    if (server == master.server) {
+      restartGuard.onMasterInfo();
+    }
     if (server == master.server && info.isMaster()) {
       for (Endpoint replica : info.replicas()) {
         RedisInstance found = context.names.isKnown(replica) ? addReplica(replica) : null;
@@ -319,6 +353,7 @@ final class MasterMonitor {
       successor = connect(hello.master(), true);
     }
     reconfiguration.appoint(successor, hello.configEpoch(), "observer");
+    commands.requestInfo(successor);
   }
 
   /** A sentinel that is new here, or has another address than before. */

@@ -67,7 +67,7 @@ final class MonitorCommands {
     if (masterMonitor.failover.step() != RedisFailover.Step.NONE) {
       return "INPROG Failover already in progress";
     }
-    if (RedisReplicaSelector.best(masterMonitor.master, sentinelCore.context).isEmpty()) {
+    if (RedisReplicaSelector.best(masterMonitor.master, sentinelCore.context, true).isEmpty()) {
       return "NOGOODSLAVE No suitable replica to promote";
     }
     masterMonitor.failover.force();

@@ -19,6 +19,12 @@ final class MonitoredMaster {
 
   RedisInstance server;
 
+  /**
+   * The master's last INFO that describes the dataset to preserve. After a restart it stays the
+   * previous process's until {@link MasterRestartGuard} accepts the new one.
+   */
+  ReplicationStatus trusted = ReplicationStatus.unknown(true);
+
   /** In which epoch the server was appointed. */
   long configEpoch;
 
@@ -70,6 +76,32 @@ final class MonitoredMaster {
     Endpoint followed = replica.info.master();
     return followed != null && names.areSame(followed, endpoint())
         || !replica.runId().isEmpty() && replica.runId().equals(server.runId());
+  }
+
+  /** Whether the master is another process than the one in {@link #trusted}. */
+  boolean hasRestarted() {
+    return !trusted.runId().isEmpty() && !trusted.runId().equals(server.runId());
+  }
+
+  /** Whether a replica has the {@link #trusted} dataset, possibly without the latest writes. */
+  boolean hasCopyOn(RedisInstance replica) {
+    DatasetStatus own = replica.info.dataset();
+    DatasetStatus wanted = trusted.dataset();
+    if (own.isRelatedTo(wanted)) {
+      // A failed diskless load empties a replica but leaves its replication ID and offset.
+      return own.keys() > 0 || replica.info.linkUp() || own.offset() >= wanted.offset();
+    }
+    // A restart from an AOF keeps the keys but not the replication ID.
+    return replica.wasInSync && wanted.keys() > 0 && own.hasHalfTheKeysOf(wanted);
+  }
+
+  /** Whether the master has restarted without data that a replica still has. */
+  boolean isBehind(RedisInstance replica) {
+    return hasRestarted()
+        && server.info.isMaster()
+        && !server.info.isLoading()
+        && hasCopyOn(replica)
+        && replica.info.dataset().hasDataLostBetween(trusted.dataset(), server.info.dataset());
   }
 
   Collection<RedisInstance> servers() {

@@ -58,6 +58,7 @@ final class RedisFailover {
   private int lostElections;
   private long notBeforeMs;
   private RedisInstance chosen;
+  private boolean chosenHadData;
   private boolean isObeyed;
 
   RedisFailover(
@@ -224,6 +225,10 @@ final class RedisFailover {
 
   private void pick() {
     context.checkCrashPoint(CrashPoint.AFTER_ELECTION);
+    if (!isForced && !master.server.isDown()) {
+      abort("-failover-abort-master-is-back");
+      return;
+    }
     boolean allHeard =
         master.replicas.values().stream()
             .filter(replica -> replica.link.isOpen() && !replica.isDown())
@@ -231,13 +236,14 @@ final class RedisFailover {
     if (!allHeard && context.nowMs - stepMs < CHOICE_MS) {
       return;
     }
-    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context);
+    Optional<RedisInstance> best = RedisReplicaSelector.best(master, context, isForced);
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
       notBeforeMs = context.nowMs + AGAIN_MS;
       return;
     }
     chosen = best.get();
+    chosenHadData = RedisReplicaSelector.hasData(chosen, master);
     isObeyed = false;
     context.warn(master, "+selected-slave", master.describe(chosen));
     context.publishEvent("+failover-state-send-slaveof-noone", master.describe(chosen));
@@ -264,7 +270,10 @@ final class RedisFailover {
   }
 
   private void promote() {
-    if (chosen.info.isMaster() && chosen.hasInfoSince(stepMs)) {
+    if (chosenHadData && !RedisReplicaSelector.hasData(chosen, master)) {
+      // It restarted, or a restarted master overwrote it. Another replica may still have the data.
+      abort("-failover-abort-no-good-slave");
+    } else if (chosen.info.isMaster() && chosen.hasInfoSince(stepMs)) {
       promoted();
     } else if (chosen.isDown() || context.nowMs - stepMs > master.settings.failoverTimeoutMs) {
       abort("-failover-abort-slave-timeout");

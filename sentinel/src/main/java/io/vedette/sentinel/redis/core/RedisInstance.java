@@ -11,7 +11,7 @@ final class RedisInstance extends Instance {
     IN_PROGRESS
   }
 
-  ReplicationStatus info = ReplicationStatus.UNKNOWN;
+  ReplicationStatus info;
   String infoText = "";
 
   /** When INFO was answered last; -1 if never. */
@@ -34,6 +34,9 @@ final class RedisInstance extends Instance {
    */
   boolean hasFollowed;
 
+  /** Whether this server was seen as the master or linked to it, even before a restart. */
+  boolean wasInSync;
+
   /** Since when it loads its data after a restart; -1 if it does not. */
   long rebootedMs = -1;
 
@@ -43,7 +46,7 @@ final class RedisInstance extends Instance {
   RedisInstance(Endpoint endpoint, InstanceLink link, long nowMs, boolean isMaster) {
     super(endpoint, link);
     roleSinceMs = nowMs;
-    info = ReplicationStatus.UNKNOWN.withRole(isMaster);
+    info = ReplicationStatus.unknown(isMaster);
   }
 
   @Override

@@ -1,34 +1,96 @@
 package io.vedette.sentinel.redis.core;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects the replica to promote: by priority, then replication offset, then run id.
+ * Selects the replica to promote. All other servers will copy its dataset, so the data comes first;
+ * priority, replication offset and run ID decide only among replicas that were replicating.
  *
- * <p>A replica that was already promoted by a sentinel that then failed comes first, because it may
- * have accepted writes. A former master that has just returned is not eligible.
+ * <p>A replica that was already promoted by a sentinel that then failed is preferred, because it
+ * may have accepted writes. A former master that has just returned is eligible only if it has data
+ * that the master lost.
  */
 final class RedisReplicaSelector {
-  /** A replica may have been without its master for so many times what makes a server down. */
-  private static final int DOWN_TIMES = 10;
+  /** How long a replica's link may have been down, in multiples of down-after-milliseconds. */
+  private static final int MAX_LINK_DOWN_FACTOR = 10;
 
-  private static final Comparator<RedisInstance> BEST_FIRST =
-      Comparator.<RedisInstance, Boolean>comparing(server -> !server.info.isMaster())
-          .thenComparing(server -> server.info.priority())
-          .thenComparing(server -> server.info.offset(), Comparator.reverseOrder())
-          .thenComparing(server -> server.runId().isEmpty())
-          .thenComparing(RedisInstance::runId);
+  /** How a replica's dataset relates to the master's, best first. */
+  private enum Lineage {
+    SAME_HISTORY,
+    UNVERIFIED,
+    EMPTY
+  }
 
   private RedisReplicaSelector() {}
 
-  static Optional<RedisInstance> best(MonitoredMaster master, SentinelContext context) {
-    return master.replicas.values().stream()
-        .filter(server -> isGood(server, master, context))
-        .min(BEST_FIRST);
+  /**
+   * @param isForced true for SENTINEL FAILOVER, which replaces a master that is down even if no
+   *     replica has its data
+   */
+  static Optional<RedisInstance> best(
+      MonitoredMaster master, SentinelContext context, boolean isForced) {
+    List<RedisInstance> available =
+        master.replicas.values().stream()
+            .filter(replica -> isAvailable(replica, master, context))
+            .toList();
+    List<RedisInstance> candidates = available.stream().filter(master::isBehind).toList();
+    if (candidates.isEmpty()) {
+      candidates = available.stream().filter(replica -> hasData(replica, master)).toList();
+    }
+    if (candidates.isEmpty() && isForced && master.server.isDown()) {
+      candidates = available;
+    }
+    return best(candidates, master.trusted.dataset());
   }
 
-  private static boolean isGood(
+  /** Whether a replica that can be promoted has data that the master lost in a restart. */
+  static boolean hasCandidateAhead(MonitoredMaster master, SentinelContext context) {
+    return master.replicas.values().stream()
+        .anyMatch(replica -> master.isBehind(replica) && isAvailable(replica, master, context));
+  }
+
+  private static Optional<RedisInstance> best(List<RedisInstance> candidates, DatasetStatus data) {
+    Comparator<RedisInstance> mostDataFirst =
+        Comparator.<RedisInstance, Lineage>comparing(replica -> lineage(replica, data))
+            .thenComparing(replica -> !(replica.info.isMaster() && replica.hasFollowed))
+            .thenComparingLong(replica -> -replica.info.dataset().offsetIn(data))
+            .thenComparing(replica -> !replica.info.wasStreaming())
+            .thenComparingLong(replica -> -replica.info.offset())
+            .thenComparing(replica -> replica.runId().isEmpty())
+            .thenComparing(RedisInstance::runId);
+    Optional<RedisInstance> first = candidates.stream().min(mostDataFirst);
+    if (first.isEmpty() || !first.get().info.wasStreaming()) {
+      return first;
+    }
+    Lineage lineage = lineage(first.get(), data);
+    return candidates.stream()
+        .filter(replica -> replica.info.wasStreaming() && lineage(replica, data) == lineage)
+        .min(
+            Comparator.<RedisInstance>comparingInt(replica -> replica.info.priority())
+                .thenComparing(mostDataFirst));
+  }
+
+  private static Lineage lineage(RedisInstance replica, DatasetStatus master) {
+    DatasetStatus own = replica.info.dataset();
+    if (own.isRelatedTo(master)) {
+      return Lineage.SAME_HISTORY;
+    }
+    return own.keys() > 0 ? Lineage.UNVERIFIED : Lineage.EMPTY;
+  }
+
+  /** Whether promoting a replica preserves as much of the master's dataset as is known to exist. */
+  static boolean hasData(RedisInstance replica, MonitoredMaster master) {
+    DatasetStatus wanted = master.trusted.dataset();
+    if (wanted.id().isEmpty()) {
+      // This sentinel started while the master was down.
+      return replica.info.dataset().keys() > 0 || replica.info.hasSynced();
+    }
+    return wanted.keys() == 0 || master.hasCopyOn(replica);
+  }
+
+  private static boolean isAvailable(
       RedisInstance server, MonitoredMaster master, SentinelContext context) {
     long nowMs = context.nowMs;
     long masterDownMs = master.server.isDown() ? nowMs - master.server.downSinceMs() : 0;
@@ -36,9 +98,11 @@ final class RedisReplicaSelector {
         && !server.isDown()
         && server.info.priority() != 0
         && server.infoMs >= 0
-        && server.hasFollowed
+        && !server.info.isLoading()
+        && (server.hasFollowed || master.isBehind(server))
         && nowMs - server.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD)
         && nowMs - server.link.wellMs <= context.validMs(SentinelInterval.PING_PERIOD)
-        && server.info.linkDownMs() <= masterDownMs + DOWN_TIMES * master.settings.downAfterMs;
+        && server.info.linkDownMs()
+            <= masterDownMs + MAX_LINK_DOWN_FACTOR * master.settings.downAfterMs;
   }
 }

@@ -34,6 +34,9 @@ final class ReplicaReconfiguration {
     master.configEpoch = epoch;
     master.replicas.remove(successor.endpoint);
     master.server = successor;
+    boolean isInfoFresh =
+        context.nowMs - successor.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD);
+    master.trusted = isInfoFresh ? successor.info : ReplicationStatus.unknown(true);
     master.replicas.put(former.endpoint, former);
     master.agreedDownMs = -1;
     // What it was until now is held against it only if it stays so.

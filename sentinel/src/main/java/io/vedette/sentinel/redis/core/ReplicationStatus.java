@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A server's replication state, parsed from INFO.
@@ -12,6 +14,8 @@ import java.util.Map;
  * @param master the server's master; null if it is a master itself or reports none
  * @param linkDownMs how long its replication link has been down; 0 while the link is up
  * @param replicas a master's replicas, by their announced addresses
+ * @param hasSynced false for a replica that has had no link since it started or became a replica
+ * @param isResyncing whether a full resync is in progress
  */
 record ReplicationStatus(
     String runId,
@@ -22,18 +26,40 @@ record ReplicationStatus(
     long offset,
     int priority,
     boolean isAnnounced,
-    List<Endpoint> replicas) {
-  static final ReplicationStatus UNKNOWN =
-      new ReplicationStatus("", true, null, false, 0, 0, 100, true, List.of());
+    List<Endpoint> replicas,
+    boolean hasSynced,
+    boolean isResyncing,
+    boolean isLoading,
+    DatasetStatus dataset) {
+  private static final Pattern KEY_COUNT = Pattern.compile("keys=(\\d{1,18})");
 
-  ReplicationStatus withRole(boolean master) {
+  /** The state of a server that has not answered INFO yet. */
+  static ReplicationStatus unknown(boolean isMaster) {
     return new ReplicationStatus(
-        runId, master, null, linkUp, linkDownMs, offset, priority, isAnnounced, replicas);
+        "",
+        isMaster,
+        null,
+        false,
+        0,
+        0,
+        100,
+        true,
+        List.of(),
+        false,
+        false,
+        false,
+        DatasetStatus.UNKNOWN);
+  }
+
+  /** Whether it is a replica that received the replication stream until its link broke. */
+  boolean wasStreaming() {
+    return !isMaster && hasSynced && !isResyncing;
   }
 
   static ReplicationStatus parse(String text) {
     Map<String, String> fields = new HashMap<>();
     List<Endpoint> replicas = new ArrayList<>();
+    long keys = 0;
     for (String line : (Iterable<String>) text.lines()::iterator) {
       int colon = line.indexOf(':');
       if (colon > 0) {
@@ -42,6 +68,9 @@ record ReplicationStatus(
         fields.put(name, value);
         if (name.startsWith("slave") && Character.isDigit(name.charAt(name.length() - 1))) {
           replica(value, replicas);
+        } else if (name.startsWith("db")) {
+          Matcher count = KEY_COUNT.matcher(value);
+          keys += count.lookingAt() ? Long.parseLong(count.group(1)) : 0;
         }
       }
     }
@@ -55,7 +84,22 @@ record ReplicationStatus(
         number(fields, "slave_repl_offset", 0),
         (int) number(fields, "slave_priority", 100),
         number(fields, "replica_announced", 1) != 0,
-        replicas);
+        replicas,
+        number(fields, "master_link_down_since_seconds", 0) >= 0,
+        number(fields, "master_sync_in_progress", 0) != 0,
+        number(fields, "loading", 0) != 0,
+        dataset(fields, keys));
+  }
+
+  private static DatasetStatus dataset(Map<String, String> fields, long keys) {
+    long secondOffset = number(fields, "second_repl_offset", -1);
+    return new DatasetStatus(
+        fields.getOrDefault("master_replid", ""),
+        secondOffset < 0 ? "" : fields.getOrDefault("master_replid2", ""),
+        secondOffset - 1,
+        number(fields, "master_repl_offset", 0),
+        keys,
+        number(fields, "aof_enabled", 0) != 0);
   }
 
   /** {@code ip=10.0.0.2,port=6379,state=online,...}. */

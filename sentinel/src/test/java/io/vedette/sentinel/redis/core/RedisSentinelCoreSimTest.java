@@ -2,16 +2,21 @@ package io.vedette.sentinel.redis.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.sentinel.redis.core.RedisSimulation.Disk;
+import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests sentinels of plain Redis masters in a simulation with injected faults. */
 class RedisSentinelCoreSimTest {
   private static final int SEEDS = Integer.getInteger("redis.sim.seeds", 30);
   private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
+  private static final int KEYS = 1_000;
 
   private static RedisSimulation ready(long seed, int watchers) {
     RedisSimulation world = new RedisSimulation(seed, 3, watchers, watchers / 2 + 1);
+    world.nodes.get(6000).write(KEYS);
     world.runFor(5_000);
     for (RedisSimulation.Process sentinel : world.sentinels.values()) {
       MonitoredMaster master = sentinel.watch.masterMonitors.get(RedisSimulation.MASTER).master;
@@ -42,8 +47,8 @@ class RedisSentinelCoreSimTest {
   void aKilledMasterIsReplacedAtOnceByTheReplicaThatHasMost() {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       RedisSimulation world = ready(seed, 3);
-      world.nodes.get(6001).offset = 100;
-      world.nodes.get(6002).offset = 200;
+      world.nodes.get(6001).offset += 100;
+      world.nodes.get(6002).offset += 200;
       world.kill(6000);
       assertThat(awaitSettled(world, seed, 5_000)).as("seed %d", seed).isLessThan(400);
       assertThat(world.promotions).as("seed %d", seed).containsExactly(6002);
@@ -76,6 +81,193 @@ class RedisSentinelCoreSimTest {
       awaitSettled(world, seed, 60_000);
       assertOneLeaderAnEpoch(world, seed);
     }
+  }
+
+  /** The invariant: the replicated writes survive, and no server is left paused or detached. */
+  private static void assertNoDataLost(RedisSimulation world, long seed) {
+    long begunMs = world.nowMs;
+    world.runFor(3_000);
+    while (world.nodes.values().stream().anyMatch(node -> node.pausedUntilMs > world.nowMs)) {
+      assertThat(world.nowMs - begunMs).as("seed %d: still paused", seed).isLessThan(30_000);
+      world.runFor(1_000);
+    }
+    awaitSettled(world, seed, 60_000);
+    world.runFor(2_000);
+    for (RedisSimulation.Node node : world.nodes.values()) {
+      if (node.isAlive && (node.canSync || node.leader == null)) {
+        assertThat(node.keys)
+            .as(() -> "seed " + seed + ": keys of " + node.port + world.history())
+            .isEqualTo(KEYS);
+      }
+    }
+    assertOneLeaderAnEpoch(world, seed);
+  }
+
+  private static void forEachSeed(int seeds, BiConsumer<RedisSimulation, Long> scenario) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+      RedisSimulation world = ready(seed, 3);
+      world.runFor(world.random.nextInt(2_000));
+      scenario.accept(world, seed);
+    }
+  }
+
+  private static void restart(RedisSimulation world, int port, Disk disk, long downMs) {
+    world.kill(port);
+    world.runFor(downMs);
+    world.revive(port, disk);
+  }
+
+  /** Restarts a replica that has the best priority and cannot sync afterwards. */
+  private static RedisSimulation.Node breakReplica(RedisSimulation world, int port, Disk disk) {
+    RedisSimulation.Node replica = world.nodes.get(port);
+    replica.priority = 1;
+    replica.canSync = false;
+    restart(world, port, disk, 0);
+    return replica;
+  }
+
+  @Test
+  void noRestartLosesDataThatAReplicaHas() {
+    forEachSeed(
+        SEEDS,
+        (world, seed) -> {
+          Disk[] disks = Disk.values();
+          for (int round = 0; round < 3; round++) {
+            int master = world.settledMaster();
+            int replica = 6000 + (master - 6000 + 1 + world.random.nextInt(2)) % 3;
+            if (world.random.nextBoolean()) {
+              // The master then fails before, during or after this replica's resync.
+              world.nodes.get(replica).priority = 1;
+              restart(world, replica, disks[world.random.nextInt(disks.length)], 0);
+              world.runFor(world.random.nextInt(200));
+            }
+            world.nodes.get(master).hasAof = false;
+            Disk disk = disks[world.random.nextInt(disks.length)];
+            restart(world, master, disk, world.random.nextInt(1 << world.random.nextInt(10)));
+            world.runFor(world.random.nextInt(150));
+            if (world.random.nextBoolean()) {
+              world.sentinels.get(26_000 + world.random.nextInt(3)).restart();
+            }
+            assertNoDataLost(world, seed);
+            world.nodes.get(replica).priority = 100;
+          }
+        });
+  }
+
+  @Test
+  void aReplicaOfAnotherHistoryIsNotPromoted() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    RedisSimulation.Node foreign = breakReplica(world, 6001, Disk.EMPTY);
+    foreign.keys = 5 * KEYS;
+    foreign.offset = 5 * KEYS;
+    world.runFor(3_000);
+    world.kill(6000);
+    assertNoDataLost(world, FIRST_SEED);
+  }
+
+  @Test
+  void onlyTheOperatorPromotesAnEmptyReplica() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    breakReplica(world, 6001, Disk.EMPTY);
+    world.kill(6002);
+    world.runFor(3_000);
+    RedisSimulation.Process sentinel = world.sentinels.get(26_000);
+    assertThat(sentinel.ask("failover mymaster")).startsWith("-NOGOODSLAVE");
+    world.kill(6000);
+    world.runFor(20_000);
+    assertThat(world.promotions).isEmpty();
+    assertThat(sentinel.ask("failover mymaster")).startsWith("+OK");
+    world.runFor(500);
+    assertThat(world.promotions).containsExactly(6001);
+  }
+
+  @Test
+  void aReplicaThatRestartedFromItsAofIsTheLastResort() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.kill(6002);
+    breakReplica(world, 6001, Disk.AOF);
+    world.kill(6000);
+    assertNoDataLost(world, FIRST_SEED);
+  }
+
+  @Test
+  void aQuickRestartWithAllDataCausesNoFailover() {
+    for (Disk disk : List.of(Disk.CURRENT_SNAPSHOT, Disk.AOF)) {
+      RedisSimulation world = ready(FIRST_SEED, 3);
+      restart(world, 6000, disk, 0);
+      assertNoDataLost(world, FIRST_SEED);
+      assertThat(world.history()).contains("+reboot").doesNotContain("+sdown");
+    }
+  }
+
+  @Test
+  void aHarmlessRestartDoesNotHideTheNextOne() {
+    for (int gapMs : List.of(50, 1_500)) {
+      RedisSimulation world = ready(FIRST_SEED, 3);
+      restart(world, 6000, Disk.AOF, 0);
+      world.runFor(gapMs);
+      restart(world, 6000, Disk.EMPTY, 0);
+      assertNoDataLost(world, FIRST_SEED);
+    }
+  }
+
+  @Test
+  void flushingTheMasterCausesNoFailoverAndPreventsNone() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.nodes.get(6000).keys = -1;
+    world.nodes.get(6000).write(1);
+    assertThat(world.nodes.get(6001).keys).isZero();
+    world.kill(6000);
+    awaitSettled(world, FIRST_SEED, 500);
+    world.runFor(10_000);
+    assertThat(world.promotions).hasSize(1);
+  }
+
+  @Test
+  void anEmptyMasterIsKeptFromItsReplicasUntilAnElectionSucceeds() {
+    forEachSeed(
+        1 + SEEDS / 10,
+        (world, seed) -> {
+          world.sentinels.values().stream().skip(1).forEach(each -> each.isCutOff = true);
+          restart(world, 6000, Disk.EMPTY, world.random.nextInt(300));
+          world.runFor(5_000);
+          assertThat(world.promotions).as("seed %d", seed).isEmpty();
+          world.sentinels.values().forEach(each -> each.isCutOff = false);
+          assertNoDataLost(world, seed);
+        });
+  }
+
+  @Test
+  void anEmptyMasterIsReleasedWhenTheSentinelDiesOrTheFailoverTimesOut() {
+    for (boolean dies : List.of(true, false)) {
+      RedisSimulation world = ready(FIRST_SEED, 3);
+      world.sentinels.values().stream().skip(1).forEach(each -> each.isCutOff = true);
+      restart(world, 6000, Disk.EMPTY, 0);
+      world.runFor(2_000);
+      assertThat(world.nodes.get(6001).keys).isEqualTo(KEYS);
+      world.sentinels.get(26_000).isCutOff = dies;
+      world.runFor(dies ? 3_000 : 13_000);
+      assertThat(world.settledMaster()).isEqualTo(6000);
+      assertThat(world.nodes.get(6001).keys).isZero();
+    }
+  }
+
+  @Test
+  void aReplicaThatRestartsDuringItsPromotionIsNotAnnounced() {
+    forEachSeed(
+        1 + SEEDS / 10,
+        (world, seed) -> {
+          world.nodes.get(6001).priority = 1;
+          world.kill(6000);
+          long deadlineMs = world.nowMs + 5_000;
+          while (world.sentinels.values().stream()
+              .noneMatch(each -> each.events.getLast().contains("wait-promotion"))) {
+            assertThat(world.nowMs).as("seed %d: no selection", seed).isLessThan(deadlineMs);
+            world.runFor(1);
+          }
+          restart(world, 6001, Disk.EMPTY, 0);
+          assertNoDataLost(world, seed);
+        });
   }
 
   @Test

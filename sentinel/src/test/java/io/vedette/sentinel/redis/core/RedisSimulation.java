@@ -5,11 +5,14 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.logging.LogLevel;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
@@ -23,6 +26,12 @@ final class RedisSimulation {
   private static final int SERVER_PORT = 6000;
   private static final int SENTINEL_PORT = 26000;
   private static final int TICK_MS = 40;
+  private static final int RECONNECT_MS = 1_000;
+
+  /** Longer than a sentinel needs to reconnect; see the limits in docs/SENTINELS.md. */
+  private static final int FULL_RESYNC_MS = 150;
+
+  private static final String NO_ID = "0".repeat(40);
 
   private record Event(long atMs, long order, Runnable task) implements Comparable<Event> {
     @Override
@@ -32,19 +41,147 @@ final class RedisSimulation {
     }
   }
 
-  /** A Redis server, as far as sentinels see it. */
+  /** What a server finds on its disk when it restarts. */
+  enum Disk {
+    EMPTY,
+    OLD_SNAPSHOT,
+    CURRENT_SNAPSHOT,
+    /** All keys, but no replication ID or offset. */
+    AOF
+  }
+
+  /** A Redis server: its role, its replication state and the size of its dataset. */
   final class Node {
     final int port;
-    String runId;
+    String runId = newId();
     boolean isAlive = true;
     Endpoint leader;
+    String replicationId = newId();
+    String previousId = NO_ID;
+    long secondOffset = -1;
     long offset;
+
+    /** Every write adds a key, so a server with fewer keys has lost writes. */
+    long keys;
+
+    int priority = 100;
+    boolean hasAof;
+
+    /** False for a replica whose {@code masterauth} is wrong. */
+    boolean canSync = true;
+
+    long pausedUntilMs;
+    private boolean isLinked;
+    private boolean wasLinked;
+
+    /** Identifies the running full resync; null if there is none. */
+    private Object resync;
+
     final List<Conversation> subscribers = new ArrayList<>();
 
     Node(int port, Endpoint leader) {
       this.port = port;
       this.leader = leader;
-      this.runId = newId();
+      after(random.nextInt(RECONNECT_MS), this::cron);
+    }
+
+    private void cron() {
+      connectToMaster();
+      after(RECONNECT_MS, this::cron);
+    }
+
+    private void connectToMaster() {
+      Node master = leader == null ? null : nodes.get(leader.port());
+      if (!isAlive || !canSync || isLinked || resync != null || master == null) {
+        return;
+      }
+      if (!master.isAlive || master.leader != null || nowMs < master.pausedUntilMs) {
+        return;
+      }
+      if (replicationId.equals(master.replicationId)
+          || replicationId.equals(master.previousId) && offset < master.secondOffset) {
+        previousId = master.previousId;
+        secondOffset = master.secondOffset;
+        copy(master);
+        return;
+      }
+      Object attempt = new Object();
+      resync = attempt;
+      after(
+          FULL_RESYNC_MS,
+          () -> {
+            if (resync == attempt) {
+              previousId = NO_ID;
+              secondOffset = -1;
+              copy(master);
+            }
+          });
+    }
+
+    private void copy(Node master) {
+      replicationId = master.replicationId;
+      offset = master.offset;
+      keys = master.keys;
+      resync = null;
+      isLinked = true;
+      wasLinked = true;
+    }
+
+    private void unlink() {
+      isLinked = false;
+      resync = null;
+    }
+
+    private List<Node> replicas() {
+      return nodes.values().stream()
+          .filter(node -> node.isAlive && node.leader != null && node.leader.port() == port)
+          .toList();
+    }
+
+    void write(int count) {
+      keys += count;
+      offset += count;
+      replicas().stream().filter(node -> node.isLinked).forEach(node -> node.copy(this));
+    }
+
+    private void startNewHistory() {
+      previousId = replicationId;
+      secondOffset = offset + 1;
+      replicationId = newId();
+    }
+
+    private void restart(Disk disk) {
+      isAlive = true;
+      runId = newId();
+      wasLinked = false;
+      pausedUntilMs = 0;
+      hasAof |= disk == Disk.AOF;
+      previousId = NO_ID;
+      secondOffset = -1;
+      long lost = disk == Disk.EMPTY ? keys : disk == Disk.OLD_SNAPSHOT ? keys / 10 : 0;
+      keys -= lost;
+      offset -= lost;
+      if (disk == Disk.EMPTY || disk == Disk.AOF) {
+        replicationId = newId();
+        offset = 0;
+      } else if (leader == null) {
+        startNewHistory();
+      }
+      connectToMaster();
+    }
+
+    private void replicaOf(Endpoint next) {
+      if (next == null && leader != null) {
+        promotions.add(port);
+        startNewHistory();
+        wasLinked = false;
+      }
+      if (!Objects.equals(next, leader)) {
+        leader = next;
+        unlink();
+        replicas().forEach(Node::unlink);
+        connectToMaster();
+      }
     }
 
     String answer(List<String> words) {
@@ -58,15 +195,19 @@ final class RedisSimulation {
           yield ":1\r\n";
         }
         case "SLAVEOF" -> {
-          Endpoint next =
+          replicaOf(
               words.get(1).equals("NO")
                   ? null
-                  : new Endpoint(words.get(1), Integer.parseInt(words.get(2)));
-          if (next == null && leader != null) {
-            promotions.add(port);
-          }
-          leader = next;
+                  : new Endpoint(words.get(1), Integer.parseInt(words.get(2))));
           yield "+QUEUED\r\n";
+        }
+        case "CLIENT" -> {
+          if (words.get(1).equals("PAUSE")) {
+            pausedUntilMs = nowMs + Long.parseLong(words.get(2));
+          } else if (words.getLast().equals("slave")) {
+            replicas().forEach(Node::unlink);
+          }
+          yield "+OK\r\n";
         }
         case "MULTI" -> "+OK\r\n";
         case "EXEC" -> "*0\r\n";
@@ -75,24 +216,33 @@ final class RedisSimulation {
     }
 
     private String info() {
-      StringBuilder text = new StringBuilder("run_id:" + runId + "\r\n");
+      List<String> lines = new ArrayList<>();
+      lines.add("run_id:" + runId);
+      lines.add("aof_enabled:" + (hasAof ? 1 : 0));
       if (leader == null) {
-        text.append("role:master\r\n");
+        lines.add("role:master");
         int i = 0;
-        for (Node node : nodes.values()) {
-          if (node.isAlive && node.leader != null && node.leader.port() == port) {
-            text.append(
-                "slave" + i++ + ":ip=" + replicasHost + ",port=" + node.port + ",state=online\r\n");
-          }
+        for (Node node : replicas()) {
+          lines.add("slave" + i++ + ":ip=" + replicasHost + ",port=" + node.port + ",state=online");
         }
       } else {
-        Node master = nodes.get(leader.port());
-        boolean isUp = master != null && master.isAlive && master.leader == null;
-        text.append("role:slave\r\nmaster_host:::1\r\nmaster_port:" + leader.port());
-        text.append("\r\nmaster_link_status:" + (isUp ? "up" : "down"));
-        text.append("\r\nslave_repl_offset:" + offset + "\r\nslave_priority:100\r\n");
+        lines.addAll(List.of("role:slave", "master_host:::1", "master_port:" + leader.port()));
+        lines.add("master_link_status:" + (isLinked ? "up" : "down"));
+        lines.add("master_sync_in_progress:" + (resync == null ? 0 : 1));
+        if (!isLinked) {
+          lines.add("master_link_down_since_seconds:" + (wasLinked ? 0 : -1));
+        }
+        lines.add("slave_repl_offset:" + offset);
+        lines.add("slave_priority:" + priority);
       }
-      return text.toString();
+      lines.add("master_replid:" + replicationId);
+      lines.add("master_replid2:" + previousId);
+      lines.add("master_repl_offset:" + offset);
+      lines.add("second_repl_offset:" + secondOffset);
+      if (keys > 0) {
+        lines.add("db0:keys=" + keys + ",expires=0,avg_ttl=0");
+      }
+      return String.join("\r\n", lines);
     }
   }
 
@@ -185,6 +335,7 @@ final class RedisSimulation {
     int openings;
     private long sentMs;
     private long answeredMs;
+    private final Deque<RedisSentinelEffect.Send> received = new ArrayDeque<>();
 
     Conversation(Process owner, RedisSentinelEffect.Connect order) {
       this.owner = owner;
@@ -282,12 +433,24 @@ final class RedisSimulation {
       after(
           sentMs - nowMs,
           () -> {
-            if (!isOpen || command.opening() != openings || !isReachable()) {
-              return;
-            }
-            byte[] reply = reply(command.words());
-            deliver(() -> owner.watch.onReply(order.link(), RedisReply.read(reply, 0), nowMs));
+            received.add(command);
+            execute();
           });
+    }
+
+    private void execute() {
+      while (!received.isEmpty()) {
+        RedisSentinelEffect.Send command = received.peek();
+        if (isOpen && command.opening() == openings && isReachable()) {
+          if (node() != null && nowMs < node().pausedUntilMs) {
+            after(node().pausedUntilMs - nowMs, this::execute);
+            return;
+          }
+          byte[] reply = reply(command.words());
+          deliver(() -> owner.watch.onReply(order.link(), RedisReply.read(reply, 0), nowMs));
+        }
+        received.remove();
+      }
     }
 
     private byte[] reply(List<String> words) {
@@ -394,7 +557,10 @@ final class RedisSimulation {
 
   /** The process ends; the kernel closes its connections. */
   void kill(int port) {
-    nodes.get(port).isAlive = false;
+    Node node = nodes.get(port);
+    node.isAlive = false;
+    node.unlink();
+    node.replicas().forEach(Node::unlink);
     for (Process process : sentinels.values()) {
       for (Conversation link : List.copyOf(process.links.values())) {
         if (link.order.endpoint().port() == port) {
@@ -405,9 +571,11 @@ final class RedisSimulation {
   }
 
   void revive(int port) {
-    Node node = nodes.get(port);
-    node.isAlive = true;
-    node.runId = newId();
+    revive(port, Disk.CURRENT_SNAPSHOT);
+  }
+
+  void revive(int port, Disk disk) {
+    nodes.get(port).restart(disk);
   }
 
   /** The one server that is master and followed by all that live; 0 if there is none yet. */

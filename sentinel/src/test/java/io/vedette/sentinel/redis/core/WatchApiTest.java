@@ -129,7 +129,9 @@ class WatchApiTest {
   void aServerThatWantsAPasswordIsGreetedAnew() {
     ask("monitor m 127.0.0.1 6379 1");
     watch.onConnected(1, "127.0.0.1", 0);
-    watch.onReply(1, new RedisReply('-', "NOAUTH Authentication required.", List.of()), 0);
+    RedisReply refusal = new RedisReply('-', "NOAUTH Authentication required.", List.of());
+    watch.onReply(1, refusal, 0); // INFO
+    watch.onReply(1, refusal, 0); // PING
     assertThat(ask("master m")).contains("master,disconnected");
     watch.tick(1_000);
     assertThat(watch.drainEffects()).contains(new RedisSentinelEffect.Renew(1));

@@ -1,0 +1,94 @@
+package io.vedette.sentinel.redis.core;
+
+/**
+ * Keeps a master that restarted with less data than a replica from overwriting that replica before
+ * a failover promotes it.
+ *
+ * <p>The guard pauses the master's clients, which include replicas that have not finished their
+ * handshake. A pause expires by itself, so a sentinel that dies leaves nothing to undo.
+ */
+final class MasterRestartGuard {
+  /** Short, because the pause also delays the command that turns the master into a replica. */
+  private static final long PAUSE_MS = 1_000;
+
+  /** How long the replicas have to report data that a restarted master lacks. */
+  private static final long REPORT_MS = 5_000;
+
+  private final SentinelContext context;
+  private final MonitoredMaster master;
+  private final InstanceCommands commands;
+  private String restartedRunId = "";
+  private long restartedMs;
+  private long suspectUntilMs;
+  private boolean isHolding;
+  private long pauseDueMs;
+
+  MasterRestartGuard(SentinelContext context, MonitoredMaster master, InstanceCommands commands) {
+    this.context = context;
+    this.master = master;
+    this.commands = commands;
+  }
+
+  /** Whether the master must be replaced although it answers. */
+  boolean isHolding() {
+    return isHolding;
+  }
+
+  /** The reply to a pending pause was lost with the previous connection. */
+  void onMasterConnected() {
+    pauseDueMs = 0;
+  }
+
+  /** Updates {@link MonitoredMaster#trusted}, unless a restart is still in question. */
+  void onMasterInfo() {
+    ReplicationStatus info = master.server.info;
+    if (!master.hasRestarted()) {
+      if (!info.isLoading()) {
+        master.trusted = info;
+      }
+    } else if (info.isMaster() && !info.isLoading()) {
+      if (!info.runId().equals(restartedRunId)) {
+        restartedRunId = info.runId();
+        restartedMs = context.nowMs;
+        suspectUntilMs = context.nowMs + REPORT_MS;
+        pauseDueMs = 0;
+        master.replicas.values().forEach(commands::requestInfo);
+      } else if (context.nowMs >= suspectUntilMs
+          || isHolding && context.nowMs - restartedMs > master.settings.failoverTimeoutMs) {
+        master.trusted = info;
+      }
+    }
+  }
+
+  /** Starts, renews or ends the hold. */
+  void advance() {
+    boolean wasHolding = isHolding;
+    isHolding = master.hasRestarted() && RedisReplicaSelector.hasCandidateAhead(master, context);
+    if (!isHolding) {
+      if (master.hasRestarted() && isRestartHarmless()) {
+        master.trusted = master.server.info;
+      }
+      return;
+    }
+    suspectUntilMs = context.nowMs + REPORT_MS;
+    if (context.nowMs >= pauseDueMs) {
+      // The master runs the next pause when this one expires, so only one may be pending.
+      pauseDueMs = Long.MAX_VALUE;
+      commands.suspendReplication(
+          master.server, PAUSE_MS, reply -> pauseDueMs = context.nowMs + PAUSE_MS / 2);
+    }
+    if (!wasHolding) {
+      context.warn(master, "+master-lost-data", master.describe());
+    }
+  }
+
+  private boolean isRestartHarmless() {
+    return restartedRunId.equals(master.server.runId())
+        && !master.server.info.isLoading()
+        && master.replicas.values().stream()
+            .allMatch(
+                replica ->
+                    !master.isBehind(replica)
+                        && (replica.hasInfoSince(restartedMs) || !replica.link.isOpen()));
+  }
+}
