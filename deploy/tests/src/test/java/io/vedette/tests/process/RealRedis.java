@@ -59,8 +59,9 @@ public final class RealRedis implements AutoCloseable {
               .redirectOutput(log.toFile())
               .start();
       RealRedis redis = new RealRedis(process, address);
-      Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !process.isAlive());
-      if (!process.isAlive() || !Await.answersPing(address)) {
+      // One answer is enough: a sentinel may kill the next connection at any moment.
+      if (!Await.until(WAIT_TIMEOUT, () -> Await.answersPing(address) || !process.isAlive())
+          || !process.isAlive()) {
         redis.close();
         throw new AssertionError("no redis-server: " + Launcher.tailOf(log));
       }
