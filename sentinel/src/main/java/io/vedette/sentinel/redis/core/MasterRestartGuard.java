@@ -54,10 +54,15 @@ final class MasterRestartGuard {
         pauseDueMs = 0;
         master.replicas.values().forEach(commands::requestInfo);
       } else if (context.nowMs >= suspectUntilMs
-          || isHolding && context.nowMs - restartedMs > master.settings.failoverTimeoutMs) {
+          || isHolding && context.nowMs - restartedMs > maxHoldMs()) {
         master.trusted = info;
       }
     }
+  }
+
+  /** Outlasts a leader that dies, after which its voters wait before they start an election. */
+  private long maxHoldMs() {
+    return master.settings.failoverTimeoutMs + 2 * context.ms(SentinelInterval.ELECTION_TIMEOUT);
   }
 
   /** Starts, renews or ends the hold. */

@@ -246,10 +246,27 @@ class RedisSentinelCoreSimTest {
       world.runFor(2_000);
       assertThat(world.nodes.get(6001).keys).isEqualTo(KEYS);
       world.sentinels.get(26_000).isCutOff = dies;
-      world.runFor(dies ? 3_000 : 13_000);
+      world.runFor(dies ? 3_000 : 33_000);
       assertThat(world.settledMaster()).isEqualTo(6000);
       assertThat(world.nodes.get(6001).keys).isZero();
     }
+  }
+
+  @Test
+  void anEmptyMasterStaysPausedWhenTheElectedLeaderDies() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.tellAll("simulate-failure crash-after-election");
+    restart(world, 6000, Disk.EMPTY, 0);
+    world.runFor(2_000);
+    assertThat(world.sentinels.values()).filteredOn(each -> each.isCutOff).hasSize(1);
+    for (RedisSimulation.Process sentinel : world.sentinels.values()) {
+      sentinel.watch.context.crashPoints.clear();
+      if (sentinel.isCutOff) {
+        sentinel.isCutOff = false;
+        sentinel.restart();
+      }
+    }
+    assertNoDataLost(world, FIRST_SEED);
   }
 
   @Test
