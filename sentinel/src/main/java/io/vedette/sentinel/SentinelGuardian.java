@@ -116,13 +116,15 @@ final class SentinelGuardian {
 
   private SentinelActor.World world(
       ActorSystem<?> system, ActorRef<SentinelActor.Command> sentinel) {
+    List<Endpoint> sentinels =
+        settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList();
     MembershipAdapter membership =
         MembershipAdapter.join(
             system,
             wire,
             config.name(),
             List.of(ControlPlane.SENTINEL_ACTOR),
-            settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList());
+sentinels);
     SentinelControlAdapter control =
         new SentinelControlAdapter(
             sentinel,
@@ -145,7 +147,7 @@ final class SentinelGuardian {
     EventCount events = new EventCount();
     FailoverHistory trail = new FailoverHistory(config.database());
     CoordinatedShutdown end = CoordinatedShutdown.get(system);
-    SentinelRoutes.register(routes, control, events, () -> end.getShutdownReason().isPresent());
+    SentinelRoutes.register(routes, control, events, () -> end.getShutdownReason().isPresent(), wire.checkReachability(sentinels));
     new SizeSettings(control).answer(wire.queries());
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();

@@ -8,21 +8,25 @@ import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.metrics.SentinelMetrics;
 import io.vedette.sentinel.view.SentinelViews;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A sentinel's HTTP endpoints for metrics and readiness. */
 final class SentinelRoutes {
   private SentinelRoutes() {}
 
   /**
-   * Adds them.
+   * Adds the endpoints to {@code routes}.
    *
-   * @param isStopping whether the process is about to end
+   * @param isStopping whether the process is shutting down
+   * @param reachability why the sentinel's peers cannot reach it yet; empty if they can
    */
   static void register(
-      WebRoutes routes, SentinelControl control, EventCount events, BooleanSupplier isStopping) {
+      WebRoutes routes, SentinelControl control, EventCount events, BooleanSupplier isStopping, Supplier<List<String>> reachability) {
     routes
         .get(
             "/metrics",
@@ -34,7 +38,7 @@ final class SentinelRoutes {
         .get(
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
-            WebHealth.ready(isStopping, () -> look(control, SentinelMetrics::troubles)));
+            WebHealth.ready(isStopping, () -> look(control, SentinelMetrics::troubles).thenApply(own -> Stream.concat(own.stream(), reachability.get().stream()).toList())));
   }
 
   /** The answer comes on the sentinel's thread, and is worked on elsewhere. */

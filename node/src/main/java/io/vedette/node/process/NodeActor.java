@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -86,6 +87,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private final HeartbeatResponders outbox;
   private final CopyStarter starter;
   private final Stay stay;
+  private final Consumer<Topology> topologyListener;
   private final TimerScheduler<WireMessage> timers;
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
@@ -110,9 +112,11 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       List<Endpoint> sentinels,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay) {
+      Stay stay,
+      Consumer<Topology> topologyListener) {
     super(context);
     this.stay = stay;
+    this.topologyListener = topologyListener;
     this.timers = timers;
     this.identity = identity;
     this.sentinels = List.copyOf(sentinels);
@@ -126,12 +130,13 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       List<Endpoint> sentinels,
       HeartbeatResponders outbox,
       CopyStarter starter,
-      Stay stay) {
+      Stay stay,
+      Consumer<Topology> topologyListener) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new NodeActor(context, timers, identity, sentinels, outbox, starter, stay)));
+                    new NodeActor(context, timers, identity, sentinels, outbox, starter, stay, topologyListener)));
   }
 
   @Override
@@ -198,6 +203,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
     boolean isFirst = topology.isNone();
     topology = update.topology();
     newest = update;
+    topologyListener.accept(topology);
     startOrTell(update, isFirst);
     announce();
   }

@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.http.WebDirectives;
 import io.vedette.http.WebHealth;
@@ -18,6 +19,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
@@ -30,6 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Serves the HTTP endpoints of a process that hosts shard copies, such as metrics and the
@@ -53,6 +57,9 @@ public final class NodeHttpRoutes {
 
   /** Empty if there is no port. */
   private Optional<WebUsers> users = Optional.empty();
+
+  private volatile Topology topology = Topology.none();
+  private volatile Function<List<CopyStatsSnapshot>, List<String>> readiness = CopyReadiness::ofServer;
 
   /**
    * Opens the port if {@code http-port} asks for it.
@@ -84,7 +91,7 @@ public final class NodeHttpRoutes {
             WebRoutes.Audience.ALL,
             WebHealth.ready(
                 gracefulShutdown::isInProgress,
-                () -> web.stats().thenApply(NodeHttpRoutes::troubles)))
+                () -> web.stats().thenApply(web.readiness)))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
@@ -101,18 +108,22 @@ public final class NodeHttpRoutes {
     return web;
   }
 
-  private static List<String> troubles(List<CopyStatsSnapshot> copies) {
-    if (copies.isEmpty()) {
-      return List.of("this node has no shard copy yet");
-    }
-    return copies.stream()
-        .filter(copy -> !copy.trouble().isEmpty())
-        .map(copy -> (copy.shard() + " " + copy.trouble()).strip())
-        .toList();
+  /** Records the newest topology, which names the copies that a ready node must have. */
+  void onTopology(Topology newest) {
+    topology = newest;
   }
 
-  /** Serves the database's dashboard and answers its queries about this node. */
-  void join(NodeIdentity node, List<Endpoint> sentinels, PeerQueries peerQueries) {
+  /** Makes this process a node: adds the dashboard, and the readiness conditions of a cluster. */
+  void join(NodeIdentity node, List<Endpoint> sentinels, ControlTransport control, Optional<ProxyPort> proxy) {
+    Supplier<List<String>> reachability = control.checkReachability(sentinels);
+    readiness =
+        stats -> {
+          List<String> problems = new ArrayList<>(CopyReadiness.ofNode(node.name(), topology, stats));
+          proxy.ifPresent(embedded -> problems.addAll(embedded.readinessProblems()));
+          problems.addAll(reachability.get());
+          return problems;
+        };
+    PeerQueries peerQueries = control.queries();
     peerQueries.answer(DashboardQueries.NODE_USE, _ -> stats().thenApply(NodeStatsJson::of));
     peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));

@@ -131,7 +131,7 @@ public final class NodeProcess {
             proxy.map(NodeProxy::port),
             end);
     web.users().ifPresent(users -> controlTransport.users().subscribe(users::applyRemoteChanges));
-    web.join(identity, sentinels, controlTransport.queries());
+    web.join(identity, sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
     ActorSystem<Void> system =
@@ -322,7 +322,7 @@ public final class NodeProcess {
                       sentinels,
                       outbox,
                       starter,
-                      stay(identity, host.gracefulShutdown(), controlTransport)),
+                      stay(identity, host.gracefulShutdown(), controlTransport), host.web()::onTopology),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);

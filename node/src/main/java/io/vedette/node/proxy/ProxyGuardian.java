@@ -63,7 +63,7 @@ public final class ProxyGuardian {
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
     ControlTransport wire = join(config, port, peerAuthentication, web.users());
-    web.join(wire.queries());
+    web.join(wire);
     SharedConfiguration.registerQuery(
         wire.queries(), config.host(), ProxyDirectives.line(arguments).file());
     boolean takesOver = values.get(ProxyDirectives.TAKE_OVER);

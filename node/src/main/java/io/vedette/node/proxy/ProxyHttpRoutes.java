@@ -1,6 +1,6 @@
 package io.vedette.node.proxy;
 
-import io.vedette.control.wire.PeerQueries;
+import io.vedette.control.wire.ControlTransport;
 import io.vedette.http.WebHealth;
 import io.vedette.http.WebPort;
 import io.vedette.http.WebRoutes;
@@ -12,8 +12,11 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Serves the proxy's HTTP endpoints, if an HTTP port is configured: health and readiness checks,
@@ -26,6 +29,7 @@ final class ProxyHttpRoutes {
   private final WebUsers users;
   private final WebRoutes routes;
   private Optional<WebPort> port = Optional.empty();
+  private volatile Supplier<List<String>> reachability = List::of;
 
   ProxyHttpRoutes(ConfigSet values, ProxyConfig config, ProxyPort proxy) {
     this.values = values;
@@ -54,7 +58,7 @@ final class ProxyHttpRoutes {
             WebRoutes.Audience.ALL,
             WebHealth.ready(
                 proxy::isShuttingDown,
-                () -> CompletableFuture.completedFuture(proxy.readinessProblems())))
+                () -> CompletableFuture.completedFuture(readinessProblems())))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
@@ -64,9 +68,17 @@ final class ProxyHttpRoutes {
                     .thenApply(MetricSet::answer));
   }
 
-  /** Shows people the whole database, of which sentinels tell. */
-  void join(PeerQueries questions) {
-    Dashboard.register(routes, config.name(), DashboardQueries.to(config.sentinels(), questions));
+  private List<String> readinessProblems() {
+    return Stream.concat(proxy.readinessProblems().stream(), reachability.get().stream()).toList();
+  }
+
+  /** Adds the dashboard, and makes readiness depend on the proxy's peers. */
+  void join(ControlTransport control) {
+    Dashboard.register(routes, config.name(), DashboardQueries.to(config.sentinels(), control.queries()));
+    // A proxy that takes over keeps the address, and shares the HTTP port with a ready process.
+    if (!values.get(ProxyDirectives.TAKE_OVER)) {
+      reachability = control.checkReachability(config.sentinels());
+    }
   }
 
   /** Who may read. */

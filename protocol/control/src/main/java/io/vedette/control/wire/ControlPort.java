@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -57,6 +58,10 @@ final class ControlPort {
      */
     void onSuccessor(Channel successor, long pid, String door);
   }
+
+  /** Every process compares its users with every sentinel twice in this time. */
+  private static final long RECENT_NS =
+      TimeUnit.MILLISECONDS.toNanos(2L * SettingsReplication.COMPARE_MS);
 
   private final Transport transport;
   private final EventLoop loop;
@@ -123,6 +128,19 @@ final class ControlPort {
    */
   void relayTo(InetSocketAddress address) {
     remoting = Optional.of(address);
+  }
+
+  /**
+   * Returns the members that were heard from recently. An open connection alone proves nothing,
+   * because a host that fails does not close its connections.
+   */
+  List<Endpoint> recentCallers() {
+    return callers.keySet().stream().filter(this::isRecent).toList();
+  }
+
+  private boolean isRecent(Endpoint peer) {
+    Caller caller = callers.get(peer).pipeline().get(Caller.class);
+    return caller != null && System.nanoTime() - caller.lastHeardNs < RECENT_NS;
   }
 
   /** Handles a new inbound connection. */
@@ -233,6 +251,7 @@ final class ControlPort {
     private ControlFrames.Greeting peer;
     private boolean isMember;
     private boolean isEncrypted;
+    private long lastHeardNs = System.nanoTime() - RECENT_NS;
 
     @Override
     void onFrame(Channel channel, byte[] frame) {
@@ -246,6 +265,10 @@ final class ControlPort {
       }
       WireReader in = new WireReader(frame);
       int kind = in.readByte();
+      // A process that only asks how to join sends neither, and has no open control port yet.
+      if (kind == ControlFrames.MESSAGE || kind == ControlFrames.USERS) {
+        lastHeardNs = System.nanoTime();
+      }
       switch (kind) {
         case ControlFrames.MESSAGE -> {
           int role = in.readByte();

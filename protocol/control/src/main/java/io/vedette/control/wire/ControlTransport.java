@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Sends and receives the control messages of a process. It owns the control port and one outgoing
@@ -53,6 +55,7 @@ public final class ControlTransport implements AutoCloseable {
   private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
   private long comparedMs;
+  private volatile Optional<ReachabilityPoller> reachability = Optional.empty();
   private volatile Map<Endpoint, Long> silentPeers = Map.of();
   private volatile Set<Endpoint> openPeers = Set.of();
   private volatile Remoting remoting = (to, peer, message) -> {};
@@ -97,6 +100,9 @@ public final class ControlTransport implements AutoCloseable {
               }
             });
     this.takeover = new TakeoverServer(loop, port, this::hangUp);
+    queries.answer(
+        ReachabilityCheck.SUBJECT,
+        _ -> CompletableFuture.completedFuture(ReachabilityCheck.encodeReply(port.recentCallers())));
   }
 
   /**
@@ -264,6 +270,18 @@ public final class ControlTransport implements AutoCloseable {
     return openPeers;
   }
 
+  /**
+   * Starts the {@link ReachabilityCheck} of this process. Call it at most once.
+   *
+   * @param sentinels the control addresses of all sentinels
+   * @return supplies the reasons why the check has not passed yet, on any thread
+   */
+  public Supplier<List<String>> checkReachability(List<Endpoint> sentinels) {
+    ReachabilityPoller poller = new ReachabilityPoller(self.control(), sentinels, queries);
+    reachability = Optional.of(poller);
+    return poller::problems;
+  }
+
   private PeerConnection peer(Endpoint peer) {
     return peers.computeIfAbsent(
         peer,
@@ -278,6 +296,9 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   private void tick() {
+    if (takeover.isInPlace()) {
+      reachability.ifPresent(ReachabilityPoller::tick);
+    }
     tickPeers();
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     boolean isDue =

@@ -4,6 +4,7 @@ import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,9 @@ public final class PeerQueries {
   /** Of questions without an answer yet; more are refused. */
   static final int MAX_OPEN = 256;
 
+  /** The ID of every poll. The IDs of other questions start at 1. */
+  private static final long POLL_ID = -1;
+
   private final Executor thread;
   private final BiConsumer<Endpoint, byte[]> sender;
   private final Map<String, Function<String, CompletionStage<String>>> subjects =
@@ -39,6 +43,7 @@ public final class PeerQueries {
   private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
 
   private long lastId;
+  private BiConsumer<Endpoint, Optional<String>> pollListener = (_, _) -> {};
 
   /**
    * @param thread runs tasks on the wire's thread
@@ -109,6 +114,18 @@ public final class PeerQueries {
     return answer;
   }
 
+  /**
+   * Sends a question that the caller repeats until it is answered, so it needs no timeout and does
+   * not count toward {@link #MAX_OPEN}. A process polls for one subject only. Must be called on the
+   * event loop.
+   *
+   * @param listener receives each reply on the event loop; empty if the peer replied with an error
+   */
+  void poll(Endpoint peer, String subject, BiConsumer<Endpoint, Optional<String>> listener) {
+    pollListener = listener;
+    sender.accept(peer, ControlFrames.question(POLL_ID, subject, ""));
+  }
+
   /** A peer asks or answers. On the wire's thread. */
   void onFrame(int kind, Endpoint from, WireReader in) {
     long id = in.readFixedLong();
@@ -118,6 +135,10 @@ public final class PeerQueries {
     }
     boolean isAnswer = in.readBoolean();
     String text = in.readString();
+    if (id == POLL_ID) {
+      pollListener.accept(from, isAnswer ? Optional.of(text) : Optional.empty());
+      return;
+    }
     CompletableFuture<String> asked = open.remove(id);
     if (asked == null) {
       return;

@@ -7,6 +7,7 @@ import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,21 @@ class PeerQueriesTest {
     assertThatThrownBy(() -> asking.ask(THERE, "trouble", "").join()).hasMessageContaining("wine");
     assertThatThrownBy(() -> asking.ask(THERE, "weather", "").join())
         .hasMessageContaining("unknown control request: weather");
+  }
+
+  @Test
+  void aPollReportsErrorRepliesAndIsNotLimited() {
+    List<Optional<String>> replies = new ArrayList<>();
+    isCut = true;
+    for (int i = 0; i <= PeerQueries.MAX_OPEN; i++) {
+      asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
+    }
+    isCut = false;
+    asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
+    asked.answer("peers", _ -> CompletableFuture.completedFuture("none"));
+    asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
+    assertThat(replies).containsExactly(Optional.empty(), Optional.of("none"));
+    assertThat(asking.ask(THERE, "peers", "").join()).isEqualTo("none");
   }
 
   @Test

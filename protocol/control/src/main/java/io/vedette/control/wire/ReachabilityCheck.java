@@ -1,0 +1,108 @@
+package io.vedette.control.wire;
+
+import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides when the peers of a newly started process can reach it. A restarted pod has a new
+ * address, and DNS caches return the old one for some time. If the process reported readiness
+ * before then, a rolling update would stop the next one while this one cannot replace it yet.
+ *
+ * <p>The process polls its peers. A peer replies on a connection that it opens itself, so any reply
+ * proves that each side resolves the other's name. Sentinels reply with the processes that are
+ * running. The check passes once a majority of the sentinels and all running processes have
+ * replied, so a dead peer does not delay it. It is made only at startup: a later failure of a peer
+ * must not take this process out of a load balancer.
+ *
+ * <p>Does no I/O; times are milliseconds on one monotonic clock.
+ */
+final class ReachabilityCheck {
+  /** The subject of the poll. Earlier releases reply with an error, which serves as proof too. */
+  static final String SUBJECT = "running-peers";
+
+  /** Longer than common DNS caches. A firewall may keep two nodes' control ports apart for good. */
+  static final int MAX_WAIT_MS = 120_000;
+
+  /** The report of a sentinel that has stopped replying is outdated after this time. */
+  static final int REPORT_VALID_MS = 2_000;
+
+  private record Report(List<Endpoint> running, long receivedMs) {}
+
+  private final Endpoint self;
+  private final List<Endpoint> sentinels;
+  private final long startedMs;
+  private final Map<Endpoint, Report> reports = new HashMap<>();
+  private final Set<Endpoint> replied = new HashSet<>();
+
+  ReachabilityCheck(Endpoint self, List<Endpoint> sentinels, long nowMs) {
+    this.self = self;
+    this.sentinels = List.copyOf(sentinels);
+    this.startedMs = nowMs;
+  }
+
+  /** Encodes the reply to a poll. */
+  static String encodeReply(Collection<Endpoint> running) {
+    return running.stream().map(Endpoint::toString).collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * Records a reply.
+   *
+   * @param reply empty if the peer runs an earlier release; all sentinels then count as running
+   */
+  void onReply(Endpoint peer, Optional<String> reply, long nowMs) {
+    replied.add(peer);
+    if (sentinels.contains(peer)) {
+      List<Endpoint> running =
+          reply.map(text -> text.lines().map(Endpoint::parse).toList()).orElse(sentinels);
+      reports.put(peer, new Report(running, nowMs));
+    }
+  }
+
+  /** Returns the sentinels, whose reports must stay current, and the peers that owe a reply. */
+  Set<Endpoint> peersToPoll(long nowMs) {
+    Set<Endpoint> peers = new LinkedHashSet<>(sentinels);
+    peers.addAll(unconfirmedPeers(nowMs));
+    peers.remove(self);
+    return peers;
+  }
+
+  /** Returns the running peers that have not replied. */
+  Set<Endpoint> unconfirmedPeers(long nowMs) {
+    Set<Endpoint> peers = new LinkedHashSet<>();
+    currentReports(nowMs).forEach(report -> peers.addAll(report.running()));
+    peers.removeAll(replied);
+    peers.remove(self);
+    return peers;
+  }
+
+  /** Returns why the process is not ready; empty if the check has passed. */
+  List<String> problems(long nowMs) {
+    List<String> problems = new ArrayList<>();
+    int connected = currentReports(nowMs).size() + (sentinels.contains(self) ? 1 : 0);
+    if (connected <= sentinels.size() / 2) {
+      problems.add(
+          "only %d of %d sentinels can reach this process".formatted(connected, sentinels.size()));
+    }
+    if (nowMs - startedMs < MAX_WAIT_MS) {
+      unconfirmedPeers(nowMs)
+          .forEach(peer -> problems.add("no two-way connection with " + peer + " yet"));
+    }
+    return problems;
+  }
+
+  private List<Report> currentReports(long nowMs) {
+    return reports.values().stream()
+        .filter(report -> nowMs - report.receivedMs() < REPORT_VALID_MS)
+        .toList();
+  }
+}
