@@ -1,4 +1,4 @@
-# A cluster with one shard, replicated on three hosts:
+# A cluster with one shard, replicated on three hosts. The Helm chart in share/helm offers more options.
 #
 #   kubectl create secret generic vedette --from-literal=control-secret="$(openssl rand -hex 32)"
 #   kubectl apply -k share/kubernetes
@@ -13,4 +13,4 @@ resources:
 images:
   # Point this at the image built from share/image/Containerfile.
   - name: vedette
-    newTag: latest
+    newTag: 0.1.0-SNAPSHOT

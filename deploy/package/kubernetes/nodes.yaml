@@ -10,6 +10,8 @@ spec:
   replicas: 3
   # Start the pods in parallel, because they need each other to become ready.
   podManagementPolicy: Parallel
+  # Let DNS caches forget a pod's old address before the next pod is replaced.
+  minReadySeconds: 30
   selector:
     matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: node}
   template:
@@ -35,6 +37,7 @@ spec:
       containers:
         - name: node
           image: vedette
+          imagePullPolicy: IfNotPresent
           args:
             - node
             - --config
@@ -97,6 +100,10 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/vedette}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        # The root file system is read-only, and `vedette import` needs temporary files.
+        - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata:
         name: data

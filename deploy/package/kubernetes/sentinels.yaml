@@ -9,6 +9,8 @@ spec:
   replicas: 3
   # Start the pods in parallel, because they need each other to become ready.
   podManagementPolicy: Parallel
+  # Let DNS caches forget a pod's old address before the next pod is replaced.
+  minReadySeconds: 30
   selector:
     matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
   template:
@@ -33,6 +35,7 @@ spec:
       containers:
         - name: sentinel
           image: vedette
+          imagePullPolicy: IfNotPresent
           args:
             - sentinel
             - --config
@@ -90,6 +93,10 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/vedette}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        # The root file system is read-only, and `vedette import` needs temporary files.
+        - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata:
         name: data

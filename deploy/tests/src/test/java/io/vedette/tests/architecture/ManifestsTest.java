@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
@@ -135,6 +137,36 @@ class ManifestsTest {
       }
     }
     assertThat(announced).isEqualTo(2);
+  }
+
+  @Test
+  void podsHaveAWritableTemporaryDirectory() throws IOException {
+    List<JsonObject> statefulSets =
+        kubernetes().stream()
+            .filter(document -> document.get("kind").getAsString().equals("StatefulSet"))
+            .toList();
+    assertThat(statefulSets)
+        .hasSize(2)
+        .allSatisfy(
+            set ->
+                assertThat(objects(containers(set).getFirst(), "volumeMounts"))
+                    .extracting(mount -> mount.get("mountPath").getAsString())
+                    .contains("/tmp"));
+  }
+
+  /** With the tag {@code latest}, a restarted pod could run another release than its peers. */
+  @Test
+  void theChartAndTheManifestsNameTheImageOfThisRelease() throws IOException {
+    Matcher version =
+        Pattern.compile("<version>(.+)</version>")
+            .matcher(Files.readString(Launcher.checkout().resolve("pom.xml")));
+    assertThat(version.find()).isTrue();
+    JsonObject chart = documents("helm/vedette/Chart.yaml").getFirst();
+    JsonObject image =
+        objects(documents("kubernetes/kustomization.yaml").getFirst(), "images").getFirst();
+    assertThat(List.of(chart.get("version"), chart.get("appVersion"), image.get("newTag")))
+        .extracting(JsonElement::getAsString)
+        .containsOnly(version.group(1));
   }
 
   /** Docker and podman start at the machine's start only what shall always run. */

@@ -1,0 +1,59 @@
+{{/* The configuration files. A pod's name and DNS name are added on its command line. */}}
+
+{{- define "vedette.commonConfig" -}}
+{{- $name := include "vedette.name" . -}}
+bind *
+http-port 8080
+control-secret-file /dev/shm/vedette-control.secret
+sentinels{{ range until (int .Values.sentinels.count) }} {{ $name }}-sentinels-{{ . }}.{{ $name }}-sentinels.{{ $.Release.Namespace }}.svc:7200{{ end }}
+{{- if .Values.auth.enabled }}
+include /dev/shm/vedette-password.conf
+{{- end }}
+{{- if and .Values.monitoring.podMonitor.enabled (not .Values.monitoring.podMonitor.basicAuthSecret) }}
+http-open yes
+{{- end }}
+{{- if .Values.tls.enabled }}
+port 0
+tls-cert-file /etc/vedette-tls/tls.crt
+tls-key-file /etc/vedette-tls/tls.key
+tls-ca-cert-file /etc/vedette-tls/ca.crt
+tls-replication yes
+# The kubelet's probes have no client certificate.
+tls-auth-clients no
+{{- end }}
+{{- end }}
+
+{{- define "vedette.directives" -}}
+{{- range $directive, $value := . }}
+{{- range ternary $value (list $value) (kindIs "slice" $value) }}
+{{ $directive }} {{ include "vedette.text" . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "vedette.node.conf" -}}
+{{ include "vedette.commonConfig" . }}
+dir /var/lib/vedette/node
+control-port 7100
+port-base 10000
+proxy-port 6379
+protected-mode no
+{{- if .Values.nodes.persistence.enabled }}
+appendonly yes
+{{- else }}
+save ""
+{{- end }}
+{{- include "vedette.directives" .Values.nodes.config }}
+{{ end }}
+
+{{- define "vedette.sentinel.conf" -}}
+{{ include "vedette.commonConfig" . }}
+dir /var/lib/vedette/sentinel
+control-port 7200
+{{ ternary "tls-port" "port" .Values.tls.enabled }} 26379
+quorum {{ div .Values.sentinels.count 2 | add1 }}
+nodes {{ int .Values.nodes.count }}
+shards {{ int .Values.shards }}
+replicas {{ int .Values.replicas }}
+{{- include "vedette.directives" .Values.sentinels.config }}
+{{ end }}

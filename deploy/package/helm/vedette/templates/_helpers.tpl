@@ -1,0 +1,39 @@
+{{/* The prefix of all object names. */}}
+{{- define "vedette.name" -}}
+{{- ternary .Release.Name (printf "%s-vedette" .Release.Name) (contains "vedette" .Release.Name) -}}
+{{- end }}
+
+{{- define "vedette.selector" -}}
+app.kubernetes.io/name: vedette
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "vedette.labels" -}}
+{{ include "vedette.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{- define "vedette.passwordSecret" -}}
+{{ .Values.auth.existingSecret | default (printf "%s-password" (include "vedette.name" .)) }}
+{{- end }}
+
+{{- define "vedette.controlSecret" -}}
+{{ .Values.controlSecret.existingSecret | default (printf "%s-control" (include "vedette.name" .)) }}
+{{- end }}
+
+{{/* The bytes in a Kubernetes quantity (1Gi) or a Redis size (512mb); 0 for other notations. */}}
+{{- define "vedette.bytes" -}}
+{{- $text := include "vedette.text" . | lower -}}
+{{- $units := dict "" 1 "k" 1e3 "m" 1e6 "g" 1e9 "ki" 1024 "mi" 1048576 "gi" 1073741824 "kb" 1024 "mb" 1048576 "gb" 1073741824 -}}
+{{- $number := regexFind "^[0-9.]*" $text -}}
+{{- mulf $number (get $units (trimPrefix $number $text)) | int64 -}}
+{{- end }}
+
+{{/* A YAML scalar in the syntax of redis.conf. YAML reads `yes` as a boolean, and Helm prints 1000000 as 1e+06. */}}
+{{- define "vedette.text" -}}
+{{- if kindIs "bool" . }}{{ ternary "yes" "no" . }}
+{{- else if kindIs "float64" . }}{{ toJson . }}
+{{- else }}{{ toString . | default "\"\"" }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,200 @@
+{{/*
+The StatefulSet and disruption budget of one role. Takes a dictionary with:
+  root       the chart's context
+  role       node or sentinel
+  announce   the directive that sets the process's DNS name
+  ports      container ports by name
+*/}}
+{{- define "vedette.statefulSet" -}}
+{{- $values := .root.Values }}
+{{- $own := get $values (printf "%ss" .role) }}
+{{- $name := printf "%s-%ss" (include "vedette.name" .root) .role }}
+{{- $selector := printf "%s\napp.kubernetes.io/component: %s" (include "vedette.selector" .root) .role }}
+{{- $config := include (printf "vedette.%s.conf" .role) .root }}
+{{- $scheme := ternary "HTTPS" "HTTP" $values.tls.enabled }}
+{{- $isPersistent := or (eq .role "sentinel") $own.persistence.enabled -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}
+  labels: {{- include "vedette.labels" .root | nindent 4 }}
+data:
+  {{ .role }}.conf: | {{- $config | trim | nindent 4 }}
+---
+# Gives each pod a DNS name. Pods must resolve each other before they can become ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  labels: {{- include "vedette.labels" .root | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- $selector | nindent 4 }}
+  ports:
+    {{- range $port, $number := .ports }}
+    - {name: {{ $port }}, port: {{ $number }}}
+    {{- end }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  labels: {{- include "vedette.labels" .root | nindent 4 }}
+  annotations:
+    # For the checks of the next upgrade.
+    vedette.io/tls: {{ $values.tls.enabled | quote }}
+    vedette.io/replicas: {{ int $values.replicas | quote }}
+spec:
+  serviceName: {{ $name }}
+  replicas: {{ int $own.count }}
+  # The pods need each other to become ready. Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  minReadySeconds: {{ int $values.minReadySeconds }}
+  selector:
+    matchLabels: {{- $selector | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- $selector | nindent 8 }}
+      annotations:
+        # Restarts the pods when their configuration changes.
+        checksum/config: {{ sha256sum $config | quote }}
+        {{- with $own.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+    spec:
+      {{- $term := dict "topologyKey" $own.topologyKey "labelSelector" (dict "matchLabels" (fromYaml $selector)) }}
+      {{- if eq $own.antiAffinity "required" }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution: {{- list $term | toYaml | nindent 12 }}
+      {{- else if eq $own.antiAffinity "preferred" }}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            {{- list (dict "weight" 100 "podAffinityTerm" $term) | toYaml | nindent 12 }}
+      {{- end }}
+      {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+      {{- with get $own $field }}
+      {{ $field }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
+      {{- with $values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ quote . }}
+        {{- end }}
+      {{- end }}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext: {{- toYaml $values.podSecurityContext | nindent 8 }}
+      terminationGracePeriodSeconds: {{ int $own.terminationGracePeriodSeconds }}
+      containers:
+        - name: {{ .role }}
+          image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default .root.Chart.AppVersion) | quote }}
+          imagePullPolicy: {{ $values.image.pullPolicy }}
+          args:
+            - {{ .role }}
+            - --config
+            - /etc/vedette/{{ .role }}.conf
+            - --name
+            - $(POD)
+            - --{{ .announce }}
+            - $(POD).{{ $name }}.{{ .root.Release.Namespace }}.svc
+          env:
+            - name: POD
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: VEDETTE_CONTROL_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: {{ include "vedette.controlSecret" .root | quote }}
+                  key: {{ $values.controlSecret.existingSecretKey | quote }}
+            {{- if $values.auth.enabled }}
+            - name: VEDETTE_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: {{ include "vedette.passwordSecret" .root | quote }}
+                  key: {{ $values.auth.existingSecretKey | quote }}
+            {{- end }}
+          ports:
+            - {name: http, containerPort: 8080}
+            {{- range $port, $number := .ports }}
+            - {name: {{ $port }}, containerPort: {{ $number }}}
+            {{- end }}
+          startupProbe:
+            httpGet: {path: /health, port: http, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 4
+            failureThreshold: 300
+          livenessProbe:
+            httpGet: {path: /health, port: http, scheme: {{ $scheme }}}
+            periodSeconds: 10
+            timeoutSeconds: 4
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /ready, port: http, scheme: {{ $scheme }}}
+            periodSeconds: 5
+            timeoutSeconds: 4
+            failureThreshold: 3
+          {{- if eq .role "node" }}
+          lifecycle:
+            preStop:
+              # Gives the Service time to stop routing new connections to this pod.
+              exec: {command: [sleep, "3"]}
+          {{- end }}
+          resources: {{- toYaml $own.resources | nindent 12 }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/vedette}
+            - {name: config, mountPath: /etc/vedette, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            {{- if $values.tls.enabled }}
+            - {name: tls, mountPath: /etc/vedette-tls, readOnly: true}
+            {{- end }}
+      volumes:
+        - {name: config, configMap: {name: {{ $name }}}}
+        # The root file system is read-only, and `vedette import` needs temporary files.
+        - {name: tmp, emptyDir: {}}
+        {{- if $values.tls.enabled }}
+        - name: tls
+          secret:
+            secretName: {{ $values.tls.existingSecret | quote }}
+            # Naming the keys makes the kubelet report a missing one.
+            items: [{key: tls.crt, path: tls.crt}, {key: tls.key, path: tls.key}, {key: ca.crt, path: ca.crt}]
+        {{- end }}
+        {{- if not $isPersistent }}
+        - {name: data, emptyDir: {}}
+        {{- end }}
+  {{- if $isPersistent }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+        {{- if eq .role "sentinel" }}
+        # The volume fixes these values, even across a reinstallation. The API server refuses to change a claim
+        # template, which also protects users of `helm template`, where the chart cannot look anything up.
+        annotations:
+          vedette.io/shards: {{ int $values.shards | quote }}
+          vedette.io/sentinels: {{ int $own.count | quote }}
+        {{- end }}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $own.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ $own.persistence.size | quote }}}
+  {{- end }}
+{{- if $own.disruptionBudget.enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+  labels: {{- include "vedette.labels" .root | nindent 4 }}
+spec:
+  maxUnavailable: {{ int $own.disruptionBudget.maxUnavailable }}
+  selector:
+    matchLabels: {{- $selector | nindent 6 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,77 @@
+{{- /* Rejects values that values.schema.json cannot express as invalid. Renders nothing. */}}
+{{- $name := include "vedette.name" . }}
+{{- $nodes := int .Values.nodes.count }}
+{{- $replicas := int .Values.replicas }}
+{{- $sentinels := int .Values.sentinels.count }}
+{{- $monitoring := .Values.monitoring }}
+
+{{- /* A pod's revision label is the StatefulSet's name and 11 more characters, and has at most 63. */}}
+{{- if or (gt (len $name) 42) (not (regexMatch "^[a-z][-a-z0-9]*$" $name)) }}
+{{- fail (printf "the name %s must start with a letter, contain no dot and have at most 42 characters: choose another release name" $name) }}
+{{- end }}
+{{- if ge $replicas $nodes }}
+{{- fail (printf "a master and %d replicas need %d nodes: raise nodes.count or lower replicas" $replicas (add1 $replicas)) }}
+{{- end }}
+{{- if ne .Values.tls.enabled (not (empty .Values.tls.existingSecret)) }}
+{{- fail "set both tls.enabled and tls.existingSecret (a Secret with tls.crt, tls.key and ca.crt), or neither" }}
+{{- end }}
+{{- if and .Values.auth.existingSecret (not .Values.auth.enabled) }}
+{{- fail "auth.existingSecret needs auth.enabled" }}
+{{- end }}
+{{- if and .Values.nodes.persistence.storageClass (not .Values.nodes.persistence.enabled) }}
+{{- fail "nodes.persistence.storageClass needs nodes.persistence.enabled" }}
+{{- end }}
+{{- if and (or $monitoring.prometheusRule.enabled $monitoring.podMonitor.basicAuthSecret $monitoring.labels) (not $monitoring.podMonitor.enabled) }}
+{{- fail "the other monitoring values need monitoring.podMonitor.enabled" }}
+{{- end }}
+{{- range $role, $spare := dict "nodes" $replicas "sentinels" (div (sub $sentinels 1) 2) }}
+{{- $budget := (get $.Values $role).disruptionBudget }}
+{{- if and $budget.enabled (gt (int $budget.maxUnavailable) (max 1 $spare)) }}
+{{- fail (printf "%s.disruptionBudget.maxUnavailable must be at most %d, or evictions can make the database unavailable" $role (max 1 $spare)) }}
+{{- end }}
+{{- end }}
+{{- $limit := include "vedette.bytes" (dig "limits" "memory" 0 (.Values.nodes.resources | default dict)) | int64 }}
+{{- if and $limit (ge (include "vedette.bytes" (dig "maxmemory" 0 (.Values.nodes.config | default dict)) | int64) $limit) }}
+{{- fail "nodes.config.maxmemory must be less than nodes.resources.limits.memory; see Memory in docs/LIMITS.md" }}
+{{- end }}
+
+{{- $managed := list "name" "bind" "port" "tls-port" "port-base" "proxy-port" "control-port" "http-port" "dir" "announce-host" "announce-ip" "join" "control-secret-file" }}
+{{- $replacements := dict "sentinels" "sentinels.count" "quorum" "sentinels.count" "nodes" "nodes.count" "shards" "shards" "replicas" "replicas" "requirepass" "auth.existingSecret" "appendonly" "nodes.persistence.enabled" }}
+{{- range list "tls-cert-file" "tls-key-file" "tls-ca-cert-file" "tls-replication" }}
+{{- $_ := set $replacements . "tls.existingSecret" }}
+{{- end }}
+{{- range $role := list "nodes" "sentinels" }}
+{{- range $directive, $_ := (get $.Values $role).config }}
+{{- if hasKey $replacements $directive }}
+{{- fail (printf "%s.config.%s is set by the chart: use the value %s" $role $directive (get $replacements $directive)) }}
+{{- else if has $directive $managed }}
+{{- fail (printf "%s.config.%s is managed by the chart and cannot be changed" $role $directive) }}
+{{- else if eq $directive "tls-auth-clients" }}
+{{- fail (printf "%s.config.tls-auth-clients cannot be changed, because the kubelet's probes have no client certificate" $role) }}
+{{- else if eq $directive "database" }}
+{{- fail (printf "%s.config.database cannot be changed: the chart's database is always named vedette" $role) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The remaining checks compare the values with the installed database. */}}
+{{- with lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-sentinels-0" $name) | dig "metadata" "annotations" dict }}
+{{- $shards := get . "vedette.io/shards" }}
+{{- if and $shards (ne (int $shards) (int $.Values.shards)) }}
+{{- fail (printf "shards applies only to a new database: keep shards=%s, and run: kubectl exec -n %s %s-sentinels-0 -- vedette reshard --shards %d --config /etc/vedette/sentinel.conf" $shards $.Release.Namespace $name (int $.Values.shards)) }}
+{{- end }}
+{{- $voters := get . "vedette.io/sentinels" }}
+{{- if and $voters (ne (int $voters) $sentinels) }}
+{{- fail (printf "the sentinels of an existing database cannot change, because two different majorities could form: keep sentinels.count=%s" $voters) }}
+{{- end }}
+{{- end }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-nodes" $name) }}
+{{- $installed := .metadata.annotations | default dict }}
+{{- if and (hasKey $installed "vedette.io/tls") (ne (get $installed "vedette.io/tls") (toString $.Values.tls.enabled)) }}
+{{- fail "tls.enabled cannot change in a rolling update, because old and new pods could not replicate: run helm uninstall, which keeps persistent volumes and secrets, and install again" }}
+{{- end }}
+{{- $removed := sub .spec.replicas $nodes }}
+{{- if and (gt $removed 0) (or (gt $removed 1) (eq (get $installed "vedette.io/replicas") "0")) }}
+{{- fail (printf "lowering nodes.count from %d to %d could remove the last copy of a shard: remove one node at a time, and only while replicas is at least 1" (int .spec.replicas) $nodes) }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,117 @@
+# docs/KUBERNETES.md describes what `helm upgrade` does when a value changes.
+
+# Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
+shards: 1
+# Replicas per shard, in addition to its master. Must be less than nodes.count.
+replicas: 2
+
+image:
+  # Build the image from share/image/Containerfile and push it to your registry.
+  repository: vedette
+  # Empty: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets with registry credentials.
+  pullSecrets: []
+
+auth:
+  # Require a password from clients of the proxies, shard copies and sentinels.
+  enabled: true
+  # A Secret that holds the password. Empty: generate one at installation.
+  existingSecret: ""
+  existingSecretKey: password
+
+# The secret that authenticates and encrypts the control plane: at least 32 characters.
+controlSecret:
+  # Empty: generate one at installation.
+  existingSecret: ""
+  existingSecretKey: control-secret
+
+tls:
+  # Accept only TLS connections, and use TLS between the pods.
+  enabled: false
+  # A Secret with tls.crt, tls.key and ca.crt, as cert-manager creates it.
+  existingSecret: ""
+
+# The Service for ordinary clients. It leads to the proxy of any ready node.
+service:
+  type: ClusterIP
+  port: 6379
+  annotations: {}
+
+# How long a new pod must be ready before a rollout replaces the next one. Covers the DNS caches of clients.
+minReadySeconds: 30
+
+# Each node hosts shard copies and a proxy.
+nodes:
+  count: 3
+  # Directives, as in redis.conf. A list repeats the directive.
+  config:
+    # For all copies on a node. See "Memory" in docs/LIMITS.md for the memory limit that it needs.
+    maxmemory: 512mb
+  persistence:
+    # true: an append-only file on a persistent volume. false: data is in memory only.
+    enabled: true
+    size: 10Gi
+    # Empty: the default storage class.
+    storageClass: ""
+  resources:
+    requests: {cpu: 250m, memory: 1Gi}
+    limits: {memory: 1Gi}
+  # Time to hand over the masters and save the data.
+  terminationGracePeriodSeconds: 120
+  disruptionBudget:
+    enabled: true
+    maxUnavailable: 1
+  # Whether the pods must run in different failure domains: required, preferred or none.
+  antiAffinity: required
+  topologyKey: kubernetes.io/hostname
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+  podAnnotations: {}
+
+# A majority of the sentinels decides each failover.
+sentinels:
+  # 1, 3, 5 or 7. Cannot be changed after the installation.
+  count: 3
+  config: {}
+  # Sentinels always have persistent volumes: one that forgets its votes can help to elect two leaders.
+  persistence:
+    size: 1Gi
+    storageClass: ""
+  resources:
+    requests: {cpu: 250m, memory: 256Mi}
+    # Leaves room for `kubectl exec ... vedette status`.
+    limits: {memory: 512Mi}
+  terminationGracePeriodSeconds: 30
+  disruptionBudget:
+    enabled: true
+    maxUnavailable: 1
+  antiAffinity: required
+  topologyKey: kubernetes.io/hostname
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+  podAnnotations: {}
+
+# Set runAsUser, runAsGroup and fsGroup to null where the platform assigns them.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 6379
+  runAsGroup: 6379
+  fsGroup: 6379
+  seccompProfile: {type: RuntimeDefault}
+
+# Needs the custom resources of the Prometheus Operator.
+monitoring:
+  # Labels by which your Prometheus selects the PodMonitor and the PrometheusRule.
+  labels: {}
+  podMonitor:
+    enabled: false
+    interval: 15s
+    # A Secret with the username and password of an ACL user. Empty: metrics and the dashboard need no login.
+    basicAuthSecret: ""
+  prometheusRule:
+    # Installs share/monitoring/alerts.yml, restricted to this release.
+    enabled: false
