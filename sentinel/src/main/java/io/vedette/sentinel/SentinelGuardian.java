@@ -120,11 +120,7 @@ final class SentinelGuardian {
         settings.get(SentinelSettings.SENTINELS).stream().map(Endpoint::parse).toList();
     MembershipAdapter membership =
         MembershipAdapter.join(
-            system,
-            wire,
-            config.name(),
-            List.of(ControlPlane.SENTINEL_ACTOR),
-sentinels);
+            system, wire, config.name(), List.of(ControlPlane.SENTINEL_ACTOR), sentinels);
     SentinelControlAdapter control =
         new SentinelControlAdapter(
             sentinel,
@@ -147,7 +143,12 @@ sentinels);
     EventCount events = new EventCount();
     FailoverHistory trail = new FailoverHistory(config.database());
     CoordinatedShutdown end = CoordinatedShutdown.get(system);
-    SentinelRoutes.register(routes, control, events, () -> end.getShutdownReason().isPresent(), wire.checkReachability(sentinels));
+    SentinelRoutes.register(
+        routes,
+        control,
+        events,
+        () -> end.getShutdownReason().isPresent(),
+        wire.checkReachability(sentinels));
     new SizeSettings(control).answer(wire.queries());
     SentinelDashboard.register(routes, control, config, trail, wire.queries());
     CompletableFuture<LedgerState> recovery = new CompletableFuture<>();

@@ -26,7 +26,11 @@ final class SentinelRoutes {
    * @param reachability why the sentinel's peers cannot reach it yet; empty if they can
    */
   static void register(
-      WebRoutes routes, SentinelControl control, EventCount events, BooleanSupplier isStopping, Supplier<List<String>> reachability) {
+      WebRoutes routes,
+      SentinelControl control,
+      EventCount events,
+      BooleanSupplier isStopping,
+      Supplier<List<String>> reachability) {
     routes
         .get(
             "/metrics",
@@ -38,7 +42,14 @@ final class SentinelRoutes {
         .get(
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
-            WebHealth.ready(isStopping, () -> look(control, SentinelMetrics::troubles).thenApply(own -> Stream.concat(own.stream(), reachability.get().stream()).toList())));
+            WebHealth.ready(
+                isStopping,
+                () ->
+                    look(control, SentinelMetrics::troubles)
+                        .thenApply(
+                            own ->
+                                Stream.concat(own.stream(), reachability.get().stream())
+                                    .toList())));
   }
 
   /** The answer comes on the sentinel's thread, and is worked on elsewhere. */

@@ -136,7 +136,15 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new NodeActor(context, timers, identity, sentinels, outbox, starter, stay, topologyListener)));
+                    new NodeActor(
+                        context,
+                        timers,
+                        identity,
+                        sentinels,
+                        outbox,
+                        starter,
+                        stay,
+                        topologyListener)));
   }
 
   @Override

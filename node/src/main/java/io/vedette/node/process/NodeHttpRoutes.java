@@ -59,7 +59,8 @@ public final class NodeHttpRoutes {
   private Optional<WebUsers> users = Optional.empty();
 
   private volatile Topology topology = Topology.none();
-  private volatile Function<List<CopyStatsSnapshot>, List<String>> readiness = CopyReadiness::ofServer;
+  private volatile Function<List<CopyStatsSnapshot>, List<String>> readiness =
+      CopyReadiness::ofServer;
 
   /**
    * Opens the port if {@code http-port} asks for it.
@@ -90,8 +91,7 @@ public final class NodeHttpRoutes {
             WebHealth.READY_PATH,
             WebRoutes.Audience.ALL,
             WebHealth.ready(
-                gracefulShutdown::isInProgress,
-                () -> web.stats().thenApply(web.readiness)))
+                gracefulShutdown::isInProgress, () -> web.stats().thenApply(web.readiness)))
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
@@ -114,11 +114,16 @@ public final class NodeHttpRoutes {
   }
 
   /** Makes this process a node: adds the dashboard, and the readiness conditions of a cluster. */
-  void join(NodeIdentity node, List<Endpoint> sentinels, ControlTransport control, Optional<ProxyPort> proxy) {
+  void join(
+      NodeIdentity node,
+      List<Endpoint> sentinels,
+      ControlTransport control,
+      Optional<ProxyPort> proxy) {
     Supplier<List<String>> reachability = control.checkReachability(sentinels);
     readiness =
         stats -> {
-          List<String> problems = new ArrayList<>(CopyReadiness.ofNode(node.name(), topology, stats));
+          List<String> problems =
+              new ArrayList<>(CopyReadiness.ofNode(node.name(), topology, stats));
           proxy.ifPresent(embedded -> problems.addAll(embedded.readinessProblems()));
           problems.addAll(reachability.get());
           return problems;

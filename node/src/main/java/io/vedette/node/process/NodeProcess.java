@@ -322,7 +322,8 @@ public final class NodeProcess {
                       sentinels,
                       outbox,
                       starter,
-                      stay(identity, host.gracefulShutdown(), controlTransport), host.web()::onTopology),
+                      stay(identity, host.gracefulShutdown(), controlTransport),
+                      host.web()::onTopology),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);

@@ -74,7 +74,8 @@ final class ProxyHttpRoutes {
 
   /** Adds the dashboard, and makes readiness depend on the proxy's peers. */
   void join(ControlTransport control) {
-    Dashboard.register(routes, config.name(), DashboardQueries.to(config.sentinels(), control.queries()));
+    Dashboard.register(
+        routes, config.name(), DashboardQueries.to(config.sentinels(), control.queries()));
     // A proxy that takes over keeps the address, and shares the HTTP port with a ready process.
     if (!values.get(ProxyDirectives.TAKE_OVER)) {
       reachability = control.checkReachability(config.sentinels());

@@ -95,7 +95,8 @@ class NodeActorTest {
                   public void end() {
                     happened.getRef().tell("end");
                   }
-                }, _ -> {}));
+                },
+                _ -> {}));
     node.tell(shards(2, 1));
     expect("shard-0 started", "shard-1 started");
     node.tell(shards(1, 2));

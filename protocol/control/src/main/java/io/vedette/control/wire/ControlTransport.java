@@ -102,7 +102,8 @@ public final class ControlTransport implements AutoCloseable {
     this.takeover = new TakeoverServer(loop, port, this::hangUp);
     queries.answer(
         ReachabilityCheck.SUBJECT,
-        _ -> CompletableFuture.completedFuture(ReachabilityCheck.encodeReply(port.recentCallers())));
+        _ ->
+            CompletableFuture.completedFuture(ReachabilityCheck.encodeReply(port.recentCallers())));
   }
 
   /**

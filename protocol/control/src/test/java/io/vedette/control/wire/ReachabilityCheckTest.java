@@ -24,12 +24,14 @@ class ReachabilityCheckTest {
 
   @Test
   void aSentinelWaitsForEveryRunningPeerAndNotOnlyForAMajority() {
-    assertThat(sentinel.problems(0)).containsExactly("only 1 of 3 sentinels can reach this process");
+    assertThat(sentinel.problems(0))
+        .containsExactly("only 1 of 3 sentinels can reach this process");
     assertThat(sentinel.peersToPoll(0)).containsExactly(S0, S1);
     sentinel.onReply(S0, running(S1, S2, NODE), 0);
     assertThat(sentinel.peersToPoll(0)).containsExactly(S0, S1, NODE);
     sentinel.onReply(NODE, running(), 0);
-    assertThat(sentinel.problems(0)).containsExactly("no two-way connection with sentinel-1:7200 yet");
+    assertThat(sentinel.problems(0))
+        .containsExactly("no two-way connection with sentinel-1:7200 yet");
     sentinel.onReply(S1, running(S0, S2, NODE), 0);
     assertThat(sentinel.problems(0)).isEmpty();
   }
