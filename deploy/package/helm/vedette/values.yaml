@@ -2,7 +2,7 @@
 
 # Shards of the new database. To change the number later, run `vedette reshard`; `helm upgrade` refuses another value.
 shards: 1
-# Replicas per shard, in addition to its master. Must be less than nodes.count.
+# Replicas per shard of the new database, fewer than nodes.count. To change the number later, use CONFIG SET replicas.
 replicas: 2
 
 image:

@@ -44,7 +44,6 @@ metadata:
   annotations:
     # For the checks of the next upgrade.
     vedette.io/tls: {{ $values.tls.enabled | quote }}
-    vedette.io/replicas: {{ int $values.replicas | quote }}
 spec:
   serviceName: {{ $name }}
   replicas: {{ int $own.count }}
@@ -175,6 +174,7 @@ spec:
         # template, which also protects users of `helm template`, where the chart cannot look anything up.
         annotations:
           vedette.io/shards: {{ int $values.shards | quote }}
+          vedette.io/replicas: {{ int $values.replicas | quote }}
           vedette.io/sentinels: {{ int $own.count | quote }}
         {{- end }}
       spec:

@@ -60,6 +60,11 @@
 {{- if and $shards (ne (int $shards) (int $.Values.shards)) }}
 {{- fail (printf "shards applies only to a new database: keep shards=%s, and run: kubectl exec -n %s %s-sentinels-0 -- vedette reshard --shards %d --config /etc/vedette/sentinel.conf" $shards $.Release.Namespace $name (int $.Values.shards)) }}
 {{- end }}
+{{- /* During a rollout, sentinels with different values would add and remove the same copies in turn. */}}
+{{- $initial := get . "vedette.io/replicas" }}
+{{- if and $initial (ne (int $initial) $replicas) }}
+{{- fail (printf "replicas applies only to a new database: keep replicas=%s, and send CONFIG SET replicas %d to the service %s" $initial $replicas $name) }}
+{{- end }}
 {{- $voters := get . "vedette.io/sentinels" }}
 {{- if and $voters (ne (int $voters) $sentinels) }}
 {{- fail (printf "the sentinels of an existing database cannot change, because two different majorities could form: keep sentinels.count=%s" $voters) }}
@@ -71,7 +76,7 @@
 {{- fail "tls.enabled cannot change in a rolling update, because old and new pods could not replicate: run helm uninstall, which keeps persistent volumes and secrets, and install again" }}
 {{- end }}
 {{- $removed := sub .spec.replicas $nodes }}
-{{- if and (gt $removed 0) (or (gt $removed 1) (eq (get $installed "vedette.io/replicas") "0")) }}
-{{- fail (printf "lowering nodes.count from %d to %d could remove the last copy of a shard: remove one node at a time, and only while replicas is at least 1" (int .spec.replicas) $nodes) }}
+{{- if and (gt $removed 0) (or (gt $removed 1) (eq $replicas 0)) }}
+{{- fail (printf "lowering nodes.count from %d to %d could remove the last copy of a shard: remove one node at a time, and only if replicas is at least 1" (int .spec.replicas) $nodes) }}
 {{- end }}
 {{- end }}
