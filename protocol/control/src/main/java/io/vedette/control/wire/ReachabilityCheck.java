@@ -91,7 +91,7 @@ final class ReachabilityCheck {
     int connected = currentReports(nowMs).size() + (sentinels.contains(self) ? 1 : 0);
     if (connected <= sentinels.size() / 2) {
       problems.add(
-          "only %d of %d sentinels can reach this process".formatted(connected, sentinels.size()));
+          "only " + connected + " of " + sentinels.size() + " sentinels can reach this process");
     }
     if (nowMs - startedMs < MAX_WAIT_MS) {
       unconfirmedPeers(nowMs)
