@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -90,6 +91,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
   private final CopyStarter starter;
   private final Stay stay;
   private final EndpointDirectory directory;
+  private final Consumer<Topology> topologyListener;
   private final TimerScheduler<WireMessage> timers;
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
@@ -117,10 +119,11 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
-      EndpointDirectory directory) {
-    super(context);
-    this.stay = stay;
-    this.directory = directory;
+EndpointDirectory directory, Consumer<Topology> topologyListener) {
+super(context);
+this.stay = stay;
+this.directory = directory;
+this.topologyListener = topologyListener;
     this.timers = timers;
     this.identity = identity;
     this.sentinels = List.copyOf(sentinels);
@@ -137,13 +140,13 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
-      EndpointDirectory directory) {
+EndpointDirectory directory, Consumer<Topology> topologyListener) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
                     new NodeActor(
-                        context, timers, identity, sentinels, outbox, starter, stay, directory)));
+context, timers, identity, sentinels, outbox, starter, stay, directory, topologyListener)));
   }
 
   @Override
@@ -212,6 +215,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
     topology = update.topology();
     newest = update;
     directory.onTopology(topology);
+    topologyListener.accept(topology);
     startOrTell(update, isFirst);
     announce();
   }

@@ -133,7 +133,7 @@ public final class NodeProcess {
             proxy.map(NodeProxy::port),
             end);
     web.users().ifPresent(users -> controlTransport.users().subscribe(users::applyRemoteChanges));
-    web.join(identity, sentinels, controlTransport.queries());
+    web.join(identity, sentinels, controlTransport, proxy.map(NodeProxy::port));
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(loops, config, line.file().map(ConfigFile::new), end, web);
     ActorSystem<Void> system =
@@ -327,7 +327,7 @@ public final class NodeProcess {
                       outbox,
                       starter,
                       stay(identity, host.gracefulShutdown(), controlTransport),
-                      directory),
+directory, host.web()::onTopology),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);
