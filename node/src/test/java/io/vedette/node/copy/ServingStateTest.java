@@ -156,39 +156,16 @@ class ServingStateTest {
   /** The successor is appointed at once, while the old master's lease is still running. */
   @Test
   void aFencedMasterRefusesConfirmedReads() throws Exception {
-    ShardRig.Connection client = fencedMaster("majority");
-    for (String read : List.of("GET k", "DBSIZE", "EVAL_RO return(1) 0")) {
-      assertThat(client.send(read)).as(read).startsWith("-MASTERDOWN");
-    }
-    assertThat(client.send("PING")).isEqualTo("+PONG");
-  }
-
-  @Test
-  void aFencedMasterServesReadsThatMayBeStale() throws Exception {
-    assertThat(fencedMaster("no").send("DBSIZE")).isEqualTo(":0");
-  }
-
-  @Test
-  void aClusterClientsConfirmedReadWaitsForTheHandover() throws Exception {
-    ShardRig.Connection client = fencedMaster("majority");
-    rig.slots = guide();
-    assertThat(client.send("DBSIZE")).isEmpty();
-  }
-
-  private ShardRig.Connection fencedMaster(String policy) throws Exception {
-    rig.config.change(List.of("confirm-writes", policy), false);
     CopyLocation self =
         new CopyLocation("node-1", new Endpoint("h1", 6001), new Endpoint("h1", 7000));
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 5, "node-1", 1, List.of(self));
     control.onTopology(new Topology(new TopologyVersion(5, 1), List.of(shard)), 0);
-    for (String sentinel : List.of("s1", "s2")) {
-      control.onHealthCheck(
-          new HealthCheck(new Endpoint(sentinel, 9000), "shard-0", 1, 5, nowMs(), 60_000), nowMs());
-    }
-    ShardRig.Connection client = rig.connect();
-    assertThat(client.send("DBSIZE")).isEqualTo(":0");
+    rig.config.change(List.of("confirm-writes", "majority"), false);
+    assertThat(state.fencedReadRefusal(null)).isNull();
     control.onFence(new Fence(new Endpoint("s1", 9000), "shard-0", 7, true));
-    return client;
+    assertThat(state.fencedReadRefusal(null)).startsWith("MASTERDOWN");
+    rig.config.change(List.of("confirm-writes", "no"), false);
+    assertThat(state.fencedReadRefusal(null)).isNull();
   }
 
   private static SlotGuard guide() {

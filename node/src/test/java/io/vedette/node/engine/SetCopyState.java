@@ -14,6 +14,8 @@ public final class SetCopyState implements CopyState {
   public boolean mayAcknowledge = true;
   public BooleanSupplier lacksMemory = () -> false;
   public String readRefusal;
+  public String fencedReadRefusal;
+  public boolean awaitsSuccessor;
   public String writeRefusal;
   public String publishRefusal;
 
@@ -66,6 +68,16 @@ public final class SetCopyState implements CopyState {
   @Override
   public boolean mayAcknowledge() {
     return mayAcknowledge;
+  }
+
+  @Override
+  public String fencedReadRefusal(Session client) {
+    return fencedReadRefusal;
+  }
+
+  @Override
+  public boolean awaitsSuccessor() {
+    return awaitsSuccessor;
   }
 
   @Override

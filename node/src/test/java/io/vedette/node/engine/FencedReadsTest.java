@@ -1,0 +1,40 @@
+package io.vedette.node.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FencedReadsTest {
+  private final ShardRig rig = new ShardRig(DebugAccess.NO);
+  private final ShardRig.Connection client = rig.connect();
+
+  @BeforeEach
+  void fence() {
+    rig.state.fencedReadRefusal = "MASTERDOWN fenced";
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET k", "DBSIZE", "EVAL return(1) 0", "EVAL_RO return(1) 0"})
+  void aCommandThatMayReturnDataIsRefused(String command) {
+    assertThat(client.send(command)).isEqualTo("-MASTERDOWN fenced");
+  }
+
+  @Test
+  void aTransactionThatWasQueuedBeforeTheFenceIsRefused() {
+    rig.state.fencedReadRefusal = null;
+    client.send("MULTI");
+    client.send("GET k");
+    rig.state.fencedReadRefusal = "MASTERDOWN fenced";
+    assertThat(client.send("EXEC")).startsWith("-EXECABORT").endsWith("MASTERDOWN fenced");
+  }
+
+  @Test
+  void aClusterClientsReadWaitsForTheSuccessorButPingDoesNot() {
+    rig.state.awaitsSuccessor = true;
+    assertThat(client.send("PING")).isEqualTo("+PONG");
+    assertThat(client.send("GET k")).isEmpty();
+  }
+}
