@@ -70,7 +70,8 @@ public interface CopyState {
 
   /**
    * Whether commands that a fenced master would refuse wait for the handover to finish, so that
-   * clients can be redirected to the new master. Proxies do not need this, because they find the new master themselves.
+   * clients can be redirected to the new master. Proxies do not need this, because they find the
+   * new master themselves.
    */
   default boolean awaitsSuccessor() {
     return false;

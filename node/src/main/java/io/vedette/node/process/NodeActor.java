@@ -119,11 +119,12 @@ public final class NodeActor extends AbstractOnMessageBehavior<WireMessage> {
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
-EndpointDirectory directory, Consumer<Topology> topologyListener) {
-super(context);
-this.stay = stay;
-this.directory = directory;
-this.topologyListener = topologyListener;
+      EndpointDirectory directory,
+      Consumer<Topology> topologyListener) {
+    super(context);
+    this.stay = stay;
+    this.directory = directory;
+    this.topologyListener = topologyListener;
     this.timers = timers;
     this.identity = identity;
     this.sentinels = List.copyOf(sentinels);
@@ -140,13 +141,22 @@ this.topologyListener = topologyListener;
       HeartbeatResponders outbox,
       CopyStarter starter,
       Stay stay,
-EndpointDirectory directory, Consumer<Topology> topologyListener) {
+      EndpointDirectory directory,
+      Consumer<Topology> topologyListener) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
                     new NodeActor(
-context, timers, identity, sentinels, outbox, starter, stay, directory, topologyListener)));
+                        context,
+                        timers,
+                        identity,
+                        sentinels,
+                        outbox,
+                        starter,
+                        stay,
+                        directory,
+                        topologyListener)));
   }
 
   @Override

@@ -327,7 +327,8 @@ public final class NodeProcess {
                       outbox,
                       starter,
                       stay(identity, host.gracefulShutdown(), controlTransport),
-directory, host.web()::onTopology),
+                      directory,
+                      host.web()::onTopology),
                   Role.NODE.actorName());
           context.watch(node);
           controlTransport.receive(Role.NODE, node::tell);

@@ -99,7 +99,8 @@ class NodeActorTest {
                     happened.getRef().tell("end");
                   }
                 },
-new EndpointDirectory("node-0", new ConfigSet(Directives.of())), _ -> {}));
+                new EndpointDirectory("node-0", new ConfigSet(Directives.of())),
+                _ -> {}));
     node.tell(shards(2, 1));
     expect("shard-0 started", "shard-1 started");
     node.tell(shards(1, 2));
