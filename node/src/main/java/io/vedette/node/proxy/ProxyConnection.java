@@ -277,9 +277,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter implements Clie
     endOutput();
     if (session != null) {
       loop.updateClock();
-      loop.registry().leave(session.info());
       loop.remove(this);
-      session.onClosed();
+      session.onClosed(loop.registry());
     }
   }
 

@@ -22,6 +22,12 @@ public final class ReplicaConnection implements Closeable {
   private static final int MAX_LINE_BYTES = 1024;
   private static final byte[] EMPTY_LINE = {'\n'};
 
+  /**
+   * The address in the master's list of replicas. Sentinels remember every replica in that list
+   * whose address they can resolve, so this is deliberately not a valid host name.
+   */
+  private static final String ANNOUNCED_HOST = "(vedette)";
+
   private final Address master;
   private final RespClient client;
   private final InputStream in;
@@ -40,8 +46,7 @@ public final class ReplicaConnection implements Closeable {
 
   /** Asks for a snapshot, and the stream after it unless only the snapshot is wanted. */
   public PsyncReply askForAll(boolean snapshotOnly) throws IOException {
-    // A server that knows neither answers an error and sends a snapshot of known length.
-    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+    introduce();
     client.send(Replconf.valkeyVersion());
     client.flush();
     client.read();
@@ -53,8 +58,14 @@ public final class ReplicaConnection implements Closeable {
 
   /** Asks for the stream after what came of a history. */
   public PsyncReply askToGoOn(String replicationId, long reachedBytes) throws IOException {
-    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
+    introduce();
     return ask(replicationId, reachedBytes + 1);
+  }
+
+  /** A server may reject any of these options; replication works without them. */
+  private void introduce() throws IOException {
+    client.call("REPLCONF", "ip-address", ANNOUNCED_HOST);
+    client.call("REPLCONF", "capa", "eof", "capa", "psync2");
   }
 
   private PsyncReply ask(String replicationId, long offset) throws IOException {

@@ -1,8 +1,8 @@
 package io.vedette.cli.command;
 
 import io.vedette.cli.importer.Importer;
-import io.vedette.cli.importer.Importer.End;
-import io.vedette.cli.importer.Importer.Wish;
+import io.vedette.cli.importer.ImportOptions;
+import io.vedette.cli.importer.ImportOptions.End;
 import io.vedette.cli.importer.SourceUrl;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
@@ -12,6 +12,7 @@ import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -41,6 +42,14 @@ final class ImportCommand implements Callable<Integer> {
             + " and pass @FILE."
       })
   private String from;
+
+  @Option(
+      names = "--sentinel-auth",
+      paramLabel = "[USER:]PASSWORD",
+      description =
+          "Credentials for the sentinels, encoded as in a URL (default: those in --from, if the"
+              + " sentinels require a login).")
+  private String sentinelAuth;
 
   @Option(
       names = "--to",
@@ -119,7 +128,12 @@ final class ImportCommand implements Callable<Integer> {
                     source.encrypted(),
                     "--from-cacert, --from-cert and --from-key require a rediss:// URL"));
     End end = finish.switches ? End.SWITCHED : finish.once ? End.IN_SYNC : End.NEVER;
-    Wish wish = new Wish(end, scans, skipsModules, replaces, spool);
+    if (sentinelAuth != null && source.masterName().isEmpty()) {
+      throw new ClusterException("--sentinel-auth requires a redis-sentinel:// URL");
+    }
+    ImportOptions options =
+        new ImportOptions(
+            end, scans, skipsModules, replaces, spool, Optional.ofNullable(sentinelAuth).map(SourceUrl::parseLogin));
     Address target;
     ClientAccess access;
     if (to == null) {
@@ -136,10 +150,7 @@ final class ImportCommand implements Callable<Integer> {
       target = address(to);
       access = cluster.access();
     }
-    try (Importer migration =
-        new Importer(source, sourceAccess, target, access, wish, System.out::println)) {
-      return migration.run() ? 0 : 1;
-    }
+    return Importer.run(source, sourceAccess, target, access, options, System.out::println) ? 0 : 1;
   }
 
   private static Address address(String text) {

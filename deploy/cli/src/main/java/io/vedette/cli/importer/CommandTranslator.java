@@ -1,11 +1,9 @@
 package io.vedette.cli.importer;
 
 import io.vedette.protocol.command.UnsupportedCommands;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -16,8 +14,9 @@ import java.util.function.Consumer;
 final class CommandTranslator {
   private static final int KEY = 1;
   private static final int PAYLOAD = 3;
-  private static final byte[] DELETE = SnapshotImport.word("DEL");
-  private static final byte[] COPY = SnapshotImport.word("COPY");
+  private static final byte[] DELETE = Latin1.bytes("DEL");
+  private static final byte[] COPY = Latin1.bytes("COPY");
+  private static final byte[] REPLACE = Latin1.bytes("REPLACE");
 
   private final ModuleData modules;
   private final Consumer<byte[][]> out;
@@ -25,10 +24,6 @@ final class CommandTranslator {
   CommandTranslator(ModuleData modules, Consumer<byte[][]> out) {
     this.modules = modules;
     this.out = out;
-  }
-
-  static String lowerCase(byte[] word) {
-    return new String(word, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -44,17 +39,32 @@ final class CommandTranslator {
       send(DELETE, words[KEY + 1]);
       send(COPY, words[KEY], words[KEY + 1]);
       send(DELETE, words[KEY]);
+    } else if (name.equals("function")) {
+      function(words);
     } else if (!modules.skipsCommand(name) && !UnsupportedCommands.isPassedOver(name)) {
       send(words);
     }
   }
 
-  /** Masters leave options in that have done their work, and that clients must not give. */
+  /** Makes FUNCTION LOAD and FUNCTION RESTORE idempotent, so that they can be retried. */
+  private void function(byte[][] words) {
+    String subcommand = Latin1.lowerCase(words[1]);
+    if (subcommand.equals("load")) {
+      send(words[0], words[1], REPLACE, words[words.length - 1]);
+    } else if (subcommand.equals("restore")
+        && !Latin1.lowerCase(words[words.length - 1]).equals("flush")) {
+      send(words[0], words[1], words[2], REPLACE);
+    } else {
+      send(words);
+    }
+  }
+
+  /** Removes options that a master has already applied, and that the target would reject. */
   private void addOrTrim(byte[][] words) {
     List<byte[]> all = Arrays.asList(words);
     List<byte[]> kept = new ArrayList<>(all.subList(0, KEY + 1));
     for (int at = KEY + 1; at < words.length; ) {
-      String word = lowerCase(words[at]);
+      String word = Latin1.lowerCase(words[at]);
       if (word.equals("*")) {
         // No id was given out: the master had this entry of the producer already.
         return;
@@ -64,7 +74,7 @@ final class CommandTranslator {
             case "nomkstream", "keepref", "delref", "acked" -> 1;
             case "limit", "idmpauto" -> 2;
             case "idmp" -> 3;
-            case "maxlen", "minid" -> Set.of("=", "~").contains(lowerCase(words[at + 1])) ? 3 : 2;
+            case "maxlen", "minid" -> Set.of("=", "~").contains(Latin1.lowerCase(words[at + 1])) ? 3 : 2;
             default -> words.length - at;
           };
       if (!word.equals("limit") && !word.startsWith("idmp")) {

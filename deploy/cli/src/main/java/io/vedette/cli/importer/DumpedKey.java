@@ -1,83 +1,90 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cli.client.CommandChannel;
-import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Reply;
-import io.vedette.protocol.rdb.DumpPayload;
+import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /**
- * The value and TTL of a key, as read from a server.
+ * The value and expiration of a key, as read from a server or a snapshot.
  *
  * @param key the key, one char per byte
- * @param bytes a string value or a DUMP payload; null if the key does not exist
- * @param isPayload whether {@code bytes} is a DUMP payload
- * @param leftMs remaining time to live; negative if the key does not expire
  */
-record DumpedKey(String key, byte[] bytes, boolean isPayload, long leftMs) {
-  /** Reads several keys at once. Strings come by MGET, which spares the server compressing them. */
-  static List<DumpedKey> read(CommandChannel server, int database, List<String> keys) {
-    // A Redis Cluster refuses keys of several slots; then all come by DUMP.
-    List<Reply> strings = askOfAll(server, database, "MGET", keys).items();
-    IntPredicate isString = i -> i < strings.size() && strings.get(i) instanceof Reply.Text;
-    List<List<String>> questions = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      if (!isString.test(i)) {
-        questions.add(List.of("DUMP", keys.get(i)));
-      }
-      questions.add(List.of("PTTL", keys.get(i)));
+record DumpedKey(String key, Content content, Expiry expiry) {
+  /** A value in one of the forms in which it can be read. */
+  sealed interface Content {}
+
+  /** The key does not exist. */
+  record Missing() implements Content {}
+
+  /** A string value. */
+  record Text(byte[] bytes) implements Content {}
+
+  /** A DUMP payload. */
+  record Payload(byte[] bytes) implements Content {}
+
+  /** The {@link ValueCommands} of a value whose DUMP format is unknown. */
+  record Elements(List<List<String>> commands) implements Content {}
+
+  /**
+   * When a key expires.
+   *
+   * @param atMs a Unix time, or a time of {@link RetryTimer#nowMs}. A TTL is kept in the second
+   *     form, which depends on no wall clock and stays correct if the write is delayed
+   */
+  record Expiry(long atMs, boolean isUnixTime) {
+    static final Expiry NEVER = new Expiry(RdbFormat.NO_EXPIRY, true);
+
+    static Expiry ofTtl(long ttlMs) {
+      return ttlMs < 0 ? NEVER : new Expiry(RetryTimer.nowMs() + ttlMs, false);
     }
-    Iterator<Reply> answers = server.ask(database, questions).iterator();
-    List<DumpedKey> values = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      Reply value = isString.test(i) ? strings.get(i) : answers.next();
-      values.add(of(keys.get(i), value, !isString.test(i), answers.next()));
+
+    boolean isNever() {
+      return equals(NEVER);
     }
-    return values;
+
+    /** Returns the Unix time or the remaining TTL; at least 1, as the commands require. */
+    String argument() {
+      return Long.toString(Math.max(1, isUnixTime ? atMs : atMs - RetryTimer.nowMs()));
+    }
   }
 
-  /** The reply to one command with all these keys. */
-  static Reply askOfAll(CommandChannel server, int database, String command, List<String> keys) {
-    List<String> words = new ArrayList<>(keys);
-    words.addFirst(command);
-    return server.ask(database, List.of(words)).getFirst();
-  }
-
-  private static DumpedKey of(String key, Reply value, boolean isPayload, Reply left) {
-    if (value instanceof Reply.Failure(String message)) {
-      throw new ClusterException("DUMP " + key + ": " + message);
-    }
-    if (!(left instanceof Reply.Number(long ms))) {
-      throw new ClusterException("PTTL " + key + ": " + left.text());
-    }
-    // Below -1 it has gone since its value was read.
-    return value instanceof Reply.Text(String text) && ms >= -1
-        ? new DumpedKey(key, SnapshotImport.word(text), isPayload, ms)
-        : missing(key);
-  }
-
-  private static DumpedKey missing(String key) {
-    return new DumpedKey(key, null, false, -1);
+  static DumpedKey missing(String key) {
+    return new DumpedKey(key, new Missing(), Expiry.NEVER);
   }
 
   boolean exists() {
-    return bytes != null;
+    return !(content instanceof Missing);
   }
 
-  /** As it is to be here: missing, if it is a module's. */
+  /** Returns the key as it should be on the target: missing if it holds skipped module data. */
   DumpedKey without(ModuleData modules) {
-    return isPayload && modules.skipsValue(SnapshotImport.word(key), bytes) ? missing(key) : this;
+    return content instanceof Payload(byte[] bytes) && modules.skipsValue(Latin1.bytes(key), bytes)
+        ? missing(key)
+        : this;
   }
 
-  /** The value as DUMP answers it. */
-  byte[] payload() {
-    return isPayload
-        ? bytes
-        : DumpPayload.of(
-            RdbFormat.TYPE_STRING, false, out -> out.writeString(bytes, 0, bytes.length));
+  /** Returns a hash that changes when the value changes. */
+  int contentHash() {
+    return switch (content) {
+      case Missing _ -> 0;
+      case Text(byte[] bytes) -> Arrays.hashCode(bytes);
+      case Payload(byte[] bytes) -> Arrays.hashCode(bytes);
+      case Elements elements -> elements.hashCode();
+    };
+  }
+
+  /**
+   * Emits the commands that build the value in a key that does not exist.
+   *
+   * @throws RdbException if the value is a payload that cannot be decoded
+   */
+  void emit(ValueCommands out) throws RdbException {
+    switch (content) {
+      case Missing _ -> {}
+      case Text(byte[] bytes) -> out.string(Latin1.text(bytes));
+      case Payload(byte[] bytes) -> PayloadElements.emit(bytes, out);
+      case Elements(List<List<String>> commands) -> commands.forEach(out::command);
+    }
   }
 }

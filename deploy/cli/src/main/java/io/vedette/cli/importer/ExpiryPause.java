@@ -1,57 +1,85 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cli.client.CommandChannel;
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Reply;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Suspends key expiration on the target while it lags behind the source. Otherwise a lock that was
  * renewed on the source could expire on the target before the renewal arrives.
  *
  * <p>The pause times out unless it is renewed, so an interrupted import does not leave it active.
- * Not thread-safe.
  */
-final class ExpiryPause {
-  private static final int HOLD_SECONDS = 30;
-  private static final int RENEW_MS = 5_000;
+final class ExpiryPause implements AutoCloseable {
+  private static final int PAUSE_SECONDS = 30;
+  private static final int RENEW_INTERVAL_MS = 5_000;
+  private static final int POLL_MS = 100;
+  private static final int RETRY_TIMEOUT_MS = 2_000;
 
-  private final CommandChannel database;
-  private boolean isHeld;
+  private final ReconnectingClient target;
+  private boolean isPaused;
+  private boolean isClosed;
   private long renewedMs;
 
-  ExpiryPause(CommandChannel database) {
-    this.database = database;
+  ExpiryPause(ImportEndpoint target) {
+    this.target = new ReconnectingClient(target, RETRY_TIMEOUT_MS);
   }
 
-  /** Answers whether the database does so: a Redis cannot, and a user may lack the right. */
-  boolean begin(long nowMs) {
-    renewedMs = nowMs;
-    // By its own clock, which may differ from this machine's.
-    List<Reply> time = ask("TIME").items();
-    boolean isSet = !time.isEmpty() && until(Long.parseLong(time.getFirst().text()) + HOLD_SECONDS);
-    isHeld |= isSet;
-    return isSet;
-  }
-
-  /** To be called often. */
-  void renew(long nowMs) {
-    if (isHeld && nowMs - renewedMs >= RENEW_MS) {
-      begin(nowMs);
+  /**
+   * Begins the pause, and from then on keeps it active whenever the target lags.
+   *
+   * @return false if the target refuses: Redis lacks the directive, and a user may lack permission
+   */
+  synchronized boolean start(BooleanSupplier isLagging) {
+    if (!renew()) {
+      return false;
     }
+    Thread.startVirtualThread(
+        () -> {
+          while (update(isLagging.getAsBoolean())) {
+            PollSleep.ms(POLL_MS);
+          }
+        });
+    return true;
   }
 
-  void end() {
-    if (isHeld) {
-      isHeld = false;
-      until(0);
+  /** Returns false once the pause is closed. */
+  private synchronized boolean update(boolean isLagging) {
+    try {
+      if (isLagging && !isClosed) {
+        if (!isPaused || RetryTimer.nowMs() - renewedMs >= RENEW_INTERVAL_MS) {
+          renew();
+        }
+      } else if (isPaused) {
+        pauseUntil(0);
+        isPaused = false;
+      }
+    } catch (ClusterException _) {
+      // The target is unreachable. The next update tries again, or the pause times out.
     }
+    return !isClosed;
   }
 
-  private boolean until(long unixSeconds) {
-    return ask("CONFIG", "SET", "keep-expired-until", Long.toString(unixSeconds)).is("OK");
+  private boolean renew() {
+    // The target's clock may differ from this machine's.
+    List<Reply> time = target.call("TIME").items();
+    renewedMs = RetryTimer.nowMs();
+    boolean isAccepted =
+        !time.isEmpty() && pauseUntil(Long.parseLong(time.getFirst().text()) + PAUSE_SECONDS);
+    isPaused |= isAccepted;
+    return isAccepted;
   }
 
-  private Reply ask(String... words) {
-    return database.ask(0, List.of(List.of(words))).getFirst();
+  private boolean pauseUntil(long unixSeconds) {
+    return target.call("CONFIG", "SET", "keep-expired-until", Long.toString(unixSeconds)).is("OK");
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    update(false);
+    target.close();
   }
 }

@@ -5,51 +5,82 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The progress counters of an import. Many threads update them, and one thread reports them. */
 final class ImportProgress {
-  private static final int SHORTEST_GUESS_MS = 2_000;
+  private static final int MIN_ESTIMATE_MS = 2_000;
 
+  private final long expectedKeys;
+  private final long startMs = RetryTimer.nowMs();
   private final LongAdder copied = new LongAdder();
+  private final LongAdder copiedAgain = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final LongAdder writes = new LongAdder();
-  private long toldWrites;
+  private long reportedWrites;
+
+  ImportProgress(long expectedKeys) {
+    this.expectedKeys = expectedKeys;
+  }
 
   void copied(long keys) {
     copied.add(keys);
   }
 
-  /** Keys that are left out on purpose. */
+  /** Counts keys that were copied because a write to them could not be replicated. */
+  void copiedAgain(long keys) {
+    copiedAgain.add(keys);
+  }
+
+  /** Counts keys with module data. */
   void skipped(long keys) {
     skipped.add(keys);
   }
 
-  /** Writes of the source that came after its snapshot. */
+  /** Counts writes of the replication stream. */
   void wrote(long commands) {
     writes.add(commands);
+  }
+
+  /** Resets the key counts when the import starts over. */
+  void resetKeys() {
+    copied.reset();
+    skipped.reset();
+  }
+
+  long expectedKeys() {
+    return expectedKeys;
   }
 
   long copied() {
     return copied.sum();
   }
 
+  long copiedAgain() {
+    return copiedAgain.sum();
+  }
+
   long skipped() {
     return skipped.sum();
   }
 
-  /** What is left to do, as far as that can be told. */
-  String text(long expectedKeys, long sinceMs) {
+  double elapsedSeconds() {
+    return (RetryTimer.nowMs() - startMs) / 1000.0;
+  }
+
+  /** Describes the progress of the initial copy. */
+  String text() {
     long keys = copied();
+    long elapsedMs = RetryTimer.nowMs() - startMs;
     String text = String.format(Locale.ROOT, "%,d of about %,d keys", keys, expectedKeys);
-    if (keys > 0 && keys < expectedKeys && sinceMs > SHORTEST_GUESS_MS) {
-      long leftMs = (long) ((double) sinceMs / keys * (expectedKeys - keys));
+    if (keys > 0 && keys < expectedKeys && elapsedMs > MIN_ESTIMATE_MS) {
+      long leftMs = (long) ((double) elapsedMs / keys * (expectedKeys - keys));
       text += String.format(Locale.ROOT, ", about %,d s left", leftMs / 1000 + 1);
     }
     return text;
   }
 
-  /** Writes since the last time that this was asked. */
-  long newWrites() {
+  /** Returns the number of writes since the previous call. */
+  long takeNewWrites() {
     long all = writes.sum();
-    long fresh = all - toldWrites;
-    toldWrites = all;
+    long fresh = all - reportedWrites;
+    reportedWrites = all;
     return fresh;
   }
 }

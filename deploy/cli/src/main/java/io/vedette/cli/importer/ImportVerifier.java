@@ -1,62 +1,57 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cli.client.CommandChannel;
-import io.vedette.cluster.ClusterException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** Finds keys whose value or expiration differs between source and target. Not thread-safe. */
 final class ImportVerifier {
-  /** Both are not asked at the same instant, and times that are left shrink meanwhile. */
-  private static final int MAX_APART_MS = 5_000;
+  /** Allows for the time that reads and replication take, and for the servers' clocks. */
+  private static final int MAX_EXPIRY_DIFFERENCE_MS = 5_000;
 
   private final CommandChannel source;
   private final CommandChannel target;
   private final ModuleData modules;
-  private final PayloadDigest digest;
+  private final ValueDigest digest;
+  private long skippedKeys;
 
-  ImportVerifier(
-      CommandChannel source, CommandChannel target, ModuleData modules, PayloadDigest digest) {
-    this.modules = modules;
-    this.digest = digest;
+  ImportVerifier(CommandChannel source, CommandChannel target, ModuleData modules, ValueDigest digest) {
     this.source = source;
     this.target = target;
+    this.modules = modules;
+    this.digest = digest;
   }
 
-  /** Those of the keys that differ, as they are at the source. */
+  /** Returns the keys that differ, as they should be on the target. */
   List<DumpedKey> different(int database, List<String> keys) {
-    CompletableFuture<List<DumpedKey>> asked =
-        CompletableFuture.supplyAsync(
-            () -> DumpedKey.read(target, database, keys), Thread::startVirtualThread);
-    List<DumpedKey> there = DumpedKey.read(source, database, keys);
-    List<DumpedKey> here;
-    try {
-      here = asked.join();
-    } catch (CompletionException e) {
-      throw new ClusterException(e.getCause().getMessage(), e);
-    }
+    CompletableFuture<List<DumpedKey>> targetRead =
+        CompletableFuture.supplyAsync(() -> KeyReader.read(target, database, keys), Thread::startVirtualThread);
+    List<DumpedKey> sourceValues = KeyReader.read(source, database, keys);
+    List<DumpedKey> targetValues = ParallelKeyWriter.join(targetRead);
     List<DumpedKey> different = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      DumpedKey wanted = there.get(i).without(modules);
-      if (!areEqual(wanted, here.get(i))) {
-        different.add(wanted);
+      DumpedKey expected = sourceValues.get(i).without(modules);
+      if (!areEqual(expected, targetValues.get(i))) {
+        different.add(expected);
+      } else if (expected.exists() != sourceValues.get(i).exists()) {
+        skippedKeys++;
       }
     }
     return different;
   }
 
-  private boolean areEqual(DumpedKey there, DumpedKey here) {
-    if (!there.exists() || !here.exists()) {
-      return there.exists() == here.exists();
+  /** Returns how many keys were not compared because they hold skipped module data. */
+  long skippedKeys() {
+    return skippedKeys;
+  }
+
+  private boolean areEqual(DumpedKey expected, DumpedKey actual) {
+    if (!expected.exists() || !actual.exists()) {
+      return expected.exists() == actual.exists();
     }
-    boolean expire = there.leftMs() >= 0;
-    return expire == here.leftMs() >= 0
-        && (!expire || Math.abs(there.leftMs() - here.leftMs()) <= MAX_APART_MS)
-        && (there.isPayload() || here.isPayload()
-            ? digest.areEqual(there.payload(), here.payload())
-            : Arrays.equals(there.bytes(), here.bytes()));
+    return expected.expiry().isNever() == actual.expiry().isNever()
+        && Math.abs(expected.expiry().atMs() - actual.expiry().atMs()) <= MAX_EXPIRY_DIFFERENCE_MS
+        && digest.areEqual(expected, actual);
   }
 }

@@ -3,73 +3,23 @@ package io.vedette.cli.importer;
 import io.vedette.cli.client.ReplicaConnection;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
 import io.vedette.protocol.psync.PayloadHeader;
 import io.vedette.protocol.psync.PsyncReply;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
  * Replicates from a source master, writing its snapshot and then its replication stream to a {@link
- * Spool}. If the connection is lost during the stream, it reconnects, provided that a partial
- * resync is possible.
+ * Spool}. After a lost connection it continues with a partial resync. If that is not possible, the
+ * spool ends with a {@link ResyncRequiredException}.
  */
 final class MasterFeed implements Closeable {
-  private static final int PIECE_BYTES = 64 * 1024;
-  private static final int RETRY_MS = 500;
-  private static final int TRIES = 120;
+  private static final int READ_BYTES = 64 * 1024;
+  private static final int HEARTBEAT_INTERVAL_MS = 500;
 
-  private final Address master;
-  private final ClientAccess access;
-  private final Spool spool;
-  private final PsyncReply.FullResync begin;
-  private volatile ReplicaConnection connection;
-  private String historyId;
-  private volatile String mark = "";
-  private volatile boolean streams;
-  private volatile boolean closed;
-  private long receivedBytes;
-
-  private MasterFeed(
-      Address master,
-      ClientAccess access,
-      Spool spool,
-      ReplicaConnection connection,
-      PsyncReply.FullResync begin) {
-    this.master = master;
-    this.access = access;
-    this.spool = spool;
-    this.connection = connection;
-    this.begin = begin;
-    this.historyId = begin.replicationId();
-    this.receivedBytes = begin.offsetBytes();
-  }
-
-  /**
-   * Asks for everything.
-   *
-   * @param directory for what the database takes more slowly than it comes
-   * @throws RefusedException if the server has no replicas, or none like this
-   */
-  static MasterFeed begin(Address master, ClientAccess access, Path directory)
-      throws IOException, RefusedException {
-    ReplicaConnection connection = new ReplicaConnection(master, access);
-    PsyncReply reply = connection.askForAll(false);
-    if (!(reply instanceof PsyncReply.FullResync begin)) {
-      connection.close();
-      throw new RefusedException(ReplicaConnection.reasonOf(reply));
-    }
-    MasterFeed feed = new MasterFeed(master, access, new Spool(directory), connection, begin);
-    Thread.ofPlatform().daemon().name("master-" + master).start(feed::run);
-    return feed;
-  }
-
-  /** A server that does not let us follow it. */
+  /** Thrown if a server does not accept the import as a replica. */
   static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -78,140 +28,217 @@ final class MasterFeed implements Closeable {
     }
   }
 
+  private final ImportEndpoint master;
+  private final Spool spool;
+  private final long snapshotOffset;
+  private volatile ReplicaConnection connection;
+  private volatile String replicationId;
+  private volatile String endMark = "";
+  private volatile boolean isStreaming;
+  private volatile boolean isClosed;
+  private volatile long appliedOffset;
+  private long receivedOffset;
+
+  private MasterFeed(
+      ImportEndpoint master, Spool spool, ReplicaConnection connection, PsyncReply.FullResync start) {
+    this.master = master;
+    this.spool = spool;
+    this.connection = connection;
+    this.replicationId = start.replicationId();
+    this.snapshotOffset = start.offsetBytes();
+    this.appliedOffset = snapshotOffset;
+    this.receivedOffset = snapshotOffset;
+  }
+
+  /**
+   * Requests a snapshot and the stream after it.
+   *
+   * @param directory the directory of the spool
+   * @param retryTimeoutMs how long to retry if the connection fails
+   */
+  static MasterFeed begin(ImportEndpoint master, Path directory, int retryTimeoutMs)
+      throws RefusedException {
+    RetryTimer retries = new RetryTimer(retryTimeoutMs);
+    while (true) {
+      ReplicaConnection connection = null;
+      try {
+        connection = new ReplicaConnection(master.address(), master.access());
+        PsyncReply reply = connection.askForAll(false);
+        if (!(reply instanceof PsyncReply.FullResync start)) {
+          ImportEndpoint.close(connection);
+          throw new RefusedException(ReplicaConnection.reasonOf(reply));
+        }
+        MasterFeed feed = new MasterFeed(master, new Spool(directory), connection, start);
+        Thread.ofPlatform().daemon().name("master-" + master.address()).start(feed::receive);
+        Thread.startVirtualThread(feed::sendHeartbeats);
+        return feed;
+      } catch (IOException e) {
+        ImportEndpoint.close(connection);
+        try {
+          retries.backOff(master.describeFailure(e));
+        } catch (ClusterException timeout) {
+          // Some managed services answer PSYNC by closing the connection.
+          throw new RefusedException(timeout.getMessage());
+        }
+      }
+    }
+  }
+
   Spool spool() {
     return spool;
   }
 
-  /** Where in the master's history the snapshot stands. */
+  /** Returns the position of the snapshot in the master's history. */
   long snapshotOffset() {
-    return begin.offsetBytes();
+    return snapshotOffset;
   }
 
-  /** What stands between the snapshot and the stream; known when that begins. Empty: nothing. */
-  String mark() {
-    return mark;
+  String replicationId() {
+    return replicationId;
   }
 
-  /** Tells the master up to where the database has its stream, or that we still live. */
+  /** Returns the length of the mark between the snapshot and the stream, once data has arrived. */
+  int endMarkBytes() {
+    return endMark.length();
+  }
+
+  /** Returns whether the snapshot is complete and the master is connected. */
+  boolean isStreaming() {
+    return isStreaming;
+  }
+
+  /** Sets the offset that the next heartbeat acknowledges. */
   void acknowledge(long offset) {
+    appliedOffset = offset;
+  }
+
+  /** Has a thread of its own, so that the master keeps the connection while the target is stalled. */
+  private void sendHeartbeats() {
+    while (!isClosed) {
+      PollSleep.ms(HEARTBEAT_INTERVAL_MS);
+      sendHeartbeat();
+    }
+  }
+
+  private synchronized void sendHeartbeat() {
     try {
-      if (streams) {
-        connection.acknowledge(offset);
+      if (isStreaming) {
+        connection.acknowledge(appliedOffset);
       } else {
         connection.sayAlive();
       }
     } catch (IOException _) {
-      // Who reads hears of it.
+      // The receiving thread gets the error too.
     }
   }
 
-  private void run() {
+  private void receive() {
     try {
-      // Masters wait for more replicas before they begin.
-      snapshot(connection.header(), connection.input());
-      connection.acknowledge(begin.offsetBytes());
-      streams = true;
-      while (!closed) {
-        stream();
+      receiveSnapshot();
+      while (!isClosed) {
+        isStreaming = true;
+        sendHeartbeat();
+        IOException loss = receiveStream();
+        isStreaming = false;
+        if (!isClosed) {
+          master.reportLoss(loss);
+          resume();
+        }
       }
-    } catch (IOException | ClusterException e) {
-      spool.end(new IOException(master + ": " + e.getMessage(), e));
+    } catch (ResyncRequiredException e) {
+      spool.end(e);
+    } catch (ClusterException e) {
+      spool.end(new IOException(e.getMessage(), e));
+    } finally {
+      ImportEndpoint.close(connection);
     }
   }
 
-  private void snapshot(PayloadHeader header, InputStream in) throws IOException {
-    switch (header) {
-      case PayloadHeader.Length(long bytes) -> snapshotOf(bytes, in);
-      case PayloadHeader.Mark(String end) -> {
-        mark = end;
-        snapshotUntilMark(in);
-      }
-      case PayloadHeader.Malformed(String reason) -> throw new IOException(reason);
-    }
-  }
-
-  private void snapshotOf(long bytes, InputStream in) throws IOException {
-    byte[] piece = new byte[PIECE_BYTES];
-    for (long left = bytes; left > 0; ) {
-      int length = in.read(piece, 0, (int) Math.min(left, piece.length));
-      if (length < 0) {
-        throw lostInSnapshot();
-      }
-      spool.append(piece, length);
-      left -= length;
-    }
-  }
-
-  /** The master sends nothing behind the mark before it hears from us. */
-  private void snapshotUntilMark(InputStream in) throws IOException {
-    byte[] piece = new byte[PIECE_BYTES];
-    String last = "";
-    while (!last.equals(mark)) {
-      int length = in.read(piece);
-      if (length < 0) {
-        throw lostInSnapshot();
-      }
-      spool.append(piece, length);
-      int from = Math.max(0, length - mark.length());
-      last += new String(piece, from, length - from, StandardCharsets.ISO_8859_1);
-      last = last.substring(Math.max(0, last.length() - mark.length()));
-    }
-  }
-
-  private static EOFException lostInSnapshot() {
-    return new EOFException("closed the connection in the middle of the snapshot");
-  }
-
-  private void stream() throws IOException {
-    byte[] piece = new byte[PIECE_BYTES];
+  private void receiveSnapshot() throws ResyncRequiredException {
+    byte[] buffer = new byte[READ_BYTES];
     try {
-      InputStream in = connection.input();
-      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-        receivedBytes += length;
-        spool.append(piece, length);
+      switch (connection.header()) {
+        case PayloadHeader.Length(long bytes) -> {
+          for (long left = bytes; left > 0; ) {
+            left -= transfer(buffer, (int) Math.min(left, buffer.length));
+          }
+        }
+        case PayloadHeader.Mark(String mark) -> {
+          endMark = mark;
+          // The master sends nothing after the mark until it gets an acknowledgement.
+          for (String tail = ""; !tail.equals(mark); ) {
+            int length = transfer(buffer, buffer.length);
+            int from = Math.max(0, length - mark.length());
+            tail += Latin1.text(buffer, from, length - from);
+            tail = tail.substring(Math.max(0, tail.length() - mark.length()));
+          }
+        }
+        case PayloadHeader.Malformed(String reason) ->
+            throw new ClusterException(master + " sent no snapshot: " + reason);
       }
     } catch (IOException e) {
-      if (closed) {
-        return;
-      }
+      throw new ResyncRequiredException(
+          "lost the connection to " + master + " during its snapshot (" + e.getMessage() + ")");
     }
-    goOn();
   }
 
-  private void goOn() throws IOException {
-    streams = false;
-    IOException last = new EOFException("closed the connection");
-    for (int i = 0; i < TRIES && !closed; i++) {
-      try {
-        connection.close();
-        connection = new ReplicaConnection(master, access);
-        PsyncReply reply = connection.askToGoOn(historyId, receivedBytes);
-        if (reply instanceof PsyncReply.Continue(String id)) {
-          historyId = id == null ? historyId : id;
-          streams = true;
-          return;
-        }
-        if (reply instanceof PsyncReply.FullResync) {
-          throw new ClusterException(
-              "partial resync failed after the connection was lost; restart the import");
-        }
-        last = new IOException(ReplicaConnection.reasonOf(reply));
-      } catch (IOException e) {
-        last = e;
+  /** Returns the error that ended the connection. */
+  private IOException receiveStream() {
+    byte[] buffer = new byte[READ_BYTES];
+    try {
+      while (true) {
+        receivedOffset += transfer(buffer, buffer.length);
       }
-      PollSleep.ms(RETRY_MS);
+    } catch (IOException e) {
+      return e;
     }
-    throw last;
+  }
+
+  private int transfer(byte[] buffer, int maxBytes) throws IOException {
+    int length = connection.input().read(buffer, 0, maxBytes);
+    if (length < 0) {
+      throw new EOFException("connection closed by server");
+    }
+    spool.append(buffer, length);
+    return length;
+  }
+
+  private void resume() throws ResyncRequiredException {
+    RetryTimer retries = new RetryTimer();
+    while (!isClosed) {
+      ImportEndpoint.close(connection);
+      PsyncReply reply;
+      try {
+        ReplicaConnection next = new ReplicaConnection(master.address(), master.access());
+        reply = requestRest(next);
+      } catch (IOException e) {
+        retries.backOff(master.describeFailure(e));
+        continue;
+      }
+      if (reply instanceof PsyncReply.Continue(String id)) {
+        replicationId = id == null ? replicationId : id;
+        return;
+      }
+      if (reply instanceof PsyncReply.FullResync) {
+        throw new ResyncRequiredException(
+            master
+                + " no longer has the writes since the connection was lost (check its"
+                + " repl-backlog-size)");
+      }
+      retries.backOff(master + " rejected PSYNC: " + ReplicaConnection.reasonOf(reply));
+    }
+  }
+
+  /** Holds the lock so that no heartbeat is sent in the middle of the handshake. */
+  private synchronized PsyncReply requestRest(ReplicaConnection next) throws IOException {
+    connection = next;
+    return next.askToGoOn(replicationId, receivedOffset);
   }
 
   @Override
   public void close() {
-    closed = true;
-    try {
-      connection.close();
-      spool.close();
-    } catch (IOException _) {
-      // Neither is of use any more.
-    }
+    isClosed = true;
+    ImportEndpoint.close(connection);
+    ImportEndpoint.close(spool);
   }
 }

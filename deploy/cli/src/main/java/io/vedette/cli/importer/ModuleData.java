@@ -5,7 +5,6 @@ import io.vedette.cluster.client.Reply;
 import io.vedette.protocol.rdb.ModuleValue;
 import io.vedette.protocol.rdb.RdbFormat;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -17,12 +16,10 @@ import java.util.Set;
  * @param commands the commands of the source's modules, in lower case
  */
 record ModuleData(boolean isSkipped, Set<String> commands) {
-  private static final String ADVICE = "; use --skip-modules to skip module data";
-
-  /** Asks a server for its modules' commands; one that does not tell is taken to have none. */
-  static ModuleData of(SourceServer server, boolean isSkipped) {
+  /** Asks a server for its modules' commands; one that refuses is assumed to have none. */
+  static ModuleData of(ReconnectingClient server, boolean isSkipped) {
     Set<String> commands = new HashSet<>();
-    for (Reply command : server.ask("COMMAND").items()) {
+    for (Reply command : server.call("COMMAND").items()) {
       if (command.items().get(2).items().stream().anyMatch(flag -> flag.is("module"))) {
         commands.add(command.items().getFirst().text().toLowerCase(Locale.ROOT));
       }
@@ -31,30 +28,38 @@ record ModuleData(boolean isSkipped, Set<String> commands) {
   }
 
   /**
-   * Whether a payload of DUMP is a module's, and left out.
+   * Returns whether a DUMP payload is a module's value, which is skipped.
    *
-   * @throws ClusterException if it is one that must not be
+   * @throws ClusterException if it is one and module data is not skipped
    */
   boolean skipsValue(byte[] key, byte[] payload) {
-    if (payload[0] == RdbFormat.TYPE_MODULE && !isSkipped) {
-      // The type, the mark of a number of 64 bits, then the module's id.
-      String module = ModuleValue.name(ByteBuffer.wrap(payload).getLong(2));
-      throw new ClusterException(
-          "key '"
-              + new String(key, StandardCharsets.UTF_8)
-              + "' holds a value of module '"
-              + module
-              + "'"
-              + ADVICE);
+    if (payload[0] != RdbFormat.TYPE_MODULE) {
+      return false;
     }
-    return payload[0] == RdbFormat.TYPE_MODULE;
+    if (!isSkipped) {
+      // The module's ID follows the type and the prefix of a 64-bit number.
+      String module = ModuleValue.name(ByteBuffer.wrap(payload).getLong(2));
+      checkSkipped("key " + Latin1.quoted(Latin1.text(key)) + " holds a value of module '" + module + "'");
+    }
+    return true;
   }
 
-  /** The same of a command. */
+  /**
+   * Returns whether a command is a module's, which is skipped.
+   *
+   * @throws ClusterException if it is one and module data is not skipped
+   */
   boolean skipsCommand(String name) {
-    if (commands.contains(name) && !isSkipped) {
-      throw new ClusterException("the source executed the module command " + name + ADVICE);
+    if (commands.contains(name)) {
+      checkSkipped("the source executed the module command " + name);
     }
     return commands.contains(name);
+  }
+
+  /** Throws an error that begins with the finding, unless module data is skipped. */
+  void checkSkipped(String finding) {
+    if (!isSkipped) {
+      throw new ClusterException(finding + "; use --skip-modules to skip module data");
+    }
   }
 }

@@ -1,53 +1,60 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.importer.StaleKeys.Key;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.protocol.rdb.RdbException;
-import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.cluster.client.Reply;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
 
 /**
- * Imports from one master by replication: applies its snapshot and then its replication stream to
- * the target.
+ * Imports from one master by replication, on a thread of its own. It applies the snapshot and then
+ * the replication stream, and copies {@link StaleKeys} again. If the stream cannot be continued, it
+ * starts over with a new snapshot.
  */
-final class ReplicationImport implements AutoCloseable {
-  private static final int PIECE_BYTES = 64 * 1024;
-  private static final int ALIVE_MS = 1_000;
-  private static final int WAIT_MS = 200;
+final class ReplicationImport implements StreamImport.Target, AutoCloseable {
+  private static final int READ_BYTES = 1 << 20;
+  private static final int POLL_MS = 20;
+  private static final int MAX_LAG_MS = 1_000;
 
-  private final Address master;
-  private final MasterFeed feed;
-  private final TargetConnections connections;
-  private final ImportProgress progress;
-  private final boolean isAlone;
-  private final ModuleData modules;
-  private long aliveAtMs = System.nanoTime() / 1_000_000;
+  /** Every snapshot costs the source a fork, so a link that always fails must end the import. */
+  private static final int MAX_RESYNCS = 20;
+
+  private final SourceMaster master;
+  private final ImportContext context;
+  private final ParallelKeyWriter writer;
+  private final TargetPipeline pipeline;
+  private final Thread thread;
+  private final byte[] buffer = new byte[READ_BYTES];
+  private volatile MasterFeed feed;
   private volatile long reachedOffset = -1;
-  private volatile ClusterException failure;
+  private volatile long caughtUpMs = RetryTimer.nowMs();
+  private volatile RuntimeException failure;
+  private volatile boolean isStopped;
+  private boolean mayResync = true;
+  private long nextRoundMs = RetryTimer.nowMs();
 
-  /**
-   * @param isAlone whether all keys of the source are this master's
-   */
-  ReplicationImport(
-      Address master,
-      MasterFeed feed,
-      TargetConnections connections,
-      ImportProgress progress,
-      boolean isAlone,
-      ModuleData modules) {
+  ReplicationImport(SourceMaster master, MasterFeed feed, ImportContext context) {
     this.master = master;
     this.feed = feed;
-    this.connections = connections;
-    this.progress = progress;
-    this.isAlone = isAlone;
-    this.modules = modules;
+    this.context = context;
+    this.writer = context.newWriter();
+    this.pipeline = new TargetPipeline(context.target().endpoint());
+    this.thread =
+        Thread.ofPlatform().daemon().name("copy-" + master.endpoint().address()).unstarted(this::run);
   }
 
   void start() {
-    Thread.ofPlatform().daemon().name("copy-" + master).start(this::run);
+    thread.start();
   }
 
-  /** Up to where in the master's history the database has everything; -1: not its snapshot yet. */
+  /**
+   * Returns the offset up to which the target has every write; -1 during a snapshot. Throws the
+   * failure that has ended this import, if there is one.
+   */
   long reachedOffset() {
     if (failure != null) {
       throw failure;
@@ -55,75 +62,188 @@ final class ReplicationImport implements AutoCloseable {
     return reachedOffset;
   }
 
+  boolean isLagging() {
+    return reachedOffset < 0 || RetryTimer.nowMs() - caughtUpMs > MAX_LAG_MS;
+  }
+
+  /** Makes the import fail instead of starting over, because clients may soon use the target. */
+  synchronized void forbidResync() {
+    mayResync = false;
+  }
+
   private void run() {
     try {
-      copy();
-    } catch (IOException e) {
+      for (int resyncs = 0; !isStopped; resyncs++) {
+        SnapshotImport snapshot = new SnapshotImport(writer, context.modules(), context.progress());
+        try {
+          copy(snapshot);
+        } catch (ResyncRequiredException e) {
+          snapshot.discardCounts();
+          resync(e.getMessage(), resyncs);
+        }
+      }
+    } catch (IOException | MasterFeed.RefusedException e) {
       failure = new ClusterException(e.getMessage(), e);
-    } catch (ClusterException e) {
-      failure = e;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       failure = new ClusterException("interrupted", e);
+    } catch (RuntimeException e) {
+      failure = e;
+    } catch (OutOfMemoryError e) {
+      failure =
+          new ClusterException("out of memory; set a larger -Xmx in VEDETTE_JVM_OPTS", e);
     }
   }
 
-  private void copy() throws IOException, InterruptedException {
-    SnapshotImport snapshot = new SnapshotImport(connections, progress, modules);
-    RdbReader reader = new RdbReader(snapshot);
-    byte[] piece = new byte[PIECE_BYTES];
-    int used = 0;
+  private void copy(SnapshotImport snapshot) throws IOException, InterruptedException {
     int length = 0;
-    while (!reader.isComplete()) {
-      length = next(piece);
-      try {
-        used = reader.feed(piece, 0, length);
-      } catch (RdbException e) {
-        throw new ClusterException(master + ": " + e.getMessage(), e);
+    int used = 0;
+    try {
+      while (!snapshot.isComplete() && !isStopped) {
+        length = feed.spool().read(buffer, POLL_MS);
+        used = snapshot.take(buffer, length);
       }
+    } finally {
+      writer.drain();
     }
-    for (int left = feed.mark().length(); left > 0; ) {
-      if (used == length) {
-        length = next(piece);
-        used = 0;
-      }
-      int passed = Math.min(left, length - used);
-      used += passed;
-      left -= passed;
+    for (used += feed.endMarkBytes(); used > length && !isStopped; ) {
+      used -= length;
+      length = feed.spool().read(buffer, POLL_MS);
     }
-    connections.drain();
-    reachedOffset = feed.snapshotOffset();
+    if (isStopped) {
+      return;
+    }
+    StaleKeys staleKeys = new StaleKeys();
     StreamImport stream =
         new StreamImport(
-            connections.first(),
-            modules,
-            isAlone,
-            feed.snapshotOffset(),
-            snapshot.streamDatabase());
-    stream.take(piece, used, length - used);
-    while (true) {
-      length = next(piece);
-      progress.wrote(stream.take(piece, 0, length));
-      if (feed.spool().waitingBytes() == 0) {
-        connections.first().drain();
-        reachedOffset = stream.offset();
+            master, this, staleKeys, context.modules(), feed.snapshotOffset(), snapshot.streamDatabase());
+      while (!isStopped) {
+        context.progress().wrote(stream.take(buffer, used, length - used));
+        checkpoint(staleKeys, stream.offset());
+        used = 0;
+        length = feed.spool().read(buffer, POLL_MS);
       }
+  }
+
+  private void checkpoint(StaleKeys staleKeys, long offset) {
+    pipeline.checkConnection();
+    long startMs = RetryTimer.nowMs();
+    if (feed.isStreaming() && feed.spool().waitingBytes() == 0) {
+      caughtUpMs = startMs;
+    }
+    if (feed.isStreaming() && startMs >= nextRoundMs) {
+      copyAgain(staleKeys, staleKeys.beginRound(offset));
+      // The source spends at most half of its time on these reads.
+      nextRoundMs = 2 * RetryTimer.nowMs() - startMs;
+    }
+    if (staleKeys.isEmpty()) {
+      reachedOffset = offset;
+      feed.acknowledge(offset);
+    }
+    master.onApplied(offset);
+  }
+
+  private void copyAgain(StaleKeys staleKeys, List<Key> keys) {
+    Map<List<Integer>, List<String>> byDatabaseAndSlot = new LinkedHashMap<>();
+    for (Key key : keys) {
+      byDatabaseAndSlot
+          .computeIfAbsent(List.of(key.database(), master.slotOf(key.name())), _ -> new ArrayList<>())
+          .add(key.name());
+    }
+    byDatabaseAndSlot.forEach(
+        (place, names) ->
+            names.stream()
+                .gather(Gatherers.windowFixed(StaleKeys.MAX_KEYS_PER_READ))
+                .forEach(batch -> copyAgain(staleKeys, place.getFirst(), batch)));
+    writer.drain();
+  }
+
+  private void copyAgain(StaleKeys staleKeys, int database, List<String> keys) {
+    KeyReader.AtomicRead read = KeyReader.readAtomically(master.client(), database, keys);
+    // After a restart or failover of the source, the feed finds out whether the stream continues.
+    if (feed.replicationId().equals(read.replicationId())) {
+      for (DumpedKey value : read.values()) {
+        writer.write(database, value.without(context.modules()));
+        staleKeys.onCopied(new Key(database, value.key()), read.offset());
+      }
+      context.progress().copiedAgain(keys.size());
     }
   }
 
-  private int next(byte[] piece) throws IOException, InterruptedException {
-    int length = feed.spool().read(piece, WAIT_MS);
-    long nowMs = System.nanoTime() / 1_000_000;
-    if (nowMs - aliveAtMs >= ALIVE_MS) {
-      aliveAtMs = nowMs;
-      feed.acknowledge(Math.max(reachedOffset, feed.snapshotOffset()));
+  private void resync(String reason, int resyncs) throws MasterFeed.RefusedException {
+    if (isStopped) {
+      return;
     }
-    return length;
+    synchronized (this) {
+      if (!mayResync || resyncs == MAX_RESYNCS) {
+        throw new ClusterException(reason + "; restart the import");
+      }
+      reachedOffset = -1;
+    }
+    context.log().accept(reason + "; starting over with a new snapshot");
+    MasterFeed previous = feed;
+    previous.close();
+    feed = MasterFeed.begin(master.endpoint(), context.options().spool(), RetryTimer.DEFAULT_TIMEOUT_MS);
+    if (!feed.replicationId().equals(previous.replicationId())) {
+      // The target may now hold the only copy of data that the source has lost.
+      throw new ClusterException(
+          master.endpoint() + " has restarted or failed over; check its data and restart the import");
+    }
+    if (context.options().replaces()) {
+      context
+          .log()
+          .accept(
+              "warning: with --replace, keys that the source has deleted since the previous"
+                  + " snapshot remain on the target");
+    } else {
+      deleteImportedKeys();
+    }
+  }
+
+  private void deleteImportedKeys() {
+    for (int database : context.target().keyCounts().keySet()) {
+      KeyScanner.each(
+          context.target(),
+          database,
+          keys ->
+              keys.stream()
+                  .filter(master::owns)
+                  .forEach(key -> writer.write(database, DumpedKey.missing(key))));
+    }
+    writer.drain();
+  }
+
+  @Override
+  public List<Reply> execute(List<byte[][]> commands) {
+    return pipeline.execute(commands);
+  }
+
+  @Override
+  public void executeIdempotent(int database, byte[][] command) {
+    writer.executeIdempotent(database, command);
+  }
+
+  @Override
+  public boolean accepts(byte[][] command) {
+    return context.limits().accepts(command);
+  }
+
+  /** Waits until the writes in progress are complete, so that no value is left half written. */
+  void stop() {
+    isStopped = true;
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClusterException("interrupted", e);
+    }
   }
 
   @Override
   public void close() {
+    isStopped = true;
     feed.close();
-    connections.close();
+    writer.close();
+    pipeline.close();
   }
 }

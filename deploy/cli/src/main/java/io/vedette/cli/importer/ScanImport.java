@@ -5,145 +5,139 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Imports key by key from a master that does not allow replication, such as a managed service.
- * Later passes copy the keys that have changed meanwhile. Not thread-safe.
+ * Imports key by key from a source that does not allow replication, such as a managed service. Later
+ * passes copy the keys that have changed meanwhile. Not thread-safe.
  */
-final class ScanImport {
-  private static final byte[] SET = SnapshotImport.word("SET");
-  private static final byte[] PX = SnapshotImport.word("PX");
-  private static final byte[] RESTORE = SnapshotImport.word("RESTORE");
-  private static final byte[] REPLACE = SnapshotImport.word("REPLACE");
+final class ScanImport implements AutoCloseable {
+  private static final int MAX_PASSES = 20;
+  private static final int REPORT_INTERVAL_MS = 2_000;
 
-  /** What a master of a Redis Cluster answers of another one's keys. */
-  private static final String ELSEWHERE = "MOVED";
+  private final ImportContext context;
+  private final ParallelKeyWriter writer;
+  private long reportedMs = RetryTimer.nowMs();
+  private long changedKeys;
 
-  private static final byte[] DELETE = SnapshotImport.word("DEL");
-
-  private final CommandChannel source;
-  private final CommandChannel target;
-  private final TargetConnections connections;
-  private final ImportProgress progress;
-  private final ModuleData modules;
-  private final ImportVerifier comparison;
-
-  ScanImport(
-      CommandChannel source,
-      CommandChannel target,
-      TargetConnections connections,
-      ImportProgress progress,
-      ModuleData modules) {
-    this.modules = modules;
-    this.source = source;
-    this.target = target;
-    this.connections = connections;
-    this.progress = progress;
-    this.comparison = new ImportVerifier(source, target, modules, new PayloadDigest(true));
+  ScanImport(ImportContext context) {
+    this.context = context;
+    this.writer = context.newWriter();
   }
 
   /** Copies all keys. */
-  void copyAll(Set<Integer> databases) {
-    for (int database : databases) {
-      connections.select(database);
-      KeyScanner.each(
-          source, database, keys -> DumpedKey.read(source, database, keys).forEach(this::copy));
-      connections.drain();
+  void copyAll() {
+    for (SourceMaster master : context.source().masters()) {
+      for (int database : master.client().keyCounts().keySet()) {
+        KeyScanner.each(master.client(), database, keys -> copy(master, database, keys));
+      }
+    }
+    writer.drain();
+  }
+
+  private void copy(SourceMaster master, int database, List<String> keys) {
+    for (DumpedKey value : KeyReader.read(master.client(), database, keys)) {
+      if (value.without(context.modules()).exists()) {
+        writer.write(database, value);
+        context.progress().copied(1);
+      } else if (value.exists()) {
+        context.progress().skipped(1);
+      }
+    }
+    if (RetryTimer.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+      reportedMs = RetryTimer.nowMs();
+      context.report("copying: %s", context.progress().text());
     }
   }
 
-  private void copy(DumpedKey value) {
-    if (value.without(modules).exists()) {
-      write(value);
-      progress.copied(1);
-    } else if (value.exists()) {
-      progress.skipped(1);
+  /** Makes passes while the number of changes falls quickly; returns whether the last found none. */
+  boolean converge() {
+    long previous = Long.MAX_VALUE;
+    for (int i = 0; i < MAX_PASSES; i++) {
+      copyChanges(() -> {});
+      if (changedKeys == 0 || changedKeys >= previous / 2) {
+        break;
+      }
+      previous = changedKeys;
     }
-  }
-
-  /** Copies the libraries of functions, unless the source has no such command or refuses it. */
-  void copyFunctions() {
-    if (source.ask(0, List.of(List.of("FUNCTION", "DUMP"))).getFirst()
-        instanceof Reply.Text(String payload)) {
-      connections
-          .first()
-          .send(SnapshotImport.word("FUNCTION"), RESTORE, SnapshotImport.word(payload), REPLACE);
-      connections.drain();
-    }
+    return changedKeys == 0;
   }
 
   /**
-   * Copies what differs.
+   * Makes one pass that copies the keys that differ, and the function libraries.
    *
-   * @param deletes whether keys that only the database has were deleted at the source
-   * @return how many keys differed
+   * @param onBatch runs before each batch of keys, and may throw to end the pass
    */
-  long mend(Set<Integer> databases, boolean deletes) {
-    long[] changed = new long[1];
-    for (int database : databases) {
-      connections.select(database);
-      KeyScanner.each(
-          source,
-          database,
-          keys -> {
-            List<DumpedKey> different = comparison.different(database, keys);
-            different.forEach(this::write);
-            changed[0] += different.size();
-          });
-      if (deletes) {
-        KeyScanner.each(
-            target,
-            database,
-            keys -> {
-              List<String> gone = gone(database, keys);
-              gone.forEach(key -> delete(SnapshotImport.word(key)));
-              changed[0] += gone.size();
-            });
+  void copyChanges(Runnable onBatch) {
+    changedKeys = 0;
+    for (SourceMaster master : context.source().masters()) {
+      ImportVerifier verifier =
+          new ImportVerifier(master.client(), context.target(), context.modules(), new ValueDigest(true));
+      for (int database : master.client().keyCounts().keySet()) {
+        repair(master.client(), database, onBatch, keys -> verifier.different(database, keys));
       }
-      connections.drain();
+      // With --replace, a key that only the target has may be its own.
+      if (!context.options().replaces()) {
+        for (int database : context.target().keyCounts().keySet()) {
+          repair(context.target(), database, onBatch, keys -> deleted(master, database, keys));
+        }
+      }
     }
-    return changed[0];
+    copyFunctions();
+    context.report("%,d keys changed during the previous pass", changedKeys);
   }
 
-  private List<String> gone(int database, List<String> keys) {
-    if (DumpedKey.askOfAll(source, database, "EXISTS", keys) instanceof Reply.Number(long count)
-        && count == keys.size()) {
+  private void repair(
+      CommandChannel scanned,
+      int database,
+      Runnable onBatch,
+      Function<List<String>, List<DumpedKey>> findChanges) {
+    KeyScanner.each(
+        scanned,
+        database,
+        keys -> {
+          onBatch.run();
+          for (DumpedKey value : findChanges.apply(keys)) {
+            writer.write(database, value);
+            changedKeys++;
+          }
+        });
+    writer.drain();
+  }
+
+  /** Returns those of the target's keys that belong to a master but do not exist there. */
+  private static List<DumpedKey> deleted(SourceMaster master, int database, List<String> targetKeys) {
+    List<String> keys = targetKeys.stream().filter(master::owns).toList();
+    if (keys.isEmpty()
+        || KeyReader.askWithKeys(master.client(), database, "EXISTS", keys) instanceof Reply.Number(long count)
+            && count == keys.size()) {
       return List.of();
     }
-    List<Reply> answers =
-        source.ask(database, keys.stream().map(key -> List.of("EXISTS", key)).toList());
-    List<String> gone = new ArrayList<>();
+    List<Reply> replies =
+        master.client().ask(database, keys.stream().map(key -> List.of("EXISTS", key)).toList());
+    List<DumpedKey> deleted = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      if (answers.get(i) instanceof Reply.Failure failure && !failure.code().equals(ELSEWHERE)) {
-        throw new ClusterException("EXISTS: " + failure.message());
+      if (replies.get(i) instanceof Reply.Failure(String message)) {
+        throw new ClusterException(master.endpoint() + " rejected EXISTS: " + message);
       }
-      if (answers.get(i).text().equals("0")) {
-        gone.add(keys.get(i));
+      if (replies.get(i).text().equals("0")) {
+        deleted.add(DumpedKey.missing(keys.get(i)));
       }
     }
-    return gone;
+    return deleted;
   }
 
-  private void write(DumpedKey value) {
-    byte[] key = SnapshotImport.word(value.key());
-    if (value.exists()) {
-      // To RESTORE 0 is for ever.
-      long leftMs = value.leftMs() < 0 ? 0 : Math.max(1, value.leftMs());
-      byte[] left = SnapshotImport.word(Long.toString(leftMs));
-      if (value.isPayload()) {
-        connections.of(key).send(RESTORE, key, left, value.bytes(), REPLACE);
-      } else if (leftMs > 0) {
-        connections.of(key).send(SET, key, value.bytes(), PX, left);
-      } else {
-        connections.of(key).send(SET, key, value.bytes());
-      }
-    } else {
-      delete(key);
+  private void copyFunctions() {
+    Reply dump = context.source().masters().getFirst().client().call("FUNCTION", "DUMP");
+    if (dump instanceof Reply.Text(String payload)) {
+      writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "RESTORE", payload, "REPLACE")));
+    } else if (!dump.text().contains("unknown command")) {
+      context.report("warning: function libraries are not imported: %s", dump.text());
     }
   }
 
-  private void delete(byte[] key) {
-    connections.of(key).send(DELETE, key);
+  @Override
+  public void close() {
+    writer.close();
   }
 }

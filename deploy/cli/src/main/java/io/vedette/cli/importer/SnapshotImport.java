@@ -4,41 +4,59 @@ import io.vedette.protocol.rdb.RdbDecoder;
 import io.vedette.protocol.rdb.RdbException;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.RdbPayloadVisitor;
+import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Writes the content of an RDB snapshot to the target. */
 final class SnapshotImport implements RdbPayloadVisitor {
+  /** Thrown if the rest of a snapshot cannot be parsed, as after a value of an unknown type. */
+  static final class UnreadableException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
 
-  private static final byte[] SET = word("SET");
-  private static final byte[] PXAT = word("PXAT");
-  private static final byte[] RESTORE = word("RESTORE");
-  private static final byte[] REPLACE = word("REPLACE");
-  private static final byte[] ABSOLUTE = word("ABSTTL");
-  private static final byte[] NEVER = word("0");
-  private static final byte[] FUNCTION = word("FUNCTION");
-  private static final byte[] LOAD = word("LOAD");
-  private static final byte[] SCRIPT = word("SCRIPT");
+    UnreadableException(RdbException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
 
-  private final TargetConnections connections;
-  private final ImportProgress progress;
+  private final ParallelKeyWriter writer;
   private final ModuleData modules;
+  private final ImportProgress progress;
+  private final RdbReader reader = new RdbReader(this);
+  private int database;
   private int streamDatabase;
+  private long copiedKeys;
+  private long skippedKeys;
 
-  SnapshotImport(TargetConnections connections, ImportProgress progress, ModuleData modules) {
-    this.connections = connections;
-    this.progress = progress;
+  SnapshotImport(ParallelKeyWriter writer, ModuleData modules, ImportProgress progress) {
+    this.writer = writer;
     this.modules = modules;
+    this.progress = progress;
   }
 
-  static byte[] word(String text) {
-    return text.getBytes(StandardCharsets.ISO_8859_1);
+  /** Takes the next bytes, and returns how many of them belong to the snapshot. */
+  int take(byte[] bytes, int length) {
+    try {
+      return reader.feed(bytes, 0, length);
+    } catch (RdbException e) {
+      throw new UnreadableException(e);
+    }
   }
 
-  /** The database that the stream after this snapshot has selected. */
+  boolean isComplete() {
+    return reader.isComplete();
+  }
+
+  /** Returns the database that the stream after this snapshot has selected. */
   int streamDatabase() {
     return streamDatabase;
+  }
+
+  /** Removes this snapshot's keys from the progress, because another snapshot replaces it. */
+  void discardCounts() {
+    progress.copied(-copiedKeys);
+    progress.skipped(-skippedKeys);
   }
 
   @Override
@@ -46,31 +64,23 @@ final class SnapshotImport implements RdbPayloadVisitor {
     if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) {
       streamDatabase = Integer.parseInt(value);
     } else if (name.equals(RdbFormat.SCRIPT)) {
-      connections.first().send(SCRIPT, LOAD, word(value));
+      writer.executeIdempotent(0, Latin1.command(List.of("SCRIPT", "LOAD", value)));
     }
   }
 
   @Override
   public void selectDatabase(int index) {
-    connections.select(index);
+    database = index;
   }
 
   @Override
   public void sizes(long entries, long expiringEntries) {
-    // A hint; the server told how much there is.
+    // The source has already reported its number of keys.
   }
 
   @Override
   public void string(Slice key, Slice value, long expireAtMs) {
-    byte[] name = key.toByteArray();
-    if (expireAtMs == RdbFormat.NO_EXPIRY) {
-      connections.of(name).send(SET, name, value.toByteArray());
-    } else {
-      connections
-          .of(name)
-          .send(SET, name, value.toByteArray(), PXAT, word(Long.toString(expireAtMs)));
-    }
-    progress.copied(1);
+    write(key, new DumpedKey.Text(value.toByteArray()), expireAtMs);
   }
 
   @Override
@@ -81,30 +91,34 @@ final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void payload(Slice key, byte[] payload, long expireAtMs) {
-    byte[] name = key.toByteArray();
-    if (modules.skipsValue(name, payload)) {
+    if (modules.skipsValue(key.toByteArray(), payload)) {
+      skippedKeys++;
       progress.skipped(1);
     } else {
-      byte[] until = expireAtMs == RdbFormat.NO_EXPIRY ? NEVER : word(Long.toString(expireAtMs));
-      connections.of(name).send(RESTORE, name, until, payload, REPLACE, ABSOLUTE);
-      progress.copied(1);
+      write(key, new DumpedKey.Payload(payload), expireAtMs);
     }
+  }
+
+  private void write(Slice key, DumpedKey.Content content, long expireAtMs) {
+    String name = Latin1.text(key.bytes(), key.offset(), key.length());
+    writer.write(database, new DumpedKey(name, content, new DumpedKey.Expiry(expireAtMs, true)));
+    copiedKeys++;
+    progress.copied(1);
   }
 
   @Override
   public void function(Slice code) {
-    connections.first().send(FUNCTION, LOAD, REPLACE, code.toByteArray());
+    writer.executeIdempotent(
+        0, Latin1.command(List.of("FUNCTION", "LOAD", "REPLACE", Latin1.text(code.toByteArray()))));
   }
 
   @Override
-  public void keyMetadata(Slice key, String module) throws RdbException {
-    if (!modules.isSkipped()) {
-      RdbPayloadVisitor.super.keyMetadata(key, module);
-    }
+  public void keyMetadata(Slice key, String module) {
+    modules.checkSkipped("key '" + key + "' has data of module '" + module + "'");
   }
 
   @Override
   public void moduleAux(String module) {
-    // Settings of the module; what it keeps has keys.
+    // These are the module's settings; its data is in keys.
   }
 }

@@ -60,7 +60,7 @@ public record SourceUrl(
         Arrays.stream((slash < 0 ? hosts : hosts.substring(0, slash)).split(",", -1))
             .map(host -> address(host, port))
             .toList(),
-        at < 0 ? Optional.empty() : Optional.of(login(rest.substring(0, at))),
+        at < 0 ? Optional.empty() : Optional.of(parseLogin(rest.substring(0, at))),
         scheme.startsWith("rediss"),
         hasSentinels ? Optional.of(path) : Optional.empty());
   }
@@ -77,7 +77,8 @@ public record SourceUrl(
     throw new ClusterException(FORMS);
   }
 
-  private static Login login(String text) {
+  /** Parses {@code [[USER]:]PASSWORD}, with percent-encoding as in a URL. */
+  public static Login parseLogin(String text) {
     int colon = text.indexOf(':');
     // As clients read it: a word alone is a password.
     return new Login(

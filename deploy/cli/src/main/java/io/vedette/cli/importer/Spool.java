@@ -1,10 +1,13 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cluster.ClusterException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
@@ -40,28 +43,48 @@ final class Spool implements Closeable {
     this.maxInMemory = maxInMemory;
   }
 
-  /** Adds bytes. */
-  synchronized void append(byte[] bytes, int length) throws IOException {
+  /** Throws if a spool could not use the directory. */
+  static void checkWritable(Path directory) {
+    try (Spool probe = new Spool(directory, 0)) {
+      probe.append(new byte[1], 1);
+    } catch (IOException e) {
+      throw failure(directory, e);
+    }
+  }
+
+  private static ClusterException failure(Path directory, IOException cause) {
+    String reason =
+        switch (cause) {
+          case NoSuchFileException _ -> "no such directory";
+          case AccessDeniedException _ -> "permission denied";
+          default -> cause.getMessage();
+        };
+    return new ClusterException(
+        "cannot buffer the replication stream in "
+            + directory
+            + " ("
+            + reason
+            + "); choose another directory with --spool",
+        cause);
+  }
+
+  /**
+   * Adds bytes.
+   *
+   * @throws ClusterException if the file cannot be written
+   */
+  synchronized void append(byte[] bytes, int length) {
     if (readBytes == writtenBytes && inMemoryBytes + length <= maxInMemory) {
       pieces.add(Arrays.copyOf(bytes, length));
       inMemoryBytes += length;
     } else {
-      toFile(ByteBuffer.wrap(bytes, 0, length));
+      try {
+        write(ByteBuffer.wrap(bytes, 0, length));
+      } catch (IOException e) {
+        throw failure(directory, e);
+      }
     }
     notifyAll();
-  }
-
-  private void toFile(ByteBuffer from) throws IOException {
-    try {
-      write(from);
-    } catch (IOException e) {
-      throw new IOException(
-          "cannot buffer the replication stream in "
-              + directory
-              + " (see --spool): "
-              + e.getMessage(),
-          e);
-    }
   }
 
   private void write(ByteBuffer from) throws IOException {
@@ -79,7 +102,7 @@ final class Spool implements Closeable {
     }
   }
 
-  /** No more will come, for this reason, which who reads on gets. */
+  /** Ends the data. The reader gets the reason after the last byte. */
   synchronized void end(IOException reason) {
     end = reason;
     notifyAll();
@@ -91,14 +114,7 @@ final class Spool implements Closeable {
       wait(timeoutMs);
     }
     if (!pieces.isEmpty()) {
-      byte[] piece = pieces.removeFirst();
-      int length = Math.min(piece.length, into.length);
-      System.arraycopy(piece, 0, into, 0, length);
-      if (length < piece.length) {
-        pieces.addFirst(Arrays.copyOfRange(piece, length, piece.length));
-      }
-      inMemoryBytes -= length;
-      return length;
+      return fromMemory(into);
     }
     if (readBytes < writtenBytes) {
       return fromFile(into);
@@ -107,6 +123,21 @@ final class Spool implements Closeable {
       throw end;
     }
     return 0;
+  }
+
+  private int fromMemory(byte[] into) {
+    int filled = 0;
+    while (filled < into.length && !pieces.isEmpty()) {
+      byte[] piece = pieces.removeFirst();
+      int length = Math.min(piece.length, into.length - filled);
+      System.arraycopy(piece, 0, into, filled, length);
+      if (length < piece.length) {
+        pieces.addFirst(Arrays.copyOfRange(piece, length, piece.length));
+      }
+      filled += length;
+    }
+    inMemoryBytes -= filled;
+    return filled;
   }
 
   private int fromFile(byte[] into) throws IOException {

@@ -1,163 +1,178 @@
 package io.vedette.cli.importer;
 
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.client.Address;
-import io.vedette.cluster.client.ClientAccess;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.client.Reply;
 import io.vedette.cluster.client.RespClient;
-import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.CommandText;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
+import java.util.Map;
 
 /**
- * A pipelined connection to the target. The first error is fatal: later commands may already have
- * been executed, so retrying is unsafe. Not thread-safe.
+ * A connection that sends batches of writes to the target. It never repeats a command. After a lost
+ * connection it reconnects and fences the old connection, so that none of the unanswered commands
+ * can run later than the caller's next batch. Not thread-safe.
  */
-final class TargetPipeline implements CommandSink, Closeable {
-  private static final int MAX_DUE_BYTES = 1 << 20;
+final class TargetPipeline implements Closeable {
+  /** Stands for the reply to a command that may or may not have been executed. */
+  static final Reply LOST = new Reply.Failure("UNKNOWN the connection was lost");
 
-  /** Commands leave, and are handed to the thread that reads answers, in batches of this size. */
-  private static final int BATCH_BYTES = 64 * 1024;
+  /** After this idle time, the target may have closed the connection (its timeout is 1 s or more). */
+  private static final int MAX_UNCHECKED_IDLE_MS = 500;
 
-  /** Longer than a failover takes, for which the proxy has commands wait. */
-  private static final int TIMEOUT_MS = 60_000;
+  /** The wait if fencing cannot be confirmed; longer than a proxy holds commands by default. */
+  private static final int UNCONFIRMED_FENCE_MS = 15_000;
 
-  private static final int LONGEST_SHOWN_KEY = 100;
+  private static final byte[] SELECT = Latin1.bytes("SELECT");
 
-  private record Due(List<byte[][]> commands, int bytes) {}
+  /**
+   * Identifies a connection on the target.
+   *
+   * @param runId identifies the process; null if the target does not report it
+   * @param clientId the reply to CLIENT ID, which may be an error
+   */
+  private record Identity(String runId, Reply clientId) {}
 
-  private final Address database;
-  private final RespClient client;
-  private final Semaphore room = new Semaphore(MAX_DUE_BYTES);
-  private final BlockingQueue<Due> due = new LinkedBlockingQueue<>();
-  private final Thread reader;
-  private final ReplyBuffer text = new ReplyBuffer();
-  private List<byte[][]> unsent = new ArrayList<>();
-  private volatile ClusterException failure;
+  private final ImportEndpoint target;
+  private volatile RespClient client;
+  private volatile boolean isClosed;
+  private Identity identity;
+  private long lastReplyMs;
 
-  TargetPipeline(Address database, ClientAccess access) throws IOException {
-    this.database = database;
-    this.client = RespClient.connect(database, TIMEOUT_MS, access);
-    this.reader = Thread.ofPlatform().daemon().name("answers").start(this::read);
+  /** Connects on first use. */
+  TargetPipeline(ImportEndpoint target) {
+    this.target = target;
   }
 
-  @Override
-  public void send(byte[]... words) {
-    text.array(words.length);
-    for (byte[] word : words) {
-      text.bulk(word);
-    }
-    unsent.add(words);
-    if (text.size() >= BATCH_BYTES) {
-      flush();
-    }
+  static byte[][] select(int database) {
+    return new byte[][] {SELECT, Latin1.bytes(Integer.toString(database))};
   }
 
-  @Override
-  public void flush() {
-    check();
-    if (unsent.isEmpty()) {
-      return;
-    }
-    int bytes = Math.min(MAX_DUE_BYTES, text.size());
+  /**
+   * Executes commands, which must begin with a {@link #select}.
+   *
+   * @return one reply per command; {@link #LOST} for those that were not answered
+   */
+  List<Reply> execute(List<byte[][]> commands) {
+    checkConnection();
+    RespClient connection = client;
+    // The target stops reading from a client that does not read its replies.
+    Thread.startVirtualThread(() -> send(connection, commands));
+    List<Reply> replies = new ArrayList<>(commands.size());
     try {
-      room.acquire(bytes);
-      check();
-      due.add(new Due(unsent, bytes));
-      client.send(text.bytes(), text.size());
-      client.flush();
-    } catch (IOException e) {
-      throw lost(e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
-    }
-    unsent = new ArrayList<>();
-    text.clear();
-  }
-
-  /** Returns when everything was executed. */
-  void drain() {
-    flush();
-    try {
-      room.acquire(MAX_DUE_BYTES);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
-    }
-    room.release(MAX_DUE_BYTES);
-    check();
-  }
-
-  private void read() {
-    try {
-      while (true) {
-        Due next = due.take();
-        for (byte[][] words : next.commands) {
-          refuse(client.read(), words);
+      for (byte[][] command : commands) {
+        Reply reply = connection.read();
+        if (command[0] == SELECT && reply instanceof Reply.Failure(String message)) {
+          throw new ClusterException(
+              target + " rejected SELECT " + Latin1.text(command[1]) + ": " + message);
         }
-        room.release(next.bytes);
+        replies.add(reply);
       }
     } catch (IOException e) {
-      fail(lost(e));
-    } catch (ClusterException e) {
-      fail(e);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+      target.reportLoss(e);
+      reconnect(identity);
+      replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
+    }
+    lastReplyMs = RetryTimer.nowMs();
+    return replies;
+  }
+
+  private static void send(RespClient connection, List<byte[][]> commands) {
+    try {
+      for (byte[][] command : commands) {
+        connection.send(CommandText.ofBytes(command));
+      }
+      connection.flush();
+    } catch (IOException _) {
+      // The thread that reads the replies gets the error too.
     }
   }
 
-  private static void refuse(Reply reply, byte[][] of) {
-    if (reply instanceof Reply.Failure(String message)) {
+  /** Pings an idle connection, which also keeps it alive, and replaces it if it is closed. */
+  void checkConnection() {
+    if (client == null) {
+      reconnect(null);
+    } else if (RetryTimer.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
+      try {
+        client.call("PING");
+      } catch (IOException _) {
+        reconnect(null);
+      }
+      lastReplyMs = RetryTimer.nowMs();
+    }
+  }
+
+  /**
+   * @param unfinished the connection that has unanswered writes, or null
+   */
+  private void reconnect(Identity unfinished) {
+    RetryTimer retries = new RetryTimer();
+    while (!isClosed) {
+      ImportEndpoint.close(client);
+      try {
+        client = target.connect();
+        handshake();
+        if (unfinished != null) {
+          fence(unfinished);
+        }
+        return;
+      } catch (IOException e) {
+        retries.backOff(target.describeFailure(e));
+      }
+    }
+    throw new ClusterException("the connection to " + target + " is closed");
+  }
+
+  private void handshake() throws IOException {
+    Map<String, String> server = ReconnectingClient.infoFields(client.call("INFO", "server"));
+    String runId = server.get("run_id");
+    boolean isProxy = "proxy".equals(server.get("vedette_role"));
+    boolean isComparable = !isProxy && identity != null && identity.runId != null && runId != null;
+    if (isComparable && !runId.equals(identity.runId)) {
       throw new ClusterException(
-          "the target rejected "
-              + text(of[0])
-              + " for '"
-              + (of.length > 1 ? text(of[1]) : "")
-              + "': "
-              + message);
+          target + " has restarted and may have lost imported data; restart the import");
     }
-    // What a transaction answered.
-    for (Reply item : reply.items()) {
-      refuse(item, of);
+    if (isProxy && !hasConfirmPolicy()) {
+      // Otherwise a failover of the target could lose writes that it has acknowledged.
+      client.call("CLIENT", "CONFIRM", "majority");
     }
+    identity = new Identity(runId, client.call("CLIENT", "ID"));
   }
 
-  private static String text(byte[] word) {
-    return new String(word, 0, Math.min(word.length, LONGEST_SHOWN_KEY), StandardCharsets.UTF_8);
+  private boolean hasConfirmPolicy() throws IOException {
+    Reply policy = client.call("CONFIG", "GET", "confirm-writes").fields().get("confirm-writes");
+    return policy != null && policy.text().startsWith("majority");
   }
 
-  private void fail(ClusterException reason) {
-    failure = reason;
-    // Wake any sender blocked by backpressure; it checks for a failure before it continues.
-    room.release(MAX_DUE_BYTES);
-  }
-
-  private void check() {
-    if (failure != null) {
-      throw failure;
+  /** Kills an earlier connection, and waits until none of its commands can run any more. */
+  private void fence(Identity old) throws IOException {
+    // In another process, the same ID belongs to another client.
+    if (old.runId != null
+        && old.runId.equals(identity.runId)
+        && old.clientId instanceof Reply.Number(long id)) {
+      RetryTimer retries = new RetryTimer();
+      // A proxy lists a disconnected client until its commands have finished on the shards.
+      while (client.call("CLIENT", "LIST", "ID", Long.toString(id)) instanceof Reply.Text(String listed)) {
+        if (listed.isEmpty()) {
+          return;
+        }
+        Reply killed = client.call("CLIENT", "KILL", "ID", Long.toString(id));
+        retries.backOff(target + " keeps a lost connection open; CLIENT KILL replied " + killed.text());
+      }
     }
-  }
-
-  private ClusterException lost(IOException e) {
-    return failure != null
-        ? failure
-        : new ClusterException(
-            "connection to the target at " + database + " failed: " + e.getMessage(), e);
-  }
-
-  private static ClusterException interrupted(InterruptedException e) {
-    Thread.currentThread().interrupt();
-    return new ClusterException("interrupted", e);
+    for (int waitedMs = 0; waitedMs < UNCONFIRMED_FENCE_MS; waitedMs += MAX_UNCHECKED_IDLE_MS) {
+      PollSleep.ms(MAX_UNCHECKED_IDLE_MS);
+      client.call("PING");
+    }
   }
 
   @Override
-  public void close() throws IOException {
-    reader.interrupt();
-    client.close();
+  public void close() {
+    isClosed = true;
+    ImportEndpoint.close(client);
   }
 }

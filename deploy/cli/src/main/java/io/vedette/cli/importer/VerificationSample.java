@@ -1,6 +1,5 @@
 package io.vedette.cli.importer;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +28,7 @@ final class VerificationSample {
   void look(List<String> keys) {
     Set<String> equal = new HashSet<>(keys);
     for (DumpedKey value : comparison.different(database, keys)) {
-      int hash = Arrays.hashCode(value.bytes());
+      int hash = value.contentHash();
       equal.remove(value.key());
       if (unequal.computeIfAbsent(value.key(), _ -> hash) != hash) {
         rewritten.add(value.key());

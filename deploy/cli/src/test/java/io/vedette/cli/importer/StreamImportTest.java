@@ -3,36 +3,80 @@ package io.vedette.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vedette.cli.importer.StaleKeys.Key;
+import io.vedette.cluster.client.Reply;
 import io.vedette.protocol.resp.CommandText;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class StreamImportTest {
   private static final ModuleData REFUSED = new ModuleData(false, Set.of("vadd"));
 
   private final List<String> sent = new ArrayList<>();
-  private final CommandSink database =
-      new CommandSink() {
-        @Override
-        public void send(byte[]... words) {
-          sent.add(
-              String.join(
-                  " ",
-                  Arrays.stream(words)
-                      .map(word -> new String(word, StandardCharsets.UTF_8))
-                      .toList()));
-        }
+  private final StaleKeys staleKeys = new StaleKeys();
+  private Reply reply = new Reply.Text("OK");
 
-        @Override
-        public void flush() {
-          assertThat(sent).isNotEmpty();
+  /** Records the commands, except a SELECT of the database that is already selected. */
+  private final class Servers implements StreamImport.Source, StreamImport.Target {
+    private final boolean isOnlyMaster;
+    private String selected;
+
+    Servers(boolean isOnlyMaster) {
+      this.isOnlyMaster = isOnlyMaster;
+    }
+
+    @Override
+    public List<Reply> execute(List<byte[][]> commands) {
+      List<Reply> replies = new ArrayList<>();
+      for (byte[][] command : commands) {
+        String text = Arrays.stream(command).map(Latin1::text).collect(Collectors.joining(" "));
+        int queued = sent.size() - 1 - sent.lastIndexOf("MULTI");
+        replies.add(text.equals("EXEC") ? new Reply.Many(Collections.nCopies(queued, reply)) : reply);
+        if (!text.equals(selected)) {
+          sent.add(text);
         }
-      };
+        selected = text.startsWith("SELECT") ? text : selected;
+      }
+      return replies;
+    }
+
+    @Override
+    public void executeIdempotent(int database, byte[][] command) {
+      execute(List.of(TargetPipeline.select(database), command));
+    }
+
+    @Override
+    public boolean accepts(byte[][] command) {
+      return new TargetLimits(20, 20).accepts(command);
+    }
+
+    @Override
+    public boolean isOnlyMaster() {
+      return isOnlyMaster;
+    }
+
+    @Override
+    public List<String> keysOf(byte[][] command) {
+      throw new AssertionError("not in the command table: " + Latin1.text(command[0]));
+    }
+
+    @Override
+    public OptionalLong ageMs(long offset) {
+      return OptionalLong.of(0);
+    }
+  }
+
+  private StreamImport newImport(ModuleData modules, boolean isOnlyMaster, long offset) {
+    Servers servers = new Servers(isOnlyMaster);
+    return new StreamImport(servers, servers, staleKeys, modules, offset, 0);
+  }
 
   private static byte[] stream(String... commands) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -43,7 +87,7 @@ class StreamImportTest {
   }
 
   @Test
-  void transactionsBeginBehindTheDatabaseThatTheySelect() {
+  void transactionsBeginBehindTheDatabaseThatTheySelect() throws Exception {
     byte[] stream =
         stream(
             "SET a 1",
@@ -64,7 +108,7 @@ class StreamImportTest {
             "SET f 6");
     for (int step : new int[] {1, 10, stream.length}) {
       sent.clear();
-      StreamImport copy = new StreamImport(database, REFUSED, true, 100, 0);
+      StreamImport copy = newImport(REFUSED, true, 100);
       for (int at = 0; at < stream.length; at += step) {
         copy.take(stream, at, Math.min(step, stream.length - at));
       }
@@ -92,19 +136,19 @@ class StreamImportTest {
 
   @Test
   void whatOneOfSeveralMastersDoesToAllItsKeysCannotBeCopied() {
-    StreamImport copy = new StreamImport(database, REFUSED, false, 0, 0);
+    StreamImport copy = newImport(REFUSED, false, 0);
     byte[] stream = stream("FLUSHALL");
     assertThatThrownBy(() -> copy.take(stream, 0, stream.length)).hasMessageContaining("flushall");
   }
 
-  private List<String> copied(ModuleData modules, String... commands) {
+  private List<String> copied(ModuleData modules, String... commands) throws Exception {
     byte[] stream = stream(commands);
-    new StreamImport(database, modules, true, 0, 0).take(stream, 0, stream.length);
+    newImport(modules, true, 0).take(stream, 0, stream.length);
     return sent.subList(1, sent.size());
   }
 
   @Test
-  void whatOnlyMastersMaySayOfStreamsIsLeftOut() {
+  void whatOnlyMastersMaySayOfStreamsIsLeftOut() throws Exception {
     assertThat(
             copied(
                 REFUSED,
@@ -122,10 +166,35 @@ class StreamImportTest {
   }
 
   @Test
-  void whatModulesWriteIsLeftOutOnlyIfWished() {
+  void whatModulesWriteIsLeftOutOnlyIfWished() throws Exception {
     ModuleData skipped = new ModuleData(true, REFUSED.commands());
     assertThat(copied(skipped, "MULTI", "VADD v 1", "EXEC", "RENAME v w", "RESTORE u 0 \7"))
         .containsExactly("DEL w", "COPY v w", "DEL v", "DEL u");
     assertThatThrownBy(() -> copied(REFUSED, "VADD v 1")).hasMessageContaining("--skip-modules");
+  }
+
+  @Test
+  void aKeyThatExpiredBeforeItsRenewalArrivedIsCopiedAgain() throws Exception {
+    reply = new Reply.Number(0);
+    copied(REFUSED, "PEXPIREAT lock 9", "HSET hash a b");
+    assertThat(staleKeys.beginRound(0)).containsExactly(new Key(0, "lock"));
+  }
+
+  @Test
+  void anArgumentAboveTheTargetsLimitIsNotSent() throws Exception {
+    assertThat(copied(REFUSED, "SET a 1", "RESTORE b 0 " + "x".repeat(21))).containsExactly("SET a 1");
+    assertThat(staleKeys.beginRound(0)).containsExactly(new Key(0, "b"));
+  }
+
+  @Test
+  void functionsAreLoadedIdempotently() throws Exception {
+    assertThat(copied(REFUSED, "FUNCTION LOAD code", "FUNCTION RESTORE p APPEND", "FUNCTION RESTORE p FLUSH"))
+        .containsExactly("FUNCTION LOAD REPLACE code", "FUNCTION RESTORE p REPLACE", "FUNCTION RESTORE p FLUSH");
+  }
+
+  @Test
+  void aSwapWithAnUnknownResultNeedsANewSnapshot() {
+    reply = TargetPipeline.LOST;
+    assertThatThrownBy(() -> copied(REFUSED, "SWAPDB 0 1")).isInstanceOf(ResyncRequiredException.class);
   }
 }

@@ -27,6 +27,22 @@ class VerificationSampleTest {
   }
 
   @Test
+  void aSkippedKeyIsNotCountedAsAMatch() {
+    Map<String, Reply> module =
+        Map.of("DUMP", new Reply.Text("\7"), "TYPE", new Reply.Text("json"), "PTTL", new Reply.Number(-1));
+    Map<String, Reply> missing = Map.of("TYPE", new Reply.Text("none"), "PTTL", new Reply.Number(-2));
+    ImportVerifier verifier =
+        new ImportVerifier(replying(module), replying(missing), new ModuleData(true, Set.of()), new ValueDigest(false));
+    assertThat(verifier.different(0, List.of("document"))).isEmpty();
+    assertThat(verifier.skippedKeys()).isEqualTo(1);
+  }
+
+  private static CommandChannel replying(Map<String, Reply> replies) {
+    return (_, commands) ->
+        commands.stream().map(command -> replies.getOrDefault(command.getFirst(), new Reply.Nil())).toList();
+  }
+
+  @Test
   void aKeyThatIsWrittenAllTheTimeIsNotTakenForLost() {
     Map<String, String> there = new HashMap<>(Map.of("late", "1", "busy", "1", "wrong", "1"));
     Map<String, String> here = new HashMap<>(Map.of("late", "0", "busy", "0", "wrong", "0"));
@@ -36,7 +52,7 @@ class VerificationSampleTest {
                 server(there),
                 server(here),
                 new ModuleData(false, Set.of()),
-                new PayloadDigest(false)),
+                new ValueDigest(false)),
             0);
     sample.look(List.copyOf(there.keySet()));
     here.putAll(Map.of("late", "1", "busy", "1"));

@@ -59,11 +59,16 @@ public final class ClientRegistry {
     clients.put(client.id(), client);
   }
 
-  public void leave(ProxyClientInfo client) {
+  /** Frees the client's place. It stays listed until it is {@linkplain #remove removed}. */
+  void onDisconnected(ProxyClientInfo client) {
     monitors.remove(client);
-    if (clients.remove(client.id()) != null) {
+    if (clients.containsKey(client.id())) {
       count.decrementAndGet();
     }
+  }
+
+  void remove(ProxyClientInfo client) {
+    clients.remove(client.id());
   }
 
   /** Those among them that watch the others. */
@@ -82,15 +87,17 @@ public final class ClientRegistry {
   }
 
   ProxyClientInfo find(long id) {
-    return clients.get(id);
+    ProxyClientInfo client = clients.get(id);
+    return client == null || client.isGone() ? null : client;
   }
 
+  /** Returns the connected clients, and the disconnected ones whose commands are still running. */
   public Collection<ProxyClientInfo> all() {
     return clients.values();
   }
 
   public int count() {
-    return clients.size();
+    return count.get();
   }
 
   /** Connections accepted since the start. */

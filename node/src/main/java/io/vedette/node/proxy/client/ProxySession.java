@@ -93,6 +93,9 @@ public final class ProxySession implements Requester {
   /** The shards on which the current batch may publish; null until the first permit. */
   private BitSet publishPermits;
 
+  /** The registry that still lists this client after its disconnect; otherwise null. */
+  private ClientRegistry listedIn;
+
   /** The client's Pub/Sub subscriptions. */
   final Subscriptions subscriptions = new Subscriptions();
 
@@ -485,6 +488,7 @@ public final class ProxySession implements Requester {
       transaction.onAllAnswered();
       if (!state.startsCommands()) {
         finishClosing();
+        unlistIfFinished();
       }
     }
     if (batch != null && !mustPause()) {
@@ -590,6 +594,7 @@ public final class ProxySession implements Requester {
     blockedCommands++;
     if (state == SessionState.CLOSED) {
       core.cancelClientWaits(this);
+      unlistIfFinished();
     } else if (inputEnded) {
       closeBlockedClient();
     }
@@ -600,6 +605,26 @@ public final class ProxySession implements Requester {
     blockedCommands--;
     if (wait.mayWaitForKeys()) {
       info.wait.onUnblocked();
+    }
+  }
+
+  /**
+   * Handles the closed connection as {@link #onClosed()} does, and keeps the client in CLIENT LIST
+   * until its last command has finished. A client that reconnects can thus find out when the commands
+   * of its previous connection can no longer take effect.
+   */
+  public void onClosed(ClientRegistry registry) {
+    registry.onDisconnected(info);
+    listedIn = registry;
+    onClosed();
+    unlistIfFinished();
+  }
+
+  /** A blocked command is canceled, and no later command has started. */
+  private void unlistIfFinished() {
+    if (listedIn != null && !state.startsCommands() && (replies.isEmpty() || blockedCommands > 0)) {
+      listedIn.remove(info);
+      listedIn = null;
     }
   }
 
@@ -628,5 +653,6 @@ public final class ProxySession implements Requester {
     core.subscribers().leave(this);
     core.trackers().stopTracking(this);
     transaction.onClosed();
+    unlistIfFinished();
   }
 }

@@ -1,6 +1,5 @@
 package io.vedette.store.type.hash;
 
-import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.keyspace.EntryDigest;
 import io.vedette.store.keyspace.FrozenBytes;
@@ -323,12 +322,24 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     return isPacked() ? new FrozenBytes(HashRdb.LISTPACK, bytes(), from()) : HashRdb.freeze(table);
   }
 
-  /** Tells hashes of the same fields apart by when these expire, which digests leave out. */
-  public long checksumOfTimes() {
-    long[] sum = new long[1];
+  /** Receives copies of a hash's fields. */
+  @FunctionalInterface
+  public interface FieldVisitor {
+    /**
+     * @param expireAtMs negative if the field does not expire
+     */
+    void field(byte[] name, byte[] value, long expireAtMs);
+  }
+
+  /** Visits every field, including those that have expired. */
+  public void forEachField(FieldVisitor visitor) {
     forEach(
-        (field, at, length, value, valueAt, valueLength) ->
-            sum[0] += (Crc64.update(-1, field, at, length) | 1) * expiresAtMs(field, at, length));
-    return sum[0];
+        (field, at, length, value, valueAt, valueLength) -> {
+          long expireAtMs = expiresAtMs(field, at, length);
+          visitor.field(
+              Arrays.copyOfRange(field, at, at + length),
+              Arrays.copyOfRange(value, valueAt, valueAt + valueLength),
+              expireAtMs == FieldTimes.NONE ? -1 : expireAtMs);
+        });
   }
 }

@@ -6,14 +6,15 @@ import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.protocol.rdb.hash.HashFieldsReader;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-class PayloadDigestTest {
+class ValueDigestTest {
   private static final int SET = 2;
   private static final int LIST = 1;
 
-  private static byte[] payload(int type, String... elements) {
-    return DumpPayload.of(
+  private static DumpedKey payload(int type, String... elements) {
+    return dumped(
         type,
         out -> {
           out.length(elements.length);
@@ -23,6 +24,10 @@ class PayloadDigestTest {
         });
   }
 
+  private static DumpedKey dumped(int type, Consumer<RdbWriter> value) {
+    return new DumpedKey("k", new DumpedKey.Payload(DumpPayload.of(type, value)), DumpedKey.Expiry.NEVER);
+  }
+
   private static void write(RdbWriter out, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     out.writeString(bytes, 0, bytes.length);
@@ -30,15 +35,15 @@ class PayloadDigestTest {
 
   @Test
   void tellsValuesApartNotTheirEncodings() {
-    PayloadDigest digest = new PayloadDigest(false);
+    ValueDigest digest = new ValueDigest(false);
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "b", "a"))).isTrue();
     assertThat(digest.areEqual(payload(SET, "a", "b"), payload(SET, "a", "c"))).isFalse();
     assertThat(digest.areEqual(payload(LIST, "a", "b"), payload(LIST, "b", "a"))).isFalse();
     assertThat(digest.areEqual(payload(LIST, "a"), payload(SET, "a"))).isFalse();
   }
 
-  private static byte[] expiringField(long atMs) {
-    return DumpPayload.of(
+  private static DumpedKey expiringField(long atMs) {
+    return dumped(
         HashFieldsReader.TABLE,
         out -> {
           out.writeLittleEndian(atMs, Long.BYTES);
@@ -51,7 +56,7 @@ class PayloadDigestTest {
 
   @Test
   void timesOfFieldsCount() {
-    assertThat(new PayloadDigest(false).areEqual(expiringField(1000), expiringField(2000)))
+    assertThat(new ValueDigest(false).areEqual(expiringField(1000), expiringField(2000)))
         .isFalse();
   }
 }

@@ -1,0 +1,28 @@
+package io.vedette.cli.importer;
+
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * What all parts of an import share.
+ *
+ * @param target the connection for reads from the target
+ * @param log receives messages for the operator
+ */
+record ImportContext(
+    ImportOptions options,
+    ImportSource source,
+    ReconnectingClient target,
+    TargetLimits limits,
+    ModuleData modules,
+    ImportProgress progress,
+    Consumer<String> log) {
+
+  ParallelKeyWriter newWriter() {
+    return new ParallelKeyWriter(target.endpoint(), limits);
+  }
+
+  void report(String format, Object... arguments) {
+    log.accept(String.format(Locale.ROOT, format, arguments));
+  }
+}

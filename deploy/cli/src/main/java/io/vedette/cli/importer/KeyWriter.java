@@ -1,0 +1,222 @@
+package io.vedette.cli.importer;
+
+import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.client.Reply;
+import io.vedette.protocol.rdb.RdbException;
+import java.io.Closeable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Overwrites whole keys on the target over one connection. That is idempotent, so a write is
+ * repeated after a lost connection or a temporary error. A value that RESTORE cannot deliver is
+ * written element by element. Not thread-safe.
+ */
+final class KeyWriter implements Closeable {
+  private static final Set<String> VARIADIC = Set.of("RPUSH", "SADD", "HSET", "ZADD");
+  private static final int MAX_MERGED_ARGUMENTS = 512;
+  private static final int BATCH_BYTES = 256 * 1024;
+
+  private final ImportEndpoint target;
+  private final TargetLimits limits;
+  private final TargetPipeline pipeline;
+
+  KeyWriter(ImportEndpoint target, TargetLimits limits) {
+    this.target = target;
+    this.limits = limits;
+    this.pipeline = new TargetPipeline(target);
+  }
+
+  /** Returns whether a write that got this reply may succeed later. */
+  static boolean isRetryable(Reply reply) {
+    return ReconnectingClient.isTemporaryError(reply)
+        || reply instanceof Reply.Failure failure
+            && Set.of("NOREPLICAS", "READONLY", "UNBLOCKED").contains(failure.code());
+  }
+
+  void write(int database, List<DumpedKey> values) {
+    List<DumpedKey> inPieces = new ArrayList<>();
+    List<DumpedKey> remaining = new ArrayList<>();
+    values.forEach(value -> (fitsOneCommand(value) ? remaining : inPieces).add(value));
+    RetryTimer retries = new RetryTimer();
+    while (!remaining.isEmpty()) {
+      List<DumpedKey> sent = List.copyOf(remaining);
+      remaining.clear();
+      List<Reply> replies = execute(database, sent.stream().map(this::command).toList());
+      String failure = null;
+      for (int i = 0; i < sent.size(); i++) {
+        if (isRetryable(replies.get(i))) {
+          remaining.add(sent.get(i));
+          failure = failure == null ? rejection(sent.get(i).key(), replies.get(i)) : failure;
+        } else if (replies.get(i) instanceof Reply.Failure) {
+          if (!(sent.get(i).content() instanceof DumpedKey.Payload)) {
+            throw new ClusterException(rejection(sent.get(i).key(), replies.get(i)));
+          }
+          inPieces.add(sent.get(i));
+        }
+      }
+      if (remaining.size() < sent.size()) {
+        retries = new RetryTimer();
+      }
+      if (failure != null) {
+        retries.backOff(failure);
+      }
+    }
+    inPieces.forEach(value -> writeInPieces(database, value));
+  }
+
+  /** Executes an idempotent command that has no keys. */
+  void executeIdempotent(int database, byte[][] command) {
+    String prefix = target + " rejected " + Latin1.text(command[0]) + ": ";
+    RetryTimer retries = new RetryTimer();
+    for (boolean isRetry = false; ; isRetry = true) {
+      Reply reply = execute(database, List.<byte[][]>of(command)).getFirst();
+      // An earlier attempt at FUNCTION DELETE may have succeeded.
+      if (!(reply instanceof Reply.Failure(String message))
+          || isRetry && message.contains("Library not found")) {
+        return;
+      }
+      if (!isRetryable(reply)) {
+        throw new ClusterException(prefix + message);
+      }
+      retries.backOff(prefix + message);
+    }
+  }
+
+  private List<Reply> execute(int database, List<byte[][]> commands) {
+    List<byte[][]> batch = new ArrayList<>(commands.size() + 1);
+    batch.add(TargetPipeline.select(database));
+    batch.addAll(commands);
+    return pipeline.execute(batch).subList(1, batch.size());
+  }
+
+  private boolean fitsOneCommand(DumpedKey value) {
+    return switch (value.content()) {
+      case DumpedKey.Missing _, DumpedKey.Text _ -> true;
+      case DumpedKey.Payload(byte[] bytes) -> bytes.length <= limits.maxPayloadBytes();
+      case DumpedKey.Elements _ -> false;
+    };
+  }
+
+  private byte[][] command(DumpedKey value) {
+    DumpedKey.Expiry expiry = value.expiry();
+    Object[] arguments =
+        switch (value.content()) {
+          case DumpedKey.Text(byte[] bytes) when expiry.isNever() ->
+              new Object[] {"SET", value.key(), bytes};
+          case DumpedKey.Text(byte[] bytes) ->
+              new Object[] {
+                "SET", value.key(), bytes, expiry.isUnixTime() ? "PXAT" : "PX", expiry.argument()
+              };
+          case DumpedKey.Payload(byte[] bytes) when expiry.isNever() ->
+              new Object[] {"RESTORE", value.key(), "0", bytes, "REPLACE"};
+          case DumpedKey.Payload(byte[] bytes) when expiry.isUnixTime() ->
+              new Object[] {"RESTORE", value.key(), expiry.argument(), bytes, "REPLACE", "ABSTTL"};
+          case DumpedKey.Payload(byte[] bytes) ->
+              new Object[] {"RESTORE", value.key(), expiry.argument(), bytes, "REPLACE"};
+          case DumpedKey.Missing _, DumpedKey.Elements _ -> new Object[] {"DEL", value.key()};
+        };
+    byte[][] command = new byte[arguments.length][];
+    Arrays.setAll(
+        command, i -> arguments[i] instanceof byte[] bytes ? bytes : Latin1.bytes((String) arguments[i]));
+    return checkSize(value.key(), command);
+  }
+
+  private byte[][] checkSize(String key, byte[][] command) {
+    if (!limits.accepts(command)) {
+      throw new ClusterException(
+          String.format(
+              Locale.ROOT,
+              "key %s holds a string or element of more than %,d bytes; raise proto-max-bulk-len"
+                  + " on %s",
+              Latin1.quoted(key),
+              limits.maxArgumentBytes(),
+              target));
+    }
+    return command;
+  }
+
+  private String rejection(String key, Reply error) {
+    return target + " rejected a write to key " + Latin1.quoted(key) + ": " + error.text();
+  }
+
+  /** The pieces are not idempotent, so every attempt begins by deleting the key. */
+  private void writeInPieces(int database, DumpedKey value) {
+    RetryTimer retries = new RetryTimer();
+    while (true) {
+      Pieces pieces = new Pieces(database, value.key());
+      pieces.add(List.of("DEL", value.key()));
+      try {
+        value.emit(new ValueCommands(value.key(), pieces::add));
+      } catch (RdbException e) {
+        throw new ClusterException(
+            target + " does not accept the value of " + Latin1.quoted(value.key()) + ": " + e.getMessage(),
+            e);
+      }
+      DumpedKey.Expiry expiry = value.expiry();
+      if (!expiry.isNever()) {
+        pieces.add(
+            List.of(expiry.isUnixTime() ? "PEXPIREAT" : "PEXPIRE", value.key(), expiry.argument()));
+      }
+      pieces.flush();
+      if (pieces.error == null) {
+        return;
+      }
+      if (!isRetryable(pieces.error)) {
+        throw new ClusterException(rejection(value.key(), pieces.error));
+      }
+      retries.backOff(rejection(value.key(), pieces.error));
+    }
+  }
+
+  /** Merges the commands of one value and sends them in batches, up to the first error. */
+  private final class Pieces {
+    private final int database;
+    private final String key;
+    private final List<List<String>> batch = new ArrayList<>();
+    private long batchBytes;
+    private Reply error;
+
+    Pieces(int database, String key) {
+      this.database = database;
+      this.key = key;
+    }
+
+    void add(List<String> command) {
+      if (!batch.isEmpty()
+          && VARIADIC.contains(command.getFirst())
+          && batch.getLast().getFirst().equals(command.getFirst())
+          && batch.getLast().size() < MAX_MERGED_ARGUMENTS) {
+        batch.getLast().addAll(command.subList(2, command.size()));
+      } else {
+        batch.add(new ArrayList<>(command));
+      }
+      command.forEach(argument -> batchBytes += argument.length());
+      if (batchBytes >= BATCH_BYTES) {
+        flush();
+      }
+    }
+
+    void flush() {
+      if (error == null) {
+        List<byte[][]> commands =
+            batch.stream().map(command -> checkSize(key, Latin1.command(command))).toList();
+        error =
+            execute(database, commands).stream()
+                .filter(Reply.Failure.class::isInstance)
+                .findFirst()
+                .orElse(null);
+      }
+      batch.clear();
+      batchBytes = 0;
+    }
+  }
+
+  @Override
+  public void close() {
+    pipeline.close();
+  }
+}

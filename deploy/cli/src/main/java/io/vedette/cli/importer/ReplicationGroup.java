@@ -1,0 +1,119 @@
+package io.vedette.cli.importer;
+
+import io.vedette.cluster.PollSleep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Replicates from all masters of the source, and tracks whether the target is in sync with them. */
+final class ReplicationGroup implements AutoCloseable {
+  private static final int POLL_MS = 20;
+  private static final int REPORT_INTERVAL_MS = 2_000;
+  private static final int HANDSHAKE_RETRY_MS = 2_000;
+
+  private final ImportContext context;
+  private final List<ReplicationImport> imports = new ArrayList<>();
+  private final ExpiryPause expiry;
+  private volatile boolean isLagging = true;
+
+  private ReplicationGroup(ImportContext context) {
+    this.context = context;
+    this.expiry = new ExpiryPause(context.target().endpoint());
+  }
+
+  /** Starts to replicate. Nothing is written to the target unless all masters accept. */
+  static ReplicationGroup start(ImportContext context) throws MasterFeed.RefusedException {
+    ReplicationGroup group = new ReplicationGroup(context);
+    try {
+      for (SourceMaster master : context.source().masters()) {
+        Optional<String> obstacle = ImportChecks.findReplicationObstacle(master);
+        if (obstacle.isPresent()) {
+          throw new MasterFeed.RefusedException(obstacle.get());
+        }
+        master.startTimeline();
+        MasterFeed feed = MasterFeed.begin(master.endpoint(), context.options().spool(), HANDSHAKE_RETRY_MS);
+        group.imports.add(new ReplicationImport(master, feed, context));
+      }
+    } catch (MasterFeed.RefusedException e) {
+      group.close();
+      throw e;
+    }
+    if (!group.expiry.start(
+        () -> group.isLagging || group.imports.stream().anyMatch(ReplicationImport::isLagging))) {
+      context.report(
+          "warning: %s rejected CONFIG SET keep-expired-until; keys can expire there before a TTL"
+              + " extension arrives from the source",
+          context.target().endpoint());
+    }
+    group.imports.forEach(ReplicationImport::start);
+    return group;
+  }
+
+  /**
+   * Returns when the target has every write that the source had when this method was called.
+   *
+   * @param onPoll runs while waiting, and may throw to end the wait
+   */
+  void awaitSync(Runnable onPoll) {
+    long reportedMs = RetryTimer.nowMs();
+    List<Long> ends = null;
+    while (true) {
+      List<Long> reached = imports.stream().map(ReplicationImport::reachedOffset).toList();
+      boolean isCopying = reached.contains(-1L);
+      if (isCopying) {
+        // The writes during a snapshot count too.
+        ends = null;
+        isLagging = true;
+      } else if (ends == null) {
+        ends =
+            context.source().masters().stream()
+                .map(master -> master.client().replicationOffset())
+                .toList();
+      }
+      long behindBytes = 0;
+      for (int i = 0; !isCopying && i < reached.size(); i++) {
+        behindBytes += Math.max(0, ends.get(i) - reached.get(i));
+      }
+      if (!isCopying && behindBytes == 0) {
+        isLagging = false;
+        return;
+      }
+      if (RetryTimer.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+        reportedMs = RetryTimer.nowMs();
+        if (isCopying) {
+          context.report("copying: %s", context.progress().text());
+        } else {
+          context.report("%,d bytes behind", behindBytes);
+        }
+      }
+      onPoll.run();
+      PollSleep.ms(POLL_MS);
+    }
+  }
+
+  void awaitSync() {
+    awaitSync(() -> {});
+  }
+
+  /** Rules out a new snapshot, which deletes keys on the target, and waits for one in progress. */
+  void forbidResync() {
+    imports.forEach(ReplicationImport::forbidResync);
+    awaitSync();
+  }
+
+  /** Stops after the writes in progress. */
+  void stop() {
+    imports.forEach(ReplicationImport::stop);
+  }
+
+  /** Throws the failure that has ended the import from a master, if there is one. */
+  void checkFailure() {
+    imports.forEach(ReplicationImport::reachedOffset);
+  }
+
+  @Override
+  public void close() {
+    imports.forEach(ReplicationImport::close);
+    expiry.close();
+  }
+}
