@@ -127,6 +127,7 @@ public final class Importer {
       follow(replication);
     }
     if (end == End.SWITCHED && matches) {
+      replication.awaitShortLag();
       return cutOver(() -> replication.awaitSync(cutover::checkPause));
     }
     replication.stop();

@@ -1,5 +1,6 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,9 @@ final class ReplicationGroup implements AutoCloseable {
   private static final int POLL_MS = 20;
   private static final int REPORT_INTERVAL_MS = 2_000;
   private static final int HANDSHAKE_RETRY_MS = 2_000;
+
+  private static final int MAX_CUTOVER_LAG_MS = 2_000;
+  private static final int MAX_CATCH_UP_ATTEMPTS = 10;
 
   private final ImportContext context;
   private final List<ReplicationImport> imports = new ArrayList<>();
@@ -93,6 +97,24 @@ final class ReplicationGroup implements AutoCloseable {
 
   void awaitSync() {
     awaitSync(() -> {});
+  }
+
+  /**
+   * Waits until the target lags so little that a write pause will be short.
+   *
+   * @throws ClusterException if the lag does not shrink that far
+   */
+  void awaitShortLag() {
+    for (int i = 0; i < MAX_CATCH_UP_ATTEMPTS; i++) {
+      long startMs = RetryTimer.nowMs();
+      awaitSync();
+      if (RetryTimer.nowMs() - startMs <= MAX_CUTOVER_LAG_MS) {
+        return;
+      }
+    }
+    throw new ClusterException(
+        "the target does not keep up with the source's writes, so they were not paused; switch"
+            + " when the load is lower");
   }
 
   /** Rules out a new snapshot, which deletes keys on the target, and waits for one in progress. */

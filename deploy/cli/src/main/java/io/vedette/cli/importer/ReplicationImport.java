@@ -74,7 +74,7 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
   private void run() {
     try {
       for (int resyncs = 0; !isStopped; resyncs++) {
-        SnapshotImport snapshot = new SnapshotImport(writer, context.modules(), context.progress());
+        SnapshotImport snapshot = new SnapshotImport(writer, context);
         try {
           copy(snapshot);
         } catch (ResyncRequiredException e) {

@@ -7,7 +7,10 @@ import io.vedette.protocol.rdb.RdbPayloadVisitor;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.Slice;
 import io.vedette.protocol.rdb.check.RdbValueType;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Writes the content of an RDB snapshot to the target. */
 final class SnapshotImport implements RdbPayloadVisitor {
@@ -23,16 +26,19 @@ final class SnapshotImport implements RdbPayloadVisitor {
   private final ParallelKeyWriter writer;
   private final ModuleData modules;
   private final ImportProgress progress;
+  private final Consumer<String> log;
+  private final Set<String> reportedOmissions = new HashSet<>();
   private final RdbReader reader = new RdbReader(this);
   private int database;
   private int streamDatabase;
   private long copiedKeys;
   private long skippedKeys;
 
-  SnapshotImport(ParallelKeyWriter writer, ModuleData modules, ImportProgress progress) {
+  SnapshotImport(ParallelKeyWriter writer, ImportContext context) {
     this.writer = writer;
-    this.modules = modules;
-    this.progress = progress;
+    this.modules = context.modules();
+    this.progress = context.progress();
+    this.log = context.log();
   }
 
   /** Takes the next bytes, and returns how many of them belong to the snapshot. */
@@ -115,6 +121,13 @@ final class SnapshotImport implements RdbPayloadVisitor {
   @Override
   public void keyMetadata(Slice key, String module) {
     modules.checkSkipped("key '" + key + "' has data of module '" + module + "'");
+  }
+
+  /** Warns once about each kind of data that Vedette does not keep. */
+  public void skipped(Slice key, String what) {
+    if (reportedOmissions.add(what)) {
+      log.accept("warning: Vedette does not keep " + what + ", first found in key '" + key + "'");
+    }
   }
 
   @Override

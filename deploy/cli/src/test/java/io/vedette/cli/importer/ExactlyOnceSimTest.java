@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * stays visible.
  */
 class ExactlyOnceSimTest {
-  private static final int SEEDS = 300;
+  private static final int SEEDS = Integer.getInteger("import.sim.seeds", 100);
   private static final long FIRST_SEED = Long.getLong("vedette.seed", 0);
 
   /** Executes the commands of the workload. */

@@ -49,7 +49,6 @@ public final class ProxyAccess {
 
   /** Unregisters a client whose connection has ended. */
   public void close(ProxySession session) {
-    registry.leave(session.info());
-    session.onClosed();
+    session.onClosed(registry);
   }
 }

@@ -52,7 +52,9 @@ class ImportFaultIT {
                 "INCR counter" + i % 3,
                 "RPUSH list" + i % 7 + " " + i,
                 "EXEC",
-                i % 50 == 0 ? "SORT list0 BY counter* STORE sorted" : "PING")) {
+                i % 20 == 0 ? "SORT list0 BY counter* STORE sorted" : "PING",
+                // Limits the rate to what cross-shard transactions manage on a busy machine.
+                "WAIT 2 20")) {
           if (client.call(command.split(" ")) instanceof Reply.Failure(String message)) {
             assertThat(message).contains("NOREPLICAS");
             return;
@@ -79,6 +81,7 @@ class ImportFaultIT {
     try (RespClient source = redis.connect()) {
       await().atMost(WAIT_TIMEOUT).until(() -> source.call("EXISTS", "list7").text().equals("1"));
       String output = requireImport(from.address(), to.address(), options);
+      System.out.println(output); // DEBUG
       load.join();
       assertThat(from.cutsLeft() + to.cutsLeft()).as(output).isZero();
       assertSame(source, target, "DBSIZE");

@@ -15,6 +15,7 @@ public final class ClientRegistry {
   private final ConcurrentSkipListMap<Long, ProxyClientInfo> clients =
       new ConcurrentSkipListMap<>();
   private final AtomicInteger count = new AtomicInteger();
+  private final AtomicInteger disconnected = new AtomicInteger();
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
@@ -62,12 +63,12 @@ public final class ClientRegistry {
   /** Frees the client's place. It stays listed until it is {@linkplain #remove removed}. */
   void onDisconnected(ProxyClientInfo client) {
     monitors.remove(client);
-    if (clients.containsKey(client.id())) {
-      count.decrementAndGet();
-    }
+    count.decrementAndGet();
+    disconnected.incrementAndGet();
   }
 
   void remove(ProxyClientInfo client) {
+    disconnected.decrementAndGet();
     clients.remove(client.id());
   }
 
@@ -96,8 +97,9 @@ public final class ClientRegistry {
     return clients.values();
   }
 
+  /** Returns the number of connected clients. */
   public int count() {
-    return count.get();
+    return clients.size() - disconnected.get();
   }
 
   /** Connections accepted since the start. */
