@@ -1,8 +1,8 @@
 package io.vedette.cli.command;
 
-import io.vedette.cli.importer.Importer;
 import io.vedette.cli.importer.ImportOptions;
 import io.vedette.cli.importer.ImportOptions.End;
+import io.vedette.cli.importer.Importer;
 import io.vedette.cli.importer.SourceUrl;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.client.Address;
@@ -133,7 +133,12 @@ final class ImportCommand implements Callable<Integer> {
     }
     ImportOptions options =
         new ImportOptions(
-            end, scans, skipsModules, replaces, spool, Optional.ofNullable(sentinelAuth).map(SourceUrl::parseLogin));
+            end,
+            scans,
+            skipsModules,
+            replaces,
+            spool,
+            Optional.ofNullable(sentinelAuth).map(SourceUrl::parseLogin));
     Address target;
     ClientAccess access;
     if (to == null) {

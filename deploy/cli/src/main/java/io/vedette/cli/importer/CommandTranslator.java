@@ -74,7 +74,8 @@ final class CommandTranslator {
             case "nomkstream", "keepref", "delref", "acked" -> 1;
             case "limit", "idmpauto" -> 2;
             case "idmp" -> 3;
-            case "maxlen", "minid" -> Set.of("=", "~").contains(Latin1.lowerCase(words[at + 1])) ? 3 : 2;
+            case "maxlen", "minid" ->
+                Set.of("=", "~").contains(Latin1.lowerCase(words[at + 1])) ? 3 : 2;
             default -> words.length - at;
           };
       if (!word.equals("limit") && !word.startsWith("idmp")) {

@@ -70,7 +70,8 @@ final class Cutover {
   void checkPermissions() {
     try {
       for (Master master : masters) {
-        readSettings(master).forEach((name, value) -> require(master, "CONFIG", "SET", name, value));
+        readSettings(master)
+            .forEach((name, value) -> require(master, "CONFIG", "SET", name, value));
         // A server checks a command when it queues it. Without MULTI, the pause ends at once.
         List<List<String>> probe =
             List.of(
@@ -133,7 +134,8 @@ final class Cutover {
     // Printed in advance, because the process cannot undo anything if it is killed.
     log.accept("pausing writes on the source. If the import is killed now, run " + undoCommands());
     pausedAtMs = clockMs.getAsLong();
-    masters.forEach(master -> require(master, "CLIENT", "PAUSE", Integer.toString(PAUSE_MS), "WRITE"));
+    masters.forEach(
+        master -> require(master, "CLIENT", "PAUSE", Integer.toString(PAUSE_MS), "WRITE"));
   }
 
   /** Throws if the pause has timed out, so that the source may have accepted writes again. */
@@ -155,7 +157,9 @@ final class Cutover {
       }
       if (require(master, "INFO", "replication").text().contains("role:slave")) {
         throw new ClusterException(
-            "the source at " + master.address + " has become a replica; import from its new master");
+            "the source at "
+                + master.address
+                + " has become a replica; import from its new master");
       }
     }
   }
@@ -228,19 +232,26 @@ final class Cutover {
       originals
           .get(master)
           .forEach(
-              (name, value) -> commands.add("CONFIG SET " + name + " " + value + " on " + master.address));
+              (name, value) ->
+                  commands.add("CONFIG SET " + name + " " + value + " on " + master.address));
     }
     return commands.toString();
   }
 
   private static Reply require(Master master, String... command) {
-    return check(master, List.of(command), master.channel.ask(0, List.of(List.of(command))).getFirst());
+    return check(
+        master, List.of(command), master.channel.ask(0, List.of(List.of(command))).getFirst());
   }
 
   private static Reply check(Master master, List<String> command, Reply reply) {
     if (reply instanceof Reply.Failure(String message)) {
       throw new ClusterException(
-          "the source at " + master.address + " rejected " + String.join(" ", command) + ": " + message);
+          "the source at "
+              + master.address
+              + " rejected "
+              + String.join(" ", command)
+              + ": "
+              + message);
     }
     return reply;
   }

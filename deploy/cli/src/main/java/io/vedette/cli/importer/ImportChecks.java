@@ -39,7 +39,11 @@ final class ImportChecks {
           && !failure.code().equals("MOVED")
           && !failure.message().contains(" key")) {
         throw new ClusterException(
-            server.endpoint() + " rejected " + name + ", which the import needs: " + failure.message());
+            server.endpoint()
+                + " rejected "
+                + name
+                + ", which the import needs: "
+                + failure.message());
       }
     }
   }

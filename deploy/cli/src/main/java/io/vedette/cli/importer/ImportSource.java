@@ -50,12 +50,15 @@ final class ImportSource implements AutoCloseable {
             address
                 + " is a replica; import from its master, "
                 + new Address(
-                    replication.get("master_host"), Integer.parseInt(replication.get("master_port"))));
+                    replication.get("master_host"),
+                    Integer.parseInt(replication.get("master_port"))));
       }
     }
     return new ImportSource(
         (slots.isEmpty() ? Stream.of(address) : slots.keySet().stream())
-            .map(master -> new SourceMaster(connect.apply(master), slots.get(master), slots.size() <= 1))
+            .map(
+                master ->
+                    new SourceMaster(connect.apply(master), slots.get(master), slots.size() <= 1))
             .toList());
   }
 
@@ -68,7 +71,8 @@ final class ImportSource implements AutoCloseable {
         List<Reply> master = range.get(2).items();
         String host = master.get(0).text();
         Address address =
-            new Address(host.isEmpty() ? server.endpoint().address().host() : host, number(master.get(1)));
+            new Address(
+                host.isEmpty() ? server.endpoint().address().host() : host, number(master.get(1)));
         slots
             .computeIfAbsent(address, _ -> new BitSet())
             .set(number(range.get(0)), number(range.get(1)) + 1);
@@ -84,7 +88,9 @@ final class ImportSource implements AutoCloseable {
       try {
         Reply reply =
             askSentinel(
-                sentinel, name, new ClientAccess(login.stream().toList(), masterAccess.encryption()));
+                sentinel,
+                name,
+                new ClientAccess(login.stream().toList(), masterAccess.encryption()));
         if (login.isEmpty() && isDenied(reply) && !masterAccess.logins().isEmpty()) {
           reply = askSentinel(sentinel, name, masterAccess);
         }
@@ -94,7 +100,11 @@ final class ImportSource implements AutoCloseable {
         failures.add(
             reply instanceof Reply.Failure(String message)
                 ? sentinel + ": " + message
-                : "the sentinel at " + sentinel + " does not monitor a master named '" + name + "'");
+                : "the sentinel at "
+                    + sentinel
+                    + " does not monitor a master named '"
+                    + name
+                    + "'");
       } catch (IOException e) {
         failures.add(sentinel + ": " + e.getMessage());
       }

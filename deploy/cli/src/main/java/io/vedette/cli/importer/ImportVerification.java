@@ -33,13 +33,15 @@ final class ImportVerification {
     samples.clear();
     for (SourceMaster master : context.source().masters()) {
       ImportVerifier verifier =
-          new ImportVerifier(master.client(), context.target(), context.modules(), new ValueDigest(false));
+          new ImportVerifier(
+              master.client(), context.target(), context.modules(), new ValueDigest(false));
       verifiers.add(verifier);
       for (Map.Entry<Integer, Long> keys : master.client().keyCounts().entrySet()) {
         VerificationSample sample = new VerificationSample(verifier, keys.getKey());
         samples.add(sample);
         compared +=
-            KeyScanner.some(master.client(), keys.getKey(), (long) (keys.getValue() * share), sample::look);
+            KeyScanner.some(
+                master.client(), keys.getKey(), (long) (keys.getValue() * share), sample::look);
       }
     }
     for (int i = 0; i < MAX_RECHECKS && !sampled(VerificationSample::unequal).isEmpty(); i++) {
@@ -90,7 +92,10 @@ final class ImportVerification {
       context.report(
           "%d keys differ, for example %s",
           keys.size(),
-          keys.stream().limit(MAX_KEYS_SHOWN).map(Latin1::quoted).collect(Collectors.joining(", ")));
+          keys.stream()
+              .limit(MAX_KEYS_SHOWN)
+              .map(Latin1::quoted)
+              .collect(Collectors.joining(", ")));
     }
     return !keys.isEmpty();
   }

@@ -16,7 +16,8 @@ final class ImportVerifier {
   private final ValueDigest digest;
   private long skippedKeys;
 
-  ImportVerifier(CommandChannel source, CommandChannel target, ModuleData modules, ValueDigest digest) {
+  ImportVerifier(
+      CommandChannel source, CommandChannel target, ModuleData modules, ValueDigest digest) {
     this.source = source;
     this.target = target;
     this.modules = modules;
@@ -26,7 +27,8 @@ final class ImportVerifier {
   /** Returns the keys that differ, as they should be on the target. */
   List<DumpedKey> different(int database, List<String> keys) {
     CompletableFuture<List<DumpedKey>> targetRead =
-        CompletableFuture.supplyAsync(() -> KeyReader.read(target, database, keys), Thread::startVirtualThread);
+        CompletableFuture.supplyAsync(
+            () -> KeyReader.read(target, database, keys), Thread::startVirtualThread);
     List<DumpedKey> sourceValues = KeyReader.read(source, database, keys);
     List<DumpedKey> targetValues = ParallelKeyWriter.join(targetRead);
     List<DumpedKey> different = new ArrayList<>();

@@ -89,7 +89,8 @@ public final class Importer {
     boolean matches = context.options().scans() ? scan() : replicateOrScan();
     if (progress.copiedAgain() > 0) {
       context.report(
-          "copied %,d keys again because writes to them could not be replicated", progress.copiedAgain());
+          "copied %,d keys again because writes to them could not be replicated",
+          progress.copiedAgain());
     }
     reportSkippedKeys();
     return matches;
@@ -119,7 +120,8 @@ public final class Importer {
   private boolean replicate(ReplicationGroup replication) {
     replication.awaitSync();
     context.report(
-        "in sync: %,d keys after %.1f s", context.progress().copied(), context.progress().elapsedSeconds());
+        "in sync: %,d keys after %.1f s",
+        context.progress().copied(), context.progress().elapsedSeconds());
     boolean matches = verification.verify(replication::awaitSync);
     replication.forbidResync();
     if (end == End.NEVER) {
@@ -149,7 +151,8 @@ public final class Importer {
       if (elapsedMs >= FOLLOW_REPORT_INTERVAL_MS) {
         reportedMs += elapsedMs;
         context.report(
-            "in sync, %,d writes per second", context.progress().takeNewWrites() * 1000 / elapsedMs);
+            "in sync, %,d writes per second",
+            context.progress().takeNewWrites() * 1000 / elapsedMs);
       }
     }
   }
@@ -158,7 +161,8 @@ public final class Importer {
     try (ScanImport scan = new ScanImport(context)) {
       scan.copyAll();
       context.report(
-          "%,d keys copied after %.1f s", context.progress().copied(), context.progress().elapsedSeconds());
+          "%,d keys copied after %.1f s",
+          context.progress().copied(), context.progress().elapsedSeconds());
       boolean matches = scan.converge();
       return end == End.SWITCHED ? cutOver(() -> scan.copyChanges(cutover::checkPause)) : matches;
     }
@@ -166,7 +170,8 @@ public final class Importer {
 
   private boolean cutOver(Runnable catchUp) {
     // The hook does nothing once the cutover has ended, so it can stay registered.
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("undo-cutover").unstarted(cutover::abort));
+    Runtime.getRuntime()
+        .addShutdownHook(Thread.ofPlatform().name("undo-cutover").unstarted(cutover::abort));
     return cutover.run(
         () -> {
           catchUp.run();

@@ -35,7 +35,9 @@ final class KeyReader {
     this.database = database;
   }
 
-  /** Reads keys one after another. Strings come by MGET, which spares the server compressing them. */
+  /**
+   * Reads keys one after another. Strings come by MGET, which spares the server compressing them.
+   */
   static List<DumpedKey> read(CommandChannel server, int database, List<String> keys) {
     // A Redis Cluster rejects keys of several slots; then all come by DUMP.
     List<Reply> strings = askWithKeys(server, database, "MGET", keys).items();
@@ -84,7 +86,9 @@ final class KeyReader {
 
   /** Reads all keys again until each was read with a command that suits its type. */
   private List<DumpedKey> read(
-      List<String> keys, Map<String, Reply> strings, Function<List<List<String>>, List<Reply>> exchange) {
+      List<String> keys,
+      Map<String, Reply> strings,
+      Function<List<List<String>>, List<Reply>> exchange) {
     while (true) {
       List<List<String>> commands = new ArrayList<>();
       for (String key : keys) {

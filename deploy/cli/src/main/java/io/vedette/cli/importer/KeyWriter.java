@@ -121,7 +121,8 @@ final class KeyWriter implements Closeable {
         };
     byte[][] command = new byte[arguments.length][];
     Arrays.setAll(
-        command, i -> arguments[i] instanceof byte[] bytes ? bytes : Latin1.bytes((String) arguments[i]));
+        command,
+        i -> arguments[i] instanceof byte[] bytes ? bytes : Latin1.bytes((String) arguments[i]));
     return checkSize(value.key(), command);
   }
 
@@ -153,7 +154,11 @@ final class KeyWriter implements Closeable {
         value.emit(new ValueCommands(value.key(), pieces::add));
       } catch (RdbException e) {
         throw new ClusterException(
-            target + " does not accept the value of " + Latin1.quoted(value.key()) + ": " + e.getMessage(),
+            target
+                + " does not accept the value of "
+                + Latin1.quoted(value.key())
+                + ": "
+                + e.getMessage(),
             e);
       }
       DumpedKey.Expiry expiry = value.expiry();

@@ -40,7 +40,10 @@ final class MasterFeed implements Closeable {
   private long receivedOffset;
 
   private MasterFeed(
-      ImportEndpoint master, Spool spool, ReplicaConnection connection, PsyncReply.FullResync start) {
+      ImportEndpoint master,
+      Spool spool,
+      ReplicaConnection connection,
+      PsyncReply.FullResync start) {
     this.master = master;
     this.spool = spool;
     this.connection = connection;
@@ -112,7 +115,9 @@ final class MasterFeed implements Closeable {
     appliedOffset = offset;
   }
 
-  /** Has a thread of its own, so that the master keeps the connection while the target is stalled. */
+  /**
+   * Has a thread of its own, so that the master keeps the connection while the target is stalled.
+   */
   private void sendHeartbeats() {
     while (!isClosed) {
       PollSleep.ms(HEARTBEAT_INTERVAL_MS);

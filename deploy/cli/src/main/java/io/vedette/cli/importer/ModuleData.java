@@ -39,7 +39,8 @@ record ModuleData(boolean isSkipped, Set<String> commands) {
     if (!isSkipped) {
       // The module's ID follows the type and the prefix of a 64-bit number.
       String module = ModuleValue.name(ByteBuffer.wrap(payload).getLong(2));
-      checkSkipped("key " + Latin1.quoted(Latin1.text(key)) + " holds a value of module '" + module + "'");
+      checkSkipped(
+          "key " + Latin1.quoted(Latin1.text(key)) + " holds a value of module '" + module + "'");
     }
     return true;
   }

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Records when a master reached which replication offset. The time at which a write arrives does not
- * tell when it was executed, because the master holds the stream back during a snapshot.
+ * Records when a master reached which replication offset. The time at which a write arrives does
+ * not tell when it was executed, because the master holds the stream back during a snapshot.
  * Thread-safe.
  */
 final class OffsetTimeline {
@@ -35,7 +35,8 @@ final class OffsetTimeline {
    */
   synchronized OptionalLong ageMs(long offset, long nowMs) {
     forgetBefore(offset);
-    Sample sample = samples.isEmpty() ? new Sample(offset, lastRequestMs, nowMs) : samples.getFirst();
+    Sample sample =
+        samples.isEmpty() ? new Sample(offset, lastRequestMs, nowMs) : samples.getFirst();
     return sample.beforeMs - sample.afterMs > MAX_UNCERTAINTY_MS
         ? OptionalLong.empty()
         : OptionalLong.of(Math.max(0, nowMs - sample.beforeMs));

@@ -34,7 +34,8 @@ final class ParallelKeyWriter implements AutoCloseable {
         List<DumpedKey> values = batch;
         int index = database;
         inFlight =
-            CompletableFuture.runAsync(() -> writer.write(index, values), Thread::startVirtualThread);
+            CompletableFuture.runAsync(
+                () -> writer.write(index, values), Thread::startVirtualThread);
         batch = new ArrayList<>();
         batchBytes = 0;
       }

@@ -72,7 +72,8 @@ final class PayloadElements {
           forEach(
               set,
               set::members,
-              member -> out.sortedSetMember(Latin1.text(member), set.score(member, 0, member.length)));
+              member ->
+                  out.sortedSetMember(Latin1.text(member), set.score(member, 0, member.length)));
       case SetValue set ->
           set.whileTrue(
               (bytes, offset, length) -> {

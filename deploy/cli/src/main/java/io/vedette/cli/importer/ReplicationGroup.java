@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Replicates from all masters of the source, and tracks whether the target is in sync with them. */
+/**
+ * Replicates from all masters of the source, and tracks whether the target is in sync with them.
+ */
 final class ReplicationGroup implements AutoCloseable {
   private static final int POLL_MS = 20;
   private static final int REPORT_INTERVAL_MS = 2_000;
@@ -35,7 +37,8 @@ final class ReplicationGroup implements AutoCloseable {
           throw new MasterFeed.RefusedException(obstacle.get());
         }
         master.startTimeline();
-        MasterFeed feed = MasterFeed.begin(master.endpoint(), context.options().spool(), HANDSHAKE_RETRY_MS);
+        MasterFeed feed =
+            MasterFeed.begin(master.endpoint(), context.options().spool(), HANDSHAKE_RETRY_MS);
         group.imports.add(new ReplicationImport(master, feed, context));
       }
     } catch (MasterFeed.RefusedException e) {

@@ -44,7 +44,10 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     this.writer = context.newWriter();
     this.pipeline = new TargetPipeline(context.target().endpoint());
     this.thread =
-        Thread.ofPlatform().daemon().name("copy-" + master.endpoint().address()).unstarted(this::run);
+        Thread.ofPlatform()
+            .daemon()
+            .name("copy-" + master.endpoint().address())
+            .unstarted(this::run);
   }
 
   void start() {
@@ -90,8 +93,7 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     } catch (RuntimeException e) {
       failure = e;
     } catch (OutOfMemoryError e) {
-      failure =
-          new ClusterException("out of memory; set a larger -Xmx in VEDETTE_JVM_OPTS", e);
+      failure = new ClusterException("out of memory; set a larger -Xmx in VEDETTE_JVM_OPTS", e);
     }
   }
 
@@ -116,13 +118,18 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     StaleKeys staleKeys = new StaleKeys();
     StreamImport stream =
         new StreamImport(
-            master, this, staleKeys, context.modules(), feed.snapshotOffset(), snapshot.streamDatabase());
-      while (!isStopped) {
-        context.progress().wrote(stream.take(buffer, used, length - used));
-        checkpoint(staleKeys, stream.offset());
-        used = 0;
-        length = feed.spool().read(buffer, POLL_MS);
-      }
+            master,
+            this,
+            staleKeys,
+            context.modules(),
+            feed.snapshotOffset(),
+            snapshot.streamDatabase());
+    while (!isStopped) {
+      context.progress().wrote(stream.take(buffer, used, length - used));
+      checkpoint(staleKeys, stream.offset());
+      used = 0;
+      length = feed.spool().read(buffer, POLL_MS);
+    }
   }
 
   private void checkpoint(StaleKeys staleKeys, long offset) {
@@ -147,7 +154,8 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     Map<List<Integer>, List<String>> byDatabaseAndSlot = new LinkedHashMap<>();
     for (Key key : keys) {
       byDatabaseAndSlot
-          .computeIfAbsent(List.of(key.database(), master.slotOf(key.name())), _ -> new ArrayList<>())
+          .computeIfAbsent(
+              List.of(key.database(), master.slotOf(key.name())), _ -> new ArrayList<>())
           .add(key.name());
     }
     byDatabaseAndSlot.forEach(
@@ -183,11 +191,14 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     context.log().accept(reason + "; starting over with a new snapshot");
     MasterFeed previous = feed;
     previous.close();
-    feed = MasterFeed.begin(master.endpoint(), context.options().spool(), RetryTimer.DEFAULT_TIMEOUT_MS);
+    feed =
+        MasterFeed.begin(
+            master.endpoint(), context.options().spool(), RetryTimer.DEFAULT_TIMEOUT_MS);
     if (!feed.replicationId().equals(previous.replicationId())) {
       // The target may now hold the only copy of data that the source has lost.
       throw new ClusterException(
-          master.endpoint() + " has restarted or failed over; check its data and restart the import");
+          master.endpoint()
+              + " has restarted or failed over; check its data and restart the import");
     }
     if (context.options().replaces()) {
       context

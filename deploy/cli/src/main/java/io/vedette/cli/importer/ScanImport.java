@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Imports key by key from a source that does not allow replication, such as a managed service. Later
- * passes copy the keys that have changed meanwhile. Not thread-safe.
+ * Imports key by key from a source that does not allow replication, such as a managed service.
+ * Later passes copy the keys that have changed meanwhile. Not thread-safe.
  */
 final class ScanImport implements AutoCloseable {
   private static final int MAX_PASSES = 20;
@@ -50,7 +50,9 @@ final class ScanImport implements AutoCloseable {
     }
   }
 
-  /** Makes passes while the number of changes falls quickly; returns whether the last found none. */
+  /**
+   * Makes passes while the number of changes falls quickly; returns whether the last found none.
+   */
   boolean converge() {
     long previous = Long.MAX_VALUE;
     for (int i = 0; i < MAX_PASSES; i++) {
@@ -72,7 +74,8 @@ final class ScanImport implements AutoCloseable {
     changedKeys = 0;
     for (SourceMaster master : context.source().masters()) {
       ImportVerifier verifier =
-          new ImportVerifier(master.client(), context.target(), context.modules(), new ValueDigest(true));
+          new ImportVerifier(
+              master.client(), context.target(), context.modules(), new ValueDigest(true));
       for (int database : master.client().keyCounts().keySet()) {
         repair(master.client(), database, onBatch, keys -> verifier.different(database, keys));
       }
@@ -106,10 +109,12 @@ final class ScanImport implements AutoCloseable {
   }
 
   /** Returns those of the target's keys that belong to a master but do not exist there. */
-  private static List<DumpedKey> deleted(SourceMaster master, int database, List<String> targetKeys) {
+  private static List<DumpedKey> deleted(
+      SourceMaster master, int database, List<String> targetKeys) {
     List<String> keys = targetKeys.stream().filter(master::owns).toList();
     if (keys.isEmpty()
-        || KeyReader.askWithKeys(master.client(), database, "EXISTS", keys) instanceof Reply.Number(long count)
+        || KeyReader.askWithKeys(master.client(), database, "EXISTS", keys)
+                instanceof Reply.Number(long count)
             && count == keys.size()) {
       return List.of();
     }
@@ -127,12 +132,16 @@ final class ScanImport implements AutoCloseable {
     return deleted;
   }
 
+  /** Copies source code, which unlike FUNCTION DUMP does not depend on the RDB version. */
   private void copyFunctions() {
-    Reply dump = context.source().masters().getFirst().client().call("FUNCTION", "DUMP");
-    if (dump instanceof Reply.Text(String payload)) {
-      writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "RESTORE", payload, "REPLACE")));
-    } else if (!dump.text().contains("unknown command")) {
-      context.report("warning: function libraries are not imported: %s", dump.text());
+    Reply libraries =
+        context.source().masters().getFirst().client().call("FUNCTION", "LIST", "WITHCODE");
+    if (libraries instanceof Reply.Failure(String error) && !error.contains("unknown command")) {
+      context.report("warning: function libraries are not imported: %s", error);
+    }
+    for (Reply library : libraries.items()) {
+      String code = library.fields().get("library_code").text();
+      writer.executeIdempotent(0, Latin1.command(List.of("FUNCTION", "LOAD", "REPLACE", code)));
     }
   }
 

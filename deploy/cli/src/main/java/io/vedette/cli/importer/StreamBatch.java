@@ -63,7 +63,9 @@ final class StreamBatch {
     for (Write write : writes) {
       Reply result = results.get(write.index);
       if (result instanceof Reply.Failure
-          || result instanceof Reply.Number(long n) && n == 0 && TTL_COMMANDS.contains(write.name)) {
+          || result instanceof Reply.Number(long n)
+              && n == 0
+              && TTL_COMMANDS.contains(write.name)) {
         staleKeys.onFailed(write.keys);
         hasFailed = true;
       } else if (hasFailed) {

@@ -132,7 +132,8 @@ final class StreamRebuild {
 
   private void emit(Group group) {
     String read = Long.toString(Math.max(-1, group.entriesRead));
-    out.command("XGROUP", "CREATE", key, group.name, text(group.lastDelivered), "ENTRIESREAD", read);
+    out.command(
+        "XGROUP", "CREATE", key, group.name, text(group.lastDelivered), "ENTRIESREAD", read);
     for (String consumer : group.consumers) {
       out.command("XGROUP", "CREATECONSUMER", key, group.name, consumer);
     }

@@ -14,7 +14,8 @@ record TargetLimits(long maxArgumentBytes, long maxPayloadBytes) {
   private static final long MIN_LIMIT_BYTES = 1 << 20;
 
   static TargetLimits of(ReconnectingClient target) {
-    Reply limit = target.call("CONFIG", "GET", "proto-max-bulk-len").fields().get("proto-max-bulk-len");
+    Reply limit =
+        target.call("CONFIG", "GET", "proto-max-bulk-len").fields().get("proto-max-bulk-len");
     if (limit == null) {
       return new TargetLimits(RdbFormat.MAX_STRING_BYTES, MIN_LIMIT_BYTES);
     }

@@ -21,7 +21,9 @@ final class TargetPipeline implements Closeable {
   /** Stands for the reply to a command that may or may not have been executed. */
   static final Reply LOST = new Reply.Failure("UNKNOWN the connection was lost");
 
-  /** After this idle time, the target may have closed the connection (its timeout is 1 s or more). */
+  /**
+   * After this idle time, the target may have closed the connection (its timeout is 1 s or more).
+   */
   private static final int MAX_UNCHECKED_IDLE_MS = 500;
 
   /** The wait if fencing cannot be confirmed; longer than a proxy holds commands by default. */
@@ -156,12 +158,14 @@ final class TargetPipeline implements Closeable {
         && old.clientId instanceof Reply.Number(long id)) {
       RetryTimer retries = new RetryTimer();
       // A proxy lists a disconnected client until its commands have finished on the shards.
-      while (client.call("CLIENT", "LIST", "ID", Long.toString(id)) instanceof Reply.Text(String listed)) {
+      while (client.call("CLIENT", "LIST", "ID", Long.toString(id))
+          instanceof Reply.Text(String listed)) {
         if (listed.isEmpty()) {
           return;
         }
         Reply killed = client.call("CLIENT", "KILL", "ID", Long.toString(id));
-        retries.backOff(target + " keeps a lost connection open; CLIENT KILL replied " + killed.text());
+        retries.backOff(
+            target + " keeps a lost connection open; CLIENT KILL replied " + killed.text());
       }
     }
     for (int waitedMs = 0; waitedMs < UNCONFIRMED_FENCE_MS; waitedMs += MAX_UNCHECKED_IDLE_MS) {

@@ -102,7 +102,8 @@ final class TypedRead {
     }
     for (Reply entry : stream.get("entries").items()) {
       out.addEntry(
-          id(entry.items().get(0)), entry.items().get(1).items().stream().map(Reply::text).toList());
+          id(entry.items().get(0)),
+          entry.items().get(1).items().stream().map(Reply::text).toList());
     }
     out.finish(
         id(stream.get("last-generated-id")),

@@ -24,7 +24,9 @@ class CutoverTest {
   private long nowMs;
   private final Cutover cutover =
       new Cutover(
-          List.of(new Cutover.Master(Address.local(1), first), new Cutover.Master(Address.local(2), second)),
+          List.of(
+              new Cutover.Master(Address.local(1), first),
+              new Cutover.Master(Address.local(2), second)),
           () -> nowMs,
           log::add);
 
@@ -79,7 +81,9 @@ class CutoverTest {
     assertThat(second.settings)
         .isEqualTo(Map.of("min-replicas-to-write", "1000000", "min-replicas-max-lag", "10"));
     assertThat(second.isPaused).isFalse();
-    assertThat(log).hasSize(2).allMatch(line -> line.contains("CONFIG SET min-replicas-to-write 2 on"));
+    assertThat(log)
+        .hasSize(2)
+        .allMatch(line -> line.contains("CONFIG SET min-replicas-to-write 2 on"));
   }
 
   @Test
@@ -142,6 +146,7 @@ class CutoverTest {
     second.afterCommand = text -> first.denied = text.startsWith("INFO") ? "CONFIG" : first.denied;
     assertThatThrownBy(() -> cutover.run(() -> true, TARGET)).isInstanceOf(ClusterException.class);
     assertThat(second.settings).isEqualTo(FakeMaster.ORIGINAL);
-    assertThat(log.getLast()).contains("may still reject writes", "min-replicas-to-write 2 on 127.0.0.1:1");
+    assertThat(log.getLast())
+        .contains("may still reject writes", "min-replicas-to-write 2 on 127.0.0.1:1");
   }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs {@link StreamImport} and {@link StaleKeys} between two model servers, with a lagging stream
- * and a target that loses commands and replies. Every value is a list, so a lost or duplicated write
- * stays visible.
+ * and a target that loses commands and replies. Every value is a list, so a lost or duplicated
+ * write stays visible.
  */
 class ExactlyOnceSimTest {
   private static final int SEEDS = Integer.getInteger("import.sim.seeds", 100);
@@ -36,7 +36,8 @@ class ExactlyOnceSimTest {
       Key key = new Key(database, command.size() > 1 ? command.get(1) : "");
       Key second = new Key(database, command.size() > 2 ? command.get(2) : "");
       List<String> list = values.getOrDefault(key, List.of());
-      if (list.isEmpty() && Set.of("LMOVE", "RENAME", "COPY", "MOVE").contains(command.getFirst())) {
+      if (list.isEmpty()
+          && Set.of("LMOVE", "RENAME", "COPY", "MOVE").contains(command.getFirst())) {
         return false;
       }
       switch (command.getFirst()) {
@@ -53,7 +54,9 @@ class ExactlyOnceSimTest {
           return !values.containsKey(moved) && values.put(moved, values.remove(key)) == null;
         }
         case "SORT" ->
-            put(new Key(database, command.get(5)), values.getOrDefault(new Key(database, "k0"), list));
+            put(
+                new Key(database, command.get(5)),
+                values.getOrDefault(new Key(database, "k0"), list));
         case "FLUSHDB" -> values.keySet().removeIf(each -> each.database() == database);
         case "SWAPDB" -> {
           Map<Key, List<String>> before = Map.copyOf(values);
@@ -66,7 +69,9 @@ class ExactlyOnceSimTest {
     }
 
     private void append(Key key, String element) {
-      put(key, Stream.concat(values.getOrDefault(key, List.of()).stream(), Stream.of(element)).toList());
+      put(
+          key,
+          Stream.concat(values.getOrDefault(key, List.of()).stream(), Stream.of(element)).toList());
     }
 
     void put(Key key, List<String> value) {

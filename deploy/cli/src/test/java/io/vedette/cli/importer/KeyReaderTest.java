@@ -30,7 +30,8 @@ class KeyReaderTest {
             "HGETALL", texts("a", "1", "b", "2"),
             "HPEXPIRETIME", new Reply.Many(List.of(new Reply.Number(-1), new Reply.Number(77))),
             "ZRANGE", texts("a", "-inf", "b", "1e+20"));
-    return (_, commands) -> commands.stream().map(command -> replies.get(command.getFirst())).toList();
+    return (_, commands) ->
+        commands.stream().map(command -> replies.get(command.getFirst())).toList();
   }
 
   private static List<String> commandsFor(String type) throws RdbException {
@@ -43,7 +44,8 @@ class KeyReaderTest {
 
   @Test
   void anUnknownEncodingIsReadWithTheCommandsOfItsType() throws RdbException {
-    assertThat(commandsFor("hash")).containsExactly("HSET k a 1", "HSET k b 2", "HPEXPIREAT k 77 FIELDS 1 b");
+    assertThat(commandsFor("hash"))
+        .containsExactly("HSET k a 1", "HSET k b 2", "HPEXPIREAT k 77 FIELDS 1 b");
     assertThat(commandsFor("zset")).containsExactly("ZADD k -inf a", "ZADD k 1.0E20 b");
   }
 

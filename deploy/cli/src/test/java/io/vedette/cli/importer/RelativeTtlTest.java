@@ -13,7 +13,9 @@ class RelativeTtlTest {
   private static String adjusted(String text, OptionalLong ageMs) {
     byte[][] command = Latin1.command(List.of(text.split(" ")));
     byte[][] result = RelativeTtl.adjust(Latin1.lowerCase(command[0]), command, () -> ageMs);
-    return result == null ? null : Arrays.stream(result).map(Latin1::text).collect(Collectors.joining(" "));
+    return result == null
+        ? null
+        : Arrays.stream(result).map(Latin1::text).collect(Collectors.joining(" "));
   }
 
   @Test
@@ -34,7 +36,12 @@ class RelativeTtlTest {
   @Test
   void otherCommandsNeedNoAge() {
     for (String command :
-        List.of("SET k ex", "SET k v PXAT 9", "PEXPIREAT k 9", "RESTORE k 0 p", "RESTORE k 9 p ABSTTL")) {
+        List.of(
+            "SET k ex",
+            "SET k v PXAT 9",
+            "PEXPIREAT k 9",
+            "RESTORE k 0 p",
+            "RESTORE k 9 p ABSTTL")) {
       assertThat(adjusted(command, OptionalLong.empty())).isEqualTo(command);
     }
   }

@@ -38,7 +38,8 @@ class StreamImportTest {
       for (byte[][] command : commands) {
         String text = Arrays.stream(command).map(Latin1::text).collect(Collectors.joining(" "));
         int queued = sent.size() - 1 - sent.lastIndexOf("MULTI");
-        replies.add(text.equals("EXEC") ? new Reply.Many(Collections.nCopies(queued, reply)) : reply);
+        replies.add(
+            text.equals("EXEC") ? new Reply.Many(Collections.nCopies(queued, reply)) : reply);
         if (!text.equals(selected)) {
           sent.add(text);
         }
@@ -182,19 +183,27 @@ class StreamImportTest {
 
   @Test
   void anArgumentAboveTheTargetsLimitIsNotSent() throws Exception {
-    assertThat(copied(REFUSED, "SET a 1", "RESTORE b 0 " + "x".repeat(21))).containsExactly("SET a 1");
+    assertThat(copied(REFUSED, "SET a 1", "RESTORE b 0 " + "x".repeat(21)))
+        .containsExactly("SET a 1");
     assertThat(staleKeys.beginRound(0)).containsExactly(new Key(0, "b"));
   }
 
   @Test
   void functionsAreLoadedIdempotently() throws Exception {
-    assertThat(copied(REFUSED, "FUNCTION LOAD code", "FUNCTION RESTORE p APPEND", "FUNCTION RESTORE p FLUSH"))
-        .containsExactly("FUNCTION LOAD REPLACE code", "FUNCTION RESTORE p REPLACE", "FUNCTION RESTORE p FLUSH");
+    assertThat(
+            copied(
+                REFUSED,
+                "FUNCTION LOAD code",
+                "FUNCTION RESTORE p APPEND",
+                "FUNCTION RESTORE p FLUSH"))
+        .containsExactly(
+            "FUNCTION LOAD REPLACE code", "FUNCTION RESTORE p REPLACE", "FUNCTION RESTORE p FLUSH");
   }
 
   @Test
   void aSwapWithAnUnknownResultNeedsANewSnapshot() {
     reply = TargetPipeline.LOST;
-    assertThatThrownBy(() -> copied(REFUSED, "SWAPDB 0 1")).isInstanceOf(ResyncRequiredException.class);
+    assertThatThrownBy(() -> copied(REFUSED, "SWAPDB 0 1"))
+        .isInstanceOf(ResyncRequiredException.class);
   }
 }

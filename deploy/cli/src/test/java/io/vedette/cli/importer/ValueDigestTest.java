@@ -25,7 +25,8 @@ class ValueDigestTest {
   }
 
   private static DumpedKey dumped(int type, Consumer<RdbWriter> value) {
-    return new DumpedKey("k", new DumpedKey.Payload(DumpPayload.of(type, value)), DumpedKey.Expiry.NEVER);
+    return new DumpedKey(
+        "k", new DumpedKey.Payload(DumpPayload.of(type, value)), DumpedKey.Expiry.NEVER);
   }
 
   private static void write(RdbWriter out, String text) {
@@ -56,7 +57,6 @@ class ValueDigestTest {
 
   @Test
   void timesOfFieldsCount() {
-    assertThat(new ValueDigest(false).areEqual(expiringField(1000), expiringField(2000)))
-        .isFalse();
+    assertThat(new ValueDigest(false).areEqual(expiringField(1000), expiringField(2000))).isFalse();
   }
 }

@@ -29,17 +29,30 @@ class VerificationSampleTest {
   @Test
   void aSkippedKeyIsNotCountedAsAMatch() {
     Map<String, Reply> module =
-        Map.of("DUMP", new Reply.Text("\7"), "TYPE", new Reply.Text("json"), "PTTL", new Reply.Number(-1));
-    Map<String, Reply> missing = Map.of("TYPE", new Reply.Text("none"), "PTTL", new Reply.Number(-2));
+        Map.of(
+            "DUMP",
+            new Reply.Text("\7"),
+            "TYPE",
+            new Reply.Text("json"),
+            "PTTL",
+            new Reply.Number(-1));
+    Map<String, Reply> missing =
+        Map.of("TYPE", new Reply.Text("none"), "PTTL", new Reply.Number(-2));
     ImportVerifier verifier =
-        new ImportVerifier(replying(module), replying(missing), new ModuleData(true, Set.of()), new ValueDigest(false));
+        new ImportVerifier(
+            replying(module),
+            replying(missing),
+            new ModuleData(true, Set.of()),
+            new ValueDigest(false));
     assertThat(verifier.different(0, List.of("document"))).isEmpty();
     assertThat(verifier.skippedKeys()).isEqualTo(1);
   }
 
   private static CommandChannel replying(Map<String, Reply> replies) {
     return (_, commands) ->
-        commands.stream().map(command -> replies.getOrDefault(command.getFirst(), new Reply.Nil())).toList();
+        commands.stream()
+            .map(command -> replies.getOrDefault(command.getFirst(), new Reply.Nil()))
+            .toList();
   }
 
   @Test

@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * A TCP relay on the loopback interface that disturbs connections when given text passes through it,
- * in either direction. Its rules must be set before the first client connects.
+ * A TCP relay on the loopback interface that disturbs connections when given text passes through
+ * it, in either direction. Its rules must be set before the first client connects.
  */
 final class FaultyRelay implements AutoCloseable {
   private final ServerSocket listener;
@@ -45,7 +45,9 @@ final class FaultyRelay implements AutoCloseable {
     return Address.local(listener.getLocalPort());
   }
 
-  /** Closes the connection the next times that the text passes, after forwarding part of the data. */
+  /**
+   * Closes the connection the next times that the text passes, after forwarding part of the data.
+   */
   FaultyRelay cutAt(String text, int times) {
     cutsLeft.put(text, new AtomicInteger(times));
     return this;

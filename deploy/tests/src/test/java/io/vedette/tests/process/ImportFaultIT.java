@@ -68,7 +68,9 @@ class ImportFaultIT {
 
   private static void assertSame(RespClient source, RespClient target, String command)
       throws IOException {
-    assertThat(target.require(command.split(" "))).as(command).isEqualTo(source.require(command.split(" ")));
+    assertThat(target.require(command.split(" ")))
+        .as(command)
+        .isEqualTo(source.require(command.split(" ")));
   }
 
   private static void switchUnderLoad(
@@ -81,7 +83,6 @@ class ImportFaultIT {
     try (RespClient source = redis.connect()) {
       await().atMost(WAIT_TIMEOUT).until(() -> source.call("EXISTS", "list7").text().equals("1"));
       String output = requireImport(from.address(), to.address(), options);
-      System.out.println(output); // DEBUG
       load.join();
       assertThat(from.cutsLeft() + to.cutsLeft()).as(output).isZero();
       assertSame(source, target, "DBSIZE");

@@ -610,8 +610,8 @@ public final class ProxySession implements Requester {
 
   /**
    * Handles the closed connection as {@link #onClosed()} does, and keeps the client in CLIENT LIST
-   * until its last command has finished. A client that reconnects can thus find out when the commands
-   * of its previous connection can no longer take effect.
+   * until its last command has finished. A client that reconnects can thus find out when the
+   * commands of its previous connection can no longer take effect.
    */
   public void onClosed(ClientRegistry registry) {
     registry.onDisconnected(info);
