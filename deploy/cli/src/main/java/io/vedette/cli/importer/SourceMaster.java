@@ -17,7 +17,7 @@ final class SourceMaster implements StreamImport.Source, AutoCloseable {
   private final ReconnectingClient client;
   private final BitSet slots;
   private final boolean isOnlyMaster;
-  private final OffsetTimeline timeline = new OffsetTimeline();
+  private final WriteTimeline timeline = new WriteTimeline();
 
   /** Samples the replication offset; null unless the master replicates relative TTLs. */
   private volatile ReconnectingClient sampler;

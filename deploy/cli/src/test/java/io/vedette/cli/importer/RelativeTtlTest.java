@@ -48,7 +48,7 @@ class RelativeTtlTest {
 
   @Test
   void theAgeOfAWriteIsKnownOnlyBetweenCloseSamples() {
-    OffsetTimeline timeline = new OffsetTimeline();
+    WriteTimeline timeline = new WriteTimeline();
     timeline.record(100, 0, 1);
     timeline.record(100, 4_950, 4_951);
     timeline.record(200, 5_000, 5_001);

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * not tell when it was executed, because the master holds the stream back during a snapshot.
  * Thread-safe.
  */
-final class OffsetTimeline {
+final class WriteTimeline {
   /** If two samples are further apart, the time of a write between them counts as unknown. */
   private static final int MAX_UNCERTAINTY_MS = 1_000;
 
