@@ -81,7 +81,9 @@ class ImportFaultIT {
     CompletableFuture<Void> load =
         CompletableFuture.runAsync(() -> writeUntilRejected(redis), Thread::startVirtualThread);
     try (RespClient source = redis.connect()) {
-      await().atMost(WAIT_TIMEOUT).until(() -> source.call("EXISTS", "counter7").text().equals("1"));
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .until(() -> source.call("EXISTS", "counter7").text().equals("1"));
       String output = requireImport(from.address(), to.address(), options);
       load.join();
       assertThat(from.cutsLeft() + to.cutsLeft()).as(output).isZero();
