@@ -15,6 +15,7 @@ public final class ClientRegistry {
   private final ConcurrentSkipListMap<Long, ProxyClientInfo> clients =
       new ConcurrentSkipListMap<>();
   private final AtomicInteger count = new AtomicInteger();
+  private final AtomicInteger disconnected = new AtomicInteger();
   private final AtomicLong lastId = new AtomicLong();
   private long idsFrom;
   private final ProxyMonitors monitors = new ProxyMonitors();
@@ -59,11 +60,16 @@ public final class ClientRegistry {
     clients.put(client.id(), client);
   }
 
-  public void leave(ProxyClientInfo client) {
+  /** Frees the client's place. It stays listed until it is {@linkplain #remove removed}. */
+  void onDisconnected(ProxyClientInfo client) {
     monitors.remove(client);
-    if (clients.remove(client.id()) != null) {
-      count.decrementAndGet();
-    }
+    count.decrementAndGet();
+    disconnected.incrementAndGet();
+  }
+
+  void remove(ProxyClientInfo client) {
+    disconnected.decrementAndGet();
+    clients.remove(client.id());
   }
 
   /** Those among them that watch the others. */
@@ -82,15 +88,18 @@ public final class ClientRegistry {
   }
 
   ProxyClientInfo find(long id) {
-    return clients.get(id);
+    ProxyClientInfo client = clients.get(id);
+    return client == null || client.isGone() ? null : client;
   }
 
+  /** Returns the connected clients, and the disconnected ones whose commands are still running. */
   public Collection<ProxyClientInfo> all() {
     return clients.values();
   }
 
+  /** Returns the number of connected clients. */
   public int count() {
-    return clients.size();
+    return clients.size() - disconnected.get();
   }
 
   /** Connections accepted since the start. */
