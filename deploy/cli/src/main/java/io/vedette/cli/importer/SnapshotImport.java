@@ -124,6 +124,7 @@ final class SnapshotImport implements RdbPayloadVisitor {
   }
 
   /** Warns once about each kind of data that Vedette does not keep. */
+  @Override
   public void skipped(Slice key, String what) {
     if (reportedOmissions.add(what)) {
       log.accept("warning: Vedette does not keep " + what + ", first found in key '" + key + "'");
