@@ -150,7 +150,7 @@ public final class CommandPreconditions {
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }
-    if (writes || session.proxy() != null && runsWritableScript(spec, executed)) {
+    if (writes || session.proxy() != null && runsScript(spec, executed) && !spec.has(CommandFlag.READONLY)) {
       // A proxy can resend only a request that was refused as a whole, so such a refusal must come
       // before a script starts. Any other refusal reaches the script at its first write.
       String refusal = copy.writeRefusal(session);
@@ -170,7 +170,10 @@ public final class CommandPreconditions {
         return refusal;
       }
     }
-    if (!spec.has(CommandFlag.STALE) || executed != null && !executed.allHave(CommandFlag.STALE)) {
+    // On a replica, a script's own flags decide whether it may read stale data.
+    if (!spec.has(CommandFlag.STALE)
+        || executed != null && !executed.allHave(CommandFlag.STALE)
+        || runsScript(spec, executed) && !copy.isReplica()) {
       String refusal = copy.readRefusal(session);
       if (refusal != null) {
         return refusal;
@@ -189,9 +192,8 @@ public final class CommandPreconditions {
     return allowed ? null : LOADING;
   }
 
-  private static boolean runsWritableScript(CommandSpec spec, Transaction executed) {
-    return (executed != null ? executed.runsScript() : spec.runsScript())
-        && !spec.has(CommandFlag.READONLY);
+  private static boolean runsScript(CommandSpec spec, Transaction executed) {
+    return executed != null ? executed.runsScript() : spec.runsScript();
   }
 
   /** Whether the command may allocate memory. Queuing any command in a transaction does. */

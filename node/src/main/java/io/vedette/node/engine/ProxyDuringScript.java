@@ -31,7 +31,15 @@ final class ProxyDuringScript {
           "punsubscribe",
           "sunsubscribe");
 
+  private static final Set<String> WAITS =
+      Set.of("vedette|block", "vedette|await", "vedette|wait", "vedette|waitaof");
+
   private ProxyDuringScript() {}
+
+  /** Whether a command starts a wait whose end is reported in a push frame. */
+  static boolean startsWait(CommandSpec spec) {
+    return spec.isInternal() && WAITS.contains(spec.name());
+  }
 
   /** Whether a command belongs to a proxy's connection setup, which runs during a script. */
   static boolean isConnectionSetup(Session session, CommandSpec spec) {

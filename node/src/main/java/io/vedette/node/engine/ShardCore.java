@@ -165,6 +165,7 @@ public final class ShardCore {
   private boolean execute(ClientInputQueue client, boolean inTurn) {
     Session session = client.session();
     CommandBatch batch;
+    boolean hasStartedWait = false;
     session.postponed(false);
     while (!client.isBlocked() && (batch = client.current()) != null) {
       if (client.nextCommand() == batch.size()) {
@@ -191,6 +192,13 @@ public final class ShardCore {
         flush(client);
         continue;
       }
+      if (hasStartedWait && spec != null && spec.runsScript()) {
+        // The wait may end while the script is paused, and its end must not overtake its start.
+        hasStartedWait = false;
+        flush(client);
+        continue;
+      }
+      hasStartedWait |= spec != null && ProxyDuringScript.startsWait(spec);
       if (spec != null
           && spec.runsScript()
           && !inTurn

@@ -64,6 +64,27 @@ class ProxiedScriptsTest {
     assertThat(proxy.send(WRITE)).startsWith("-" + refusal).isEqualTo(direct.send(WRITE));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {READ, "EVAL_RO \"return redis.call('get', 'k')\" 0"})
+  void aMasterThatRefusesReadsRefusesScriptsToo(String script) {
+    direct.send("MULTI\r\n" + script);
+    rig.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
+    rig.state.readRefusal = "MASTERDOWN No lease.";
+
+    assertThat(proxy.send(script)).isEqualTo("-MASTERDOWN No lease.");
+    assertThat(direct.send("EXEC")).startsWith("-EXECABORT");
+    assertThat(direct.send(script)).isEqualTo("-MASTERDOWN No lease.");
+  }
+
+  /** The wait may end while the script is paused, and the proxy ignores an end without a start. */
+  @Test
+  void theStartOfAWaitIsSentBeforeAScriptRuns() {
+    rig.commands.register("vedette|wait", x -> x.reply().simple("WAITING"));
+
+    assertThat(proxy.send("VEDETTE WAIT 1 1 100\r\n" + ENDLESS)).isEqualTo("+WAITING");
+    assertThat(rig.isScriptPaused()).isTrue();
+  }
+
   @Test
   void aScriptThatMayWriteDoesNotStartIfTheProxyWillResendIt() {
     rig.state.writeRefusal = "READONLY No lease.";
