@@ -2,7 +2,9 @@ package io.vedette.control.wire;
 
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,9 +29,6 @@ public final class PeerQueries {
   /** Of questions without an answer yet; more are refused. */
   static final int MAX_OPEN = 256;
 
-  /** The ID of every poll. The IDs of other questions start at 1. */
-  private static final long POLL_ID = -1;
-
   private final Executor thread;
   private final BiConsumer<Endpoint, byte[]> sender;
   private final Map<String, Function<String, CompletionStage<String>>> subjects =
@@ -41,6 +40,12 @@ public final class PeerQueries {
 
   /** Belongs to the wire's thread, as the next. */
   private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
+
+  /**
+   * A poll of the peer at index i has the ID -1 - i; other questions have positive IDs. The sender
+   * of a reply may be known under another name than the one that was polled.
+   */
+  private final List<Endpoint> polled = new ArrayList<>();
 
   private long lastId;
   private BiConsumer<Endpoint, Optional<String>> pollListener = (_, _) -> {};
@@ -123,7 +128,10 @@ public final class PeerQueries {
    */
   void poll(Endpoint peer, String subject, BiConsumer<Endpoint, Optional<String>> listener) {
     pollListener = listener;
-    sender.accept(peer, ControlFrames.question(POLL_ID, subject, ""));
+    if (!polled.contains(peer)) {
+      polled.add(peer);
+    }
+    sender.accept(peer, ControlFrames.question(-1 - polled.indexOf(peer), subject, ""));
   }
 
   /** A peer asks or answers. On the wire's thread. */
@@ -135,8 +143,8 @@ public final class PeerQueries {
     }
     boolean isAnswer = in.readBoolean();
     String text = in.readString();
-    if (id == POLL_ID) {
-      pollListener.accept(from, isAnswer ? Optional.of(text) : Optional.empty());
+    if (id < 0 && id >= -polled.size()) {
+      pollListener.accept(polled.get((int) (-1 - id)), isAnswer ? Optional.of(text) : Optional.empty());
       return;
     }
     CompletableFuture<String> asked = open.remove(id);

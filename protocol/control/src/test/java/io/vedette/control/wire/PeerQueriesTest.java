@@ -58,6 +58,15 @@ class PeerQueriesTest {
   }
 
   @Test
+  void aPollReplyIsCreditedToTheAddressThatWasPolled() {
+    Endpoint alias = new Endpoint("sentinel.example", 7000);
+    List<Endpoint> replied = new ArrayList<>();
+    asking.poll(alias, "peers", (peer, _) -> replied.add(peer));
+    asking.poll(THERE, "peers", (peer, _) -> replied.add(peer));
+    assertThat(replied).containsExactly(alias, THERE);
+  }
+
+  @Test
   void aPollReportsErrorRepliesAndIsNotLimited() {
     List<Optional<String>> replies = new ArrayList<>();
     isCut = true;
