@@ -19,6 +19,9 @@ import java.util.Locale;
 record JoinedConfiguration(SharedConfiguration theirs, String host, Path directory, String name) {
   private static final String ANYWHERE = "bind * -::*";
 
+  /** Directives that only the operator can adapt to the new host. They are commented out. */
+  private static final String EXTERNAL_ADDRESS = "cluster-announce-";
+
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     boolean isAnnounced = HostNames.isAddress(host);
@@ -32,7 +35,7 @@ record JoinedConfiguration(SharedConfiguration theirs, String host, Path directo
           isAnnounced = true;
         }
         case "bind" -> lines.add(bind(words));
-        default -> lines.add(moved(line));
+        default -> lines.add(directive.startsWith(EXTERNAL_ADDRESS) ? "# " + line : moved(line));
       }
     }
     if (!isAnnounced) {

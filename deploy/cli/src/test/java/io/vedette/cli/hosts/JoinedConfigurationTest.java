@@ -40,6 +40,12 @@ class JoinedConfigurationTest {
   }
 
   @Test
+  void theOtherHostsExternalAddressIsNotCopied() {
+    assertThat(joined("10.0.0.4", "10.0.0.1", "cluster-announce-ip 192.0.2.1", "maxmemory 4gb"))
+        .containsExactly("# cluster-announce-ip 192.0.2.1", "maxmemory 4gb");
+  }
+
+  @Test
   void aNameIsAnnounced() {
     assertThat(joined("db4", "db1", "bind * -::*", "announce-host db1"))
         .containsExactly("bind * -::*", "announce-host db4");

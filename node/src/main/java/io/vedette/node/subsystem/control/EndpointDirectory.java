@@ -54,6 +54,12 @@ public final class EndpointDirectory {
     if (!address.equals(AnnouncedAddress.NONE) && ownAddress().isEmpty()) {
       return "cluster-announce-* has no effect until cluster-clients is yes";
     }
+    for (Shard shard : topology.shards()) {
+      if (shard.copy(ownNode).filter(copy -> isAmbiguous(shard, copy)).isPresent()) {
+        return "Another node announces the same address, so clients get the internal addresses;"
+            + " give each node its own cluster-announce-ip or cluster-announce-port";
+      }
+    }
     int base = Math.max(address.portBase(), address.tlsPortBase());
     return base + topology.shards().size() - 1 <= ClusterDirectives.MAX_PORT
         ? ""
@@ -100,9 +106,7 @@ public final class EndpointDirectory {
   public ClientEndpoint endpoint(
       Topology topology, Shard shard, CopyLocation copy, Session client) {
     AnnouncedAddress announced =
-        copy.node().equals(ownNode)
-            ? ClusterDirectives.address(config)
-            : addresses.getOrDefault(copy.node(), AnnouncedAddress.NONE);
+        isAmbiguous(shard, copy) ? AnnouncedAddress.NONE : announcedBy(copy);
     boolean usesIpv6 = !announced.ipv6().isEmpty() && client.remoteAddress().startsWith("[");
     String ip = usesIpv6 ? announced.ipv6() : announced.ip();
     String hostname = announced.hostname();
@@ -122,6 +126,31 @@ public final class EndpointDirectory {
         plainPort,
         tlsPort,
         announced.busPort() == 0 ? copy.control().port() : announced.busPort());
+  }
+
+  private AnnouncedAddress announcedBy(CopyLocation copy) {
+    return copy.node().equals(ownNode)
+        ? ClusterDirectives.address(config)
+        : addresses.getOrDefault(copy.node(), AnnouncedAddress.NONE);
+  }
+
+  /**
+   * Whether another copy of the shard announces the same host and port. A replica would then
+   * redirect clients to itself.
+   */
+  private boolean isAmbiguous(Shard shard, CopyLocation copy) {
+    AnnouncedAddress address = announcedBy(copy);
+    if (address.ip().isEmpty() && address.hostname().isEmpty()) {
+      return false;
+    }
+    for (CopyLocation other : shard.copies()) {
+      if (!other.node().equals(copy.node())
+          && announcedBy(other).equals(address)
+          && (address.portBase() != 0 || other.endpoint().port() == copy.endpoint().port())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static int port(int base, Topology topology, Shard shard, int fallback) {

@@ -217,6 +217,18 @@ class ClusterRepliesTest {
     assertThat(written(ClusterReplies::slots)).contains("192.0.2.2 :300", "192.0.2.1 :101");
   }
 
+  /** Otherwise, a replica would redirect clients to itself. */
+  @Test
+  void anAddressThatTwoCopiesAnnounceIsNotUsed() throws Exception {
+    set("cluster-clients yes cluster-announce-ip 192.0.2.1");
+    report(new AnnouncedAddress("192.0.2.1", "", "", 0, 0, 0));
+    assertThat(replies.nodes(5)).contains(" 10.0.0.1:1@9", " host-b:1@9").doesNotContain("192.0.2");
+    assertThat(directory.ownAddressWarning(map.topology())).contains("same address");
+    report(new AnnouncedAddress("192.0.2.1", "", "", 200, 0, 0));
+    assertThat(replies.nodes(5)).contains(" 192.0.2.1:1@9", " 192.0.2.1:200@9");
+    assertThat(directory.ownAddressWarning(map.topology())).isEmpty();
+  }
+
   @Test
   void thePreferredEndpointComesFirstAndTheOtherNamesAreMetadata() throws Exception {
     report(new AnnouncedAddress("192.0.2.2", "", "b.example", 0, 0, 0));
