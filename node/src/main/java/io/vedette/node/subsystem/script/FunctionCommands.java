@@ -8,6 +8,7 @@ import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.glob.Glob;
+import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
@@ -71,9 +72,17 @@ final class FunctionCommands {
       }
       replace = true;
     }
-    String name = functions.load(x.copy(last), replace);
+    String name = functions.load(x.copy(last), replace || isReplicated(x));
     x.markChanged();
     x.reply().bulk(name);
+  }
+
+  /**
+   * A replicated command has succeeded on its master, so a library of the same name is obsolete.
+   * Earlier releases overwrite a library that they cannot compile, even without REPLACE.
+   */
+  private static boolean isReplicated(Execution x) {
+    return x.session().kind() == ClientKind.MASTER;
   }
 
   private void delete(Execution x) {
@@ -179,7 +188,7 @@ final class FunctionCommands {
     } catch (RdbException e) {
       throw new CommandError("ERR " + e.getMessage());
     }
-    functions.restore(sources, flush, replace);
+    functions.restore(sources, flush, replace || isReplicated(x));
     x.markChanged();
     if (DumpPayload.version(x.bytes(), x.offset(2), x.length(2)) > RdbFormat.WRITTEN_VERSION) {
       // Redis replicas and earlier releases reject a payload whose version they do not know.

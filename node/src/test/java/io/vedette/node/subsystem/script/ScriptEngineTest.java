@@ -8,6 +8,7 @@ import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.ProxySocket;
+import io.vedette.store.command.ClientKind;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -396,6 +397,16 @@ class ScriptEngineTest {
     assertThat(client.send("FUNCTION DELETE lib")).isEqualTo("+OK");
     assertThat(rig.keyspace.libraries().names()).isEmpty();
     assertThat(warnings).hasSize(1);
+  }
+
+  /** Earlier releases overwrite a library that they cannot compile, even without REPLACE. */
+  @Test
+  void aReplicatedFunctionLoadReplacesALibraryOfTheSameName() {
+    rig.keyspace.libraries().put("lib", "#!js name=lib\n".getBytes(StandardCharsets.US_ASCII));
+    ShardRig.Connection master = rig.connect();
+    master.client.session().kind(ClientKind.MASTER);
+    send(master, "FUNCTION", "LOAD", LIBRARY);
+    assertThat(client.send("FCALL f 0 x")).isEqualTo("$1 x");
   }
 
   @Test
