@@ -167,7 +167,7 @@ public final class CommandInvoker {
     writing = spec.isWrite();
     boolean isGuarded = guard.isNeeded(spec);
     if (isGuarded) {
-      guard.enter(session);
+      guard.enter(session, spec);
     }
     try {
       commands.handler(spec).execute(x);

@@ -33,7 +33,7 @@ public record TransactionHooks(Admission admission, Guard guard, Rollback rollba
     boolean isNeeded(CommandSpec spec);
 
     /** Guards a client's command until {@link #exit}. */
-    void enter(Session client);
+    void enter(Session client, CommandSpec spec);
 
     /** Stops guarding. */
     void exit();

@@ -212,8 +212,8 @@ class ScriptsIT {
     assertThat(client.call("LLEN", "own").text()).isEqualTo("1");
     client.require("EVAL", push + "redis.call('select', 1) " + read, "1", "own");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
-    Reply refused = client.call("EVAL", push + "return redis.call('keys', '*')", "1", "own");
-    assertThat(refused.text()).startsWith("ERR KEYS in a script");
+    Reply refused = client.call("EVAL", push + "return redis.call('randomkey')", "1", "own");
+    assertThat(refused.text()).startsWith("ERR RANDOMKEY in a script");
     assertThat(client.call("LLEN", "own").text()).isEqualTo("2");
   }
 }

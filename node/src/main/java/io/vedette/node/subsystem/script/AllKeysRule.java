@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.node.engine.CopyState;
+import io.vedette.node.subsystem.transaction.KeyQuery;
+import io.vedette.node.subsystem.transaction.SpeculativeExecution;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.resp.CommandBatch;
@@ -9,36 +11,82 @@ import io.vedette.protocol.slot.Slots;
 import java.util.Locale;
 
 /**
- * Refuses {@code KEYS}, {@code FLUSHDB} and the like in a script that came through a proxy. The
- * script runs on one shard and would silently miss the keys of the others.
+ * Tells the transaction what {@code KEYS}, {@code FLUSHDB} and the like need from the other shards,
+ * in a script that came through a proxy. On its own shard alone, the script would miss their keys.
  */
 final class AllKeysRule {
   private static final String GLOB_CHARACTERS = "*?[\\";
 
-  private AllKeysRule() {}
+  /** A cursor is valid on one shard only, and the next call may have another coordinator. */
+  private static final String FOREIGN_CURSOR =
+      "ERR With several shards, SCAN in a script must start at cursor 0, so the script was not"
+          + " executed. Run the whole iteration in one script, or run SCAN outside the script.";
 
-  /** Returns the error for the first command of the batch, or null if it may run. */
-  static String refusal(CopyState copy, CommandSpec spec, CommandBatch words) {
-    if (copy.ownsAllSlots() || !spec.isForAllKeys() || matchesOwnKeysOnly(copy, spec, words)) {
-      return null;
+  private final CopyState copy;
+  private final SpeculativeExecution speculation;
+  private boolean hasStartedScan;
+
+  AllKeysRule(CopyState copy, SpeculativeExecution speculation) {
+    this.copy = copy;
+    this.speculation = speculation;
+  }
+
+  void onScriptStarted() {
+    hasStartedScan = false;
+  }
+
+  /** Dooms the run unless the first command of the batch can give the result of one server. */
+  void check(CommandSpec spec, CommandBatch words, int database) {
+    if (!speculation.isRetryable() || copy.ownsAllSlots() || !spec.isForAllKeys()) {
+      return;
     }
-    return "ERR "
-        + spec.name().toUpperCase(Locale.ROOT)
-        + " in a script would see only one of the database's shards, so the script had no effect."
-        + " Send the command outside the script.";
+    switch (spec.name()) {
+      case "keys" -> {
+        if (!matchesOwnKeysOnly(argument(words, 1))) {
+          speculation.require(new KeyQuery(database, argument(words, 1)));
+        }
+      }
+      case "scan" -> checkScan(words, database);
+      // A flush needs only the locks, which the cheapest query brings.
+      case "dbsize", "flushdb", "flushall" -> speculation.require(new KeyQuery(database, null));
+      default ->
+          speculation.fail(
+              "ERR "
+                  + spec.name().toUpperCase(Locale.ROOT)
+                  + " in a script is not supported with several shards, so the script was not"
+                  + " executed. Send the command outside the script.");
+    }
+  }
+
+  private void checkScan(CommandBatch words, int database) {
+    String pattern = "*";
+    for (int i = 2; i + 1 < words.argumentCount(0); i += 2) {
+      pattern = KeyPosition.isWord(words, 0, i, "MATCH") ? argument(words, i + 1) : pattern;
+    }
+    if (matchesOwnKeysOnly(pattern)) {
+      return;
+    }
+    hasStartedScan |= argument(words, 1).equals("0");
+    if (hasStartedScan) {
+      speculation.require(new KeyQuery(database, pattern));
+    } else {
+      speculation.fail(FOREIGN_CURSOR);
+    }
+  }
+
+  /** Returns a command's reply, with the keys of the other shards added to that of DBSIZE. */
+  Object complete(CommandSpec spec, int database, Object reply) {
+    return speculation.hasAllShards() && spec.name().equals("dbsize") && reply instanceof Double own
+        ? (Object) (own + speculation.uncountedKeys(database))
+        : reply;
+  }
+
+  private static String argument(CommandBatch words, int index) {
+    return RespArrayBuilder.text(words.bytes(), words.offset(0, index), words.length(0, index));
   }
 
   /** A hash tag before the first wildcard confines a pattern to one slot. */
-  private static boolean matchesOwnKeysOnly(CopyState copy, CommandSpec spec, CommandBatch words) {
-    int argument = spec.name().equals("keys") ? 1 : 0;
-    for (int i = 2; spec.name().equals("scan") && i + 1 < words.argumentCount(0); i += 2) {
-      argument = KeyPosition.isWord(words, 0, i, "MATCH") ? i + 1 : argument;
-    }
-    if (argument == 0) {
-      return false;
-    }
-    int offset = words.offset(0, argument);
-    String pattern = RespArrayBuilder.text(words.bytes(), offset, words.length(0, argument));
+  private boolean matchesOwnKeysOnly(String pattern) {
     int literal = 0;
     while (literal < pattern.length() && GLOB_CHARACTERS.indexOf(pattern.charAt(literal)) < 0) {
       literal++;
@@ -46,6 +94,6 @@ final class AllKeysRule {
     int open = pattern.indexOf('{');
     int close = open < 0 ? -1 : pattern.indexOf('}', open);
     boolean isTagged = close > open + 1 && close < literal;
-    return isTagged && copy.owns(Slots.slotOf(words.bytes(), offset, literal));
+    return isTagged && copy.owns(Slots.slotOf(RespArrayBuilder.bytes(pattern), 0, literal));
   }
 }

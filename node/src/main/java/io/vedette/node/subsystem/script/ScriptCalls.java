@@ -33,6 +33,7 @@ final class ScriptCalls {
   private final AccessGuard access;
   private final ScriptPort port;
   private final SpeculativeExecution speculation;
+  private final AllKeysRule allKeys;
   private final ScriptRun run;
   private final Execution execution;
   private final ReplyBuffer reply;
@@ -56,6 +57,7 @@ final class ScriptCalls {
     this.access = access;
     this.port = port;
     this.speculation = speculation;
+    this.allKeys = new AllKeysRule(copy, speculation);
     this.run = run;
     this.execution = execution;
     this.reply = execution.reply();
@@ -68,6 +70,7 @@ final class ScriptCalls {
     session.select(caller.db());
     session.actsFor(caller);
     execution.beginScript();
+    allKeys.onScriptStarted();
     foreign = null;
   }
 
@@ -89,10 +92,7 @@ final class ScriptCalls {
       foreign = refusal.equals(FOREIGN_KEY) ? error : foreign;
       return raised(error, raises);
     }
-    String partial = speculation.isRetryable() ? AllKeysRule.refusal(copy, spec, words) : null;
-    if (partial != null) {
-      speculation.fail(partial);
-    }
+    allKeys.check(spec, words, session.db());
     if (spec.mayReplicate()) {
       speculation.beforeScriptWrite();
     }
@@ -124,7 +124,7 @@ final class ScriptCalls {
     if (isError && raises) {
       throw new LuaError(value);
     }
-    return value;
+    return allKeys.complete(spec, session.db(), value);
   }
 
   /** Whether the caller's user may execute such a command; null if there is none. */

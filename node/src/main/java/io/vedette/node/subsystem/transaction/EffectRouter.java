@@ -5,10 +5,14 @@ import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.store.command.Execution;
+import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,16 +28,26 @@ import java.util.Set;
  * removal and an insertion.
  */
 final class EffectRouter implements ShippedKeys {
+  /** The commands for which a listed key's placeholder is as good as its value. */
+  private static final Set<String> NEED_NO_VALUE = Set.of("del", "unlink", "exists", "type");
+
   private final TransactionContext context;
   private final TransactionSteps steps;
-  private final Set<DatabaseKey> shipped;
+  private final RemoteKeyspace remote;
   private final Set<String> fullShards;
   private final Map<String, List<Operation>> operations = new LinkedHashMap<>();
   private long bytes;
 
+  /** The listed keys that this run has deleted, so that their values no longer matter. */
+  private final Set<DatabaseKey> deleted = new HashSet<>();
+
+  /** The databases that this run has flushed, so that no key of them is unknown. */
+  private final BitSet flushed = new BitSet();
+
   // Of the running command.
   private final Set<String> accessedShards = new LinkedHashSet<>();
   private final Set<DatabaseKey> writtenKeys = new LinkedHashSet<>();
+  private CommandSpec running;
 
   /**
    * Starts with no operations.
@@ -43,11 +57,11 @@ final class EffectRouter implements ShippedKeys {
   EffectRouter(
       TransactionContext context,
       TransactionSteps steps,
-      Set<DatabaseKey> shipped,
+      RemoteKeyspace remote,
       Set<String> fullShards) {
     this.context = context;
     this.steps = steps;
-    this.shipped = shipped;
+    this.remote = remote;
     this.fullShards = fullShards;
   }
 
@@ -64,11 +78,41 @@ final class EffectRouter implements ShippedKeys {
 
   @Override
   public boolean contains(DatabaseKey key) {
-    return shipped.contains(key);
+    return remote.contains(key) || flushed.get(key.database()) && !context.owns(key.name());
   }
 
   @Override
-  public void beginCommand() {
+  public boolean isUsable(DatabaseKey key) {
+    if (flushed.get(key.database())) {
+      return true;
+    }
+    return remote.listedOnly().contains(key)
+        ? NEED_NO_VALUE.contains(running.name()) || deleted.contains(key)
+        : remote.contains(key);
+  }
+
+  @Override
+  public Set<KeyQuery> queries() {
+    return steps.queries();
+  }
+
+  @Override
+  public long uncountedKeys(int database) {
+    Keyspace keyspace = context.copy.keyspace();
+    // DBSIZE leaves out the keys of migrating slots, even if they were shipped here.
+    long hidden =
+        context.speculation.undo().shippedKeys().stream()
+            .filter(key -> key.database() == database)
+            .map(DatabaseKey::bytes)
+            .filter(key -> keyspace.hides(key, 0, key.length))
+            .filter(key -> keyspace.database(database).peek(key, 0, key.length) != null)
+            .count();
+    return hidden + (flushed.get(database) ? 0 : remote.unshippedCount(database));
+  }
+
+  @Override
+  public void beginCommand(CommandSpec spec) {
+    running = spec;
     accessedShards.clear();
     writtenKeys.clear();
   }
@@ -78,16 +122,23 @@ final class EffectRouter implements ShippedKeys {
     accessedShards.add(ownerOf(key));
     if (isWrite) {
       writtenKeys.add(key);
+      if (remote.listedOnly().contains(key)) {
+        deleted.add(key);
+      }
     }
   }
 
   private String ownerOf(DatabaseKey key) {
-    return shipped.contains(key) ? steps.ownerOf(key.name()) : context.shard();
+    return contains(key) ? steps.ownerOf(key.name()) : context.shard();
   }
 
   @Override
   public boolean forward(Execution x) {
     int database = x.session().db();
+    if (x.spec().isForAllKeys()) {
+      forwardFlush(x);
+      return false;
+    }
     String first = accessedShards.isEmpty() ? context.shard() : accessedShards.iterator().next();
     if (accessedShards.size() <= 1 && first.equals(context.shard())) {
       return false;
@@ -111,6 +162,20 @@ final class EffectRouter implements ShippedKeys {
       }
     }
     return true;
+  }
+
+  private void forwardFlush(Execution x) {
+    int database = x.session().db();
+    if (x.spec().name().equals("flushall")) {
+      flushed.set(0, x.keyspace().databases());
+    } else {
+      flushed.set(database);
+    }
+    for (Shard shard : steps.topology().shards()) {
+      if (!shard.name().equals(context.shard())) {
+        add(shard.name(), true, database, effectOf(x));
+      }
+    }
   }
 
   private String ownerOf(Execution x, int argument) {

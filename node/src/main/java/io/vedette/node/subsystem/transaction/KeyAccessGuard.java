@@ -12,6 +12,7 @@ import io.vedette.protocol.slot.Slots;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Session;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.FlushedKeys;
 import io.vedette.store.keyspace.KeyGuard;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.transaction.DatabaseKey;
@@ -56,10 +57,10 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
   }
 
   @Override
-  public void enter(Session client) {
+  public void enter(Session client, CommandSpec spec) {
     caller = client;
     if (speculation.shipped() != null) {
-      speculation.shipped().beginCommand();
+      speculation.shipped().beginCommand(spec);
     }
     keyspace.guard(this);
   }
@@ -110,7 +111,7 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
       return;
     }
     DatabaseKey name = new DatabaseKey(database.index(), key, offset, length);
-    boolean isAvailable = isOwn ? !isLocked : shipped != null && shipped.contains(name);
+    boolean isAvailable = isOwn ? !isLocked : shipped != null && shipped.isUsable(name);
     if (!isAvailable && !speculation.addMissing(name)) {
       throw FOREIGN;
     }
@@ -119,9 +120,8 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     }
     if (isWrite) {
       keyspace.guard(null);
-      speculation
-          .undo()
-          .save(database, name, isAvailable ? KeyUndo.Kind.OWN : KeyUndo.Kind.MISSING);
+      KeyUndo.Kind kind = isOwn ? KeyUndo.Kind.OWN : KeyUndo.Kind.SHIPPED;
+      speculation.undo().save(database, name, isAvailable ? kind : KeyUndo.Kind.MISSING);
       keyspace.guard(this);
     }
   }
@@ -140,7 +140,17 @@ public final class KeyAccessGuard implements KeyGuard, TransactionHooks.Guard {
     if (!locks.isEmpty() && stream.isMaster()) {
       throw LOCKED;
     }
-    speculation.undo().markIrreversible();
+    if (!speculation.hasAllShards()) {
+      speculation.undo().markIrreversible();
+    }
+  }
+
+  @Override
+  public boolean tryKeep(FlushedKeys flushed) {
+    if (speculation.hasAllShards()) {
+      speculation.undo().saveFlush(flushed);
+    }
+    return speculation.hasAllShards();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.vedette.protocol.rdb.RdbException;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.ExpiryPolicy;
+import io.vedette.store.keyspace.FlushedKeys;
 import io.vedette.store.keyspace.FrozenValue;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.ObjectEntry;
@@ -53,7 +54,11 @@ final class KeyUndo {
       FrozenValue frozen,
       long expiresAtMs) {}
 
+  /** A flush, and how many keys had been saved before it. */
+  private record Flush(FlushedKeys content, int keys) {}
+
   private final Keyspace keyspace;
+  private final List<Flush> flushes = new ArrayList<>();
   private final List<Saved> saved = new ArrayList<>();
   private final Set<DatabaseKey> seen = new HashSet<>();
   private int irreversibleWrites;
@@ -65,6 +70,9 @@ final class KeyUndo {
   /** Forgets everything. */
   void clear() {
     irreversibleWrites = 0;
+    while (!flushes.isEmpty()) {
+      flushes.removeLast().content.release();
+    }
     if (!saved.isEmpty()) {
       saved.clear();
       seen.clear();
@@ -99,6 +107,11 @@ final class KeyUndo {
     }
   }
 
+  /** Saves a flushed database. Only a run that has no mark but its start may do so. */
+  void saveFlush(FlushedKeys content) {
+    flushes.add(new Flush(content, saved.size()));
+  }
+
   /** Notes a write to a whole database, which cannot be undone. */
   void markIrreversible() {
     irreversibleWrites++;
@@ -111,12 +124,21 @@ final class KeyUndo {
 
   /** Returns the keys of this shard that were written. */
   List<DatabaseKey> ownKeys() {
-    return saved.stream().filter(each -> each.kind == Kind.OWN).map(Saved::key).toList();
+    return keysOf(Kind.OWN);
+  }
+
+  /** Returns the keys of other shards that were put here. */
+  List<DatabaseKey> shippedKeys() {
+    return keysOf(Kind.SHIPPED);
+  }
+
+  private List<DatabaseKey> keysOf(Kind kind) {
+    return saved.stream().filter(each -> each.kind == kind).map(Saved::key).toList();
   }
 
   private static Before now(Database database, byte[] key) {
     return switch (database.peek(key, 0, key.length)) {
-      case null -> new Before(database, key, null, null, null, 0);
+      case null -> absent(database, key);
       case byte[] packed ->
           new Before(database, key, packed.clone(), null, null, Entry.expiresAtMs(packed));
       case ObjectEntry entry when !(entry.value() instanceof PartlyExpiring) ->
@@ -130,19 +152,39 @@ final class KeyUndo {
 
   /** Undoes every write since the mark. */
   void undo(Mark mark) {
-    List<Saved> since = saved.subList(mark.keys, saved.size());
+    while (!flushes.isEmpty()) {
+      Flush flush = flushes.removeLast();
+      undoFrom(flush.keys);
+      flush.content.restore();
+    }
+    undoFrom(mark.keys);
+  }
+
+  private void undoFrom(int keys) {
+    List<Saved> since = saved.subList(keys, saved.size());
     withoutExpiry(() -> since.reversed().forEach(each -> restore(each.before)));
     since.clear();
     seen.clear();
   }
 
-  /** Puts back what this shard had under the names of shipped keys. */
+  /** Puts back what this shard had under the names of shipped keys, unless that was flushed. */
   void removeShipped() {
     withoutExpiry(
         () ->
             saved.stream()
                 .filter(each -> each.kind == Kind.SHIPPED)
-                .forEach(each -> restore(each.before)));
+                .map(Saved::before)
+                .forEach(
+                    was -> restore(isFlushed(was.database) ? absent(was.database, was.key) : was)));
+  }
+
+  private boolean isFlushed(Database database) {
+    return !flushes.isEmpty()
+        && flushes.stream().anyMatch(flush -> flush.content.database() == database);
+  }
+
+  private static Before absent(Database database, byte[] key) {
+    return new Before(database, key, null, null, null, 0);
   }
 
   private void restore(Before was) {

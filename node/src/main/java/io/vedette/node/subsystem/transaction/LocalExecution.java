@@ -29,12 +29,13 @@ record LocalExecution(
       Session session,
       TransactionSteps steps,
       TransactionPlan plan,
-      Map<DatabaseKey, KeyValue> shipped,
+      RemoteKeyspace remote,
       Set<String> fullShards) {
     SpeculativeExecution speculation = context.speculation;
-    EffectRouter router = new EffectRouter(context, steps, shipped.keySet(), fullShards);
-    speculation.beginCoordinated(shipped.isEmpty() ? null : router, steps.scriptWriteRefusal());
-    shipped.values().forEach(value -> install(context, speculation, value));
+    EffectRouter router = new EffectRouter(context, steps, remote, fullShards);
+    boolean isLocal = remote.values().isEmpty() && steps.queries().isEmpty();
+    speculation.beginCoordinated(isLocal ? null : router, steps.scriptWriteRefusal());
+    remote.values().forEach(value -> install(context, speculation, value));
     byte[][] replies = new byte[steps.all().size()][];
     // These come first because they can fail, and a FLUSHDB that has run cannot be rolled back.
     for (int i = 0; i < replies.length; i++) {

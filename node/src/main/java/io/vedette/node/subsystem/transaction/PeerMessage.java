@@ -48,6 +48,7 @@ sealed interface PeerMessage {
    *     coordinate instead
    * @param watchToken names the connection whose watched keys must be unchanged; empty for none
    * @param handovers the number of slot handovers in the coordinator's topology
+   * @param queries what the participant should list; an earlier release ignores them
    */
   record Prepare(
       String id,
@@ -57,11 +58,17 @@ sealed interface PeerMessage {
       Map<DatabaseKey, Boolean> ship,
       long redirectAboveBytes,
       String watchToken,
-      int handovers)
+      int handovers,
+      List<KeyQuery> queries)
       implements PeerMessage {}
 
-  /** The participant holds the lock. If the transaction writes, the lock survives a failover. */
-  record Prepared(String id, boolean lacksMemory, List<KeyValue> values) implements PeerMessage {}
+  /**
+   * The participant holds the lock. If the transaction writes, the lock survives a failover.
+   *
+   * @param listing null if there were no queries, or if the participant runs an earlier release
+   */
+  record Prepared(String id, boolean lacksMemory, List<KeyValue> values, KeyListing listing)
+      implements PeerMessage {}
 
   /**
    * The participant did not take the lock, or has lost a read lock; see {@link TransactionErrors}.
@@ -103,9 +110,17 @@ sealed interface PeerMessage {
         words.add(m.locking.name()).add(m.policy.name()).add(m.ship.size());
         m.ship.forEach((key, isType) -> words.add(key.database()).add(key.name()).add(isType));
         words.add(m.redirectAboveBytes).add(m.watchToken).add(m.handovers);
+        for (KeyQuery query : m.queries) {
+          words
+              .add(query.database())
+              .addList(query.isCount() ? List.of() : List.of(query.pattern()));
+        }
       }
       case Prepared m -> {
-        words.add("prepared").add(m.lacksMemory);
+        words.add(m.listing == null ? "prepared" : "listed").add(m.lacksMemory);
+        if (m.listing != null) {
+          m.listing.addTo(words);
+        }
         m.values.forEach(value -> value.addTo(words.add(value.key().database())));
       }
       case Refused m -> words.add("refused").add(m.error);
@@ -128,13 +143,14 @@ sealed interface PeerMessage {
     String type = words.text();
     return switch (type) {
       case "prepare" -> decodePrepare(id, words);
-      case "prepared" -> {
+      case "prepared", "listed" -> {
         boolean lacksMemory = words.flag();
+        KeyListing listing = type.equals("listed") ? KeyListing.decode(words) : null;
         List<KeyValue> values = new ArrayList<>();
         while (words.hasWord()) {
           values.add(KeyValue.read(words.integer(), words));
         }
-        yield new Prepared(id, lacksMemory, values);
+        yield new Prepared(id, lacksMemory, values, listing);
       }
       case "refused" -> new Refused(id, words.text());
       case "commit" ->
@@ -162,7 +178,14 @@ sealed interface PeerMessage {
     for (int count = words.integer(); count > 0; count--) {
       ship.put(new DatabaseKey(words.integer(), words.text()), words.flag());
     }
+    long redirectAboveBytes = words.number();
+    String watchToken = words.text();
+    int handovers = words.integer();
+    List<KeyQuery> queries = new ArrayList<>();
+    while (words.hasWord()) {
+      queries.add(new KeyQuery(words.integer(), words.list().stream().findFirst().orElse(null)));
+    }
     return new Prepare(
-        id, scope, locking, policy, ship, words.number(), words.text(), words.integer());
+        id, scope, locking, policy, ship, redirectAboveBytes, watchToken, handovers, queries);
   }
 }

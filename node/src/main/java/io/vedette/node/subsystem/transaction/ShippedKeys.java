@@ -1,18 +1,29 @@
 package io.vedette.node.subsystem.transaction;
 
+import io.vedette.protocol.command.CommandSpec;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
+import java.util.Set;
 
 /**
  * Other shards' keys that were shipped here for one transaction. Changes to them go to their owners
  * and never into this shard's replication stream.
  */
 interface ShippedKeys {
-  /** Whether the key was shipped. */
+  /** Whether the key was shipped or listed. */
   boolean contains(DatabaseKey key);
 
+  /** Whether enough is known about another shard's key for the running command. */
+  boolean isUsable(DatabaseKey key);
+
+  /** Returns the queries that all other shards have answered. If there are any, all are locked. */
+  Set<KeyQuery> queries();
+
+  /** Returns how many keys of a counted database the local {@code DBSIZE} does not include. */
+  long uncountedKeys(int database);
+
   /** A command begins. */
-  void beginCommand();
+  void beginCommand(CommandSpec spec);
 
   /** The running command accesses a key of this shard or a shipped one. */
   void onAccess(DatabaseKey key, boolean isWrite);

@@ -44,10 +44,11 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
    * How a run ended. Unless it is complete, it had no effect.
    *
    * @param missing the keys to retry with
+   * @param query the query to retry with; null if there is none
    * @param error why a retry is useless; null if it is not
    */
-  public record Result(List<DatabaseKey> missing, String error) {
-    static final Result COMPLETE = new Result(List.of(), null);
+  public record Result(List<DatabaseKey> missing, KeyQuery query, String error) {
+    static final Result COMPLETE = new Result(List.of(), null, null);
 
     public boolean isComplete() {
       return this == COMPLETE;
@@ -64,6 +65,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
   private final KeyUndo undo;
   private final List<Expiry> expired = new ArrayList<>();
   private final SequencedSet<DatabaseKey> missing = new LinkedHashSet<>();
+  private KeyQuery missingQuery;
   private Mark start;
   private int commandsLeft;
   private String error;
@@ -162,6 +164,23 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     return true;
   }
 
+  /** Ends the run at the current command, unless the other shards have answered the query. */
+  public void require(KeyQuery query) {
+    if (shipped == null || !shipped.queries().contains(query)) {
+      missingQuery = query;
+    }
+  }
+
+  /** Whether the run's transaction has locked all shards for its scripts. */
+  public boolean hasAllShards() {
+    return shipped != null && !shipped.queries().isEmpty();
+  }
+
+  /** Returns how many keys of a counted database the local {@code DBSIZE} does not include. */
+  public long uncountedKeys(int database) {
+    return shipped.uncountedKeys(database);
+  }
+
   /** Makes the run end with an error and no effect, unless keys are missing. */
   public void fail(String reason) {
     error = error == null ? reason : error;
@@ -176,12 +195,13 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
 
   @Override
   public boolean isDoomed() {
-    return !missing.isEmpty() || error != null;
+    return !missing.isEmpty() || missingQuery != null || error != null;
   }
 
   @Override
   public boolean tryContinue(CommandSpec spec) {
     return error == null
+        && missingQuery == null
         && missing.size() < MAX_MISSING_KEYS
         && commandsLeft-- > 0
         && !(spec.isWrite() && spec.keySpecs().isEmpty());
@@ -240,7 +260,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
     Result result = Result.COMPLETE;
     if (isDoomed()) {
-      result = new Result(List.copyOf(missing), missing.isEmpty() ? error : null);
+      result = new Result(List.copyOf(missing), missingQuery, missing.isEmpty() ? error : null);
       rollBack(start);
       messages.drop();
       expired.forEach(each -> each.toSubscribers().run());
@@ -253,6 +273,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     undo.clear();
     expired.clear();
     missing.clear();
+    missingQuery = null;
     error = null;
     shipped = null;
     writeRefusal = null;
@@ -270,6 +291,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     if (result.error() != null) {
       return new CommandError(result.error());
     }
+    // If only a query is missing, the proxy reads the empty list as one key with an empty name.
     List<byte[]> keys = result.missing().stream().map(DatabaseKey::bytes).toList();
     String refusal = UndeclaredKeysError.error(ProxyCommands.ELSEWHERE, keys);
     // The connection's later commands must not overtake the retry.

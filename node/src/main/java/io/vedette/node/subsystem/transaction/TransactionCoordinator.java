@@ -18,6 +18,7 @@ import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.Operation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,7 +31,7 @@ import java.util.Set;
  *
  * <pre>
  * NEW --Start--> LOCKING --all locks held--> EXECUTING --complete--> COMMITTING
- * EXECUTING --keys are missing--> LOCKING
+ * EXECUTING --keys or a query are missing--> LOCKING
  * COMMITTING --Durable--> COLLECTING --all participants have replied--> DONE
  * LOCKING, EXECUTING --refusal, timeout, handover--> DONE        aborted: no effect anywhere
  * COMMITTING, COLLECTING --timeout, demotion--> DONE             the client gets UNKNOWN
@@ -45,6 +46,13 @@ final class TransactionCoordinator {
   private static final int MAX_ROUNDS = 100;
 
   private static final int MAX_UNDECLARED_KEYS = 10_000;
+
+  private static final String TOO_MANY_VALUES =
+      "ERR This script needs the values of more than "
+          + MAX_UNDECLARED_KEYS
+          + " keys on other shards, or more than "
+          + MAX_ROUNDS
+          + " attempts to find its keys, and was not executed. Run SCAN outside the script.";
 
   /** How long whole shards stay locked while one shard does not answer. There is no retry. */
   private static final long WHOLE_SHARD_TIMEOUT_MS = 1_000;
@@ -174,7 +182,7 @@ final class TransactionCoordinator {
     if (plan.watchedShardCount() != call.request().watchConnections()) {
       throw new CommandError(TransactionErrors.WATCH_BROKEN);
     }
-    locks.beginRound(plan);
+    locks.beginRound(plan, steps.queries());
     lockNext();
   }
 
@@ -236,7 +244,7 @@ final class TransactionCoordinator {
   // ---- executing
 
   private void execute() {
-    long shippedBytes = ValueShipping.payloadBytes(locks.shipped().values());
+    long shippedBytes = ValueShipping.payloadBytes(locks.remote().values());
     if (shippedBytes > TransactionErrors.MAX_SHIPPED_BYTES) {
       throw new CommandError(TransactionErrors.TOO_LARGE);
     }
@@ -280,7 +288,7 @@ final class TransactionCoordinator {
     Lock own = context.locks.get(id);
     context.unlock(id);
     execution =
-        LocalExecution.run(context, session, steps, plan, locks.shipped(), locks.fullShards());
+        LocalExecution.run(context, session, steps, plan, locks.remote(), locks.fullShards());
     if (!execution.result().isComplete()) {
       locks.relockOwn(own, execution.writtenKeys());
     } else if (steps.isWrite() && !execution.operations().isEmpty()) {
@@ -297,19 +305,27 @@ final class TransactionCoordinator {
     if (execution.result().error() != null) {
       fail(execution.result().error());
     } else if (!execution.result().isComplete()) {
-      onMissing(execution.result().missing());
+      onMissing(execution.result().missing(), execution.result().query());
     } else {
       commit();
     }
   }
 
-  private void onMissing(List<DatabaseKey> missing) {
-    if (!undeclared.addAll(missing)) {
+  private void onMissing(List<DatabaseKey> missing, KeyQuery query) {
+    boolean hasNewQuery = query != null && steps.addQuery(query);
+    boolean hasNewKeys = undeclared.addAll(missing);
+    // A script that reads one listed key probably reads all, and may fail at each placeholder.
+    Set<DatabaseKey> listed = locks.remote().listedOnly();
+    if (undeclared.size() + listed.size() <= MAX_UNDECLARED_KEYS
+        && !Collections.disjoint(listed, missing)) {
+      undeclared.addAll(listed);
+    }
+    if (!hasNewKeys && !hasNewQuery) {
       fail(TransactionErrors.retry("slots are moving"));
     } else if (++rounds > MAX_ROUNDS || undeclared.size() > MAX_UNDECLARED_KEYS) {
-      fail("ERR " + ProxyCommands.FOREIGN_KEY);
-    } else if (missing.stream()
-        .anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))) {
+      fail(steps.queries().isEmpty() ? "ERR " + ProxyCommands.FOREIGN_KEY : TOO_MANY_VALUES);
+    } else if (missing.stream().anyMatch(key -> steps.ownerOf(key.name()).equals(context.shard()))
+        || hasNewQuery && !locks.tryLockOwnShard(steps.isWrite())) {
       // Another transaction holds a key here, which can only be waited for in shard order.
       beginAttempt();
     } else {
@@ -403,7 +419,7 @@ final class TransactionCoordinator {
     ReplyBuffer out = new ReplyBuffer();
     out.protocol(call.protocol());
     out.array(3);
-    out.integer(undeclared.isEmpty() ? 0 : 1);
+    out.integer(undeclared.isEmpty() && steps.queries().isEmpty() ? 0 : 1);
     out.array(writtenShards.size());
     writtenShards.forEach(out::bulk);
     return out;

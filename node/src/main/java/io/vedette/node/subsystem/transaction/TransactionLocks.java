@@ -5,8 +5,8 @@ import io.vedette.node.subsystem.transaction.PeerMessage.Locking;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepare;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepared;
 import io.vedette.node.subsystem.transaction.TransactionPlan.Share;
+import io.vedette.store.command.CommandError;
 import io.vedette.store.transaction.DatabaseKey;
-import io.vedette.store.transaction.KeyValue;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
 import io.vedette.store.transaction.LockScope;
@@ -36,9 +36,11 @@ final class TransactionLocks {
   private final ClientCall call;
   private final ArrayDeque<String> remaining = new ArrayDeque<>();
   private final Set<String> participants = new LinkedHashSet<>();
-  private final Map<DatabaseKey, KeyValue> shipped = new LinkedHashMap<>();
+  private final RemoteKeyspace remote = new RemoteKeyspace();
   private final Set<DatabaseKey> placeholders = new HashSet<>();
   private final Set<String> fullShards = new HashSet<>();
+  private final Set<KeyQuery> asked = new HashSet<>();
+  private List<KeyQuery> queries = List.of();
   private TransactionPlan plan;
   private boolean isFirstRound;
   private LockQueue.Request ownRequest;
@@ -53,11 +55,15 @@ final class TransactionLocks {
   }
 
   /** Begins a round that acquires what the plan needs and this attempt does not have yet. */
-  void beginRound(TransactionPlan next) {
+  void beginRound(TransactionPlan next, Set<KeyQuery> needed) {
+    // Shipping a key can delete it as expired, so counts are repeated with every request.
+    queries = needed.stream().filter(each -> each.isCount() || !asked.contains(each)).toList();
+    boolean hasNewQuery = asked.addAll(needed);
     isFirstRound = plan == null;
     plan = next;
     for (String shard : plan.shards()) {
-      if (isFirstRound || !shard.equals(context.shard()) && !missingValues(shard).isEmpty()) {
+      if (isFirstRound
+          || !shard.equals(context.shard()) && (hasNewQuery || !missingValues(shard).isEmpty())) {
         remaining.add(shard);
       }
     }
@@ -69,7 +75,8 @@ final class TransactionLocks {
         .entrySet()
         .removeIf(
             each ->
-                shipped.containsKey(each.getKey())
+                remote.contains(each.getKey())
+                    && !remote.listedOnly().contains(each.getKey())
                     && (each.getValue() || !placeholders.contains(each.getKey())));
     return missing;
   }
@@ -111,7 +118,8 @@ final class TransactionLocks {
     long redirectAbove = ship.isEmpty() ? Long.MAX_VALUE : redirectAboveBytes();
     context.peers.send(
         awaited,
-        new Prepare(id, scope, locking, call.policy(), ship, redirectAbove, token, handovers));
+        new Prepare(
+            id, scope, locking, call.policy(), ship, redirectAbove, token, handovers, queries));
     return true;
   }
 
@@ -145,6 +153,16 @@ final class TransactionLocks {
     }
   }
 
+  /** Extends the coordinator's lock to its whole shard; returns false if it would have to wait. */
+  boolean tryLockOwnShard(boolean isExclusive) {
+    LockScope scope = LockScope.wholeShard(isExclusive);
+    if (context.locks.conflicts(scope, lock -> !lock.id().equals(id))) {
+      return false;
+    }
+    lockOwn(scope);
+    return true;
+  }
+
   boolean awaits(String shard) {
     return shard.equals(awaited);
   }
@@ -154,7 +172,15 @@ final class TransactionLocks {
   }
 
   void onPrepared(String shard, Prepared vote) {
-    vote.values().forEach(value -> shipped.put(value.key(), value));
+    remote.addValues(vote.values());
+    if (vote.listing() != null) {
+      remote.addListing(shard, vote.listing());
+    } else if (!queries.isEmpty()) {
+      throw new CommandError(
+          "ERR This script needs all shards and was not executed, because "
+              + shard
+              + " runs an earlier release. Finish the upgrade first.");
+    }
     if (vote.lacksMemory()) {
       fullShards.add(shard);
     }
@@ -165,8 +191,8 @@ final class TransactionLocks {
     return participants;
   }
 
-  Map<DatabaseKey, KeyValue> shipped() {
-    return shipped;
+  RemoteKeyspace remote() {
+    return remote;
   }
 
   Set<String> fullShards() {
@@ -188,6 +214,6 @@ final class TransactionLocks {
       }
     }
     participants.retainAll(kept);
-    shipped.clear();
+    remote.clear();
   }
 }

@@ -125,12 +125,17 @@ final class TransactionParticipant {
     String id = prepare.id();
     boolean isWrite = prepare.scope().isExclusive();
     List<KeyValue> values;
+    KeyListing listing;
     // Its own lock would keep an expired key from being deleted before it is shipped as absent.
     Lock held = context.locks.remove(id);
     try {
       context.copy.keyspace().advanceTo(context.copy.clock().wallMs());
       check(prepare);
       values = ValueShipping.read(context, prepare);
+      listing =
+          prepare.queries().isEmpty()
+              ? null
+              : KeyListing.read(context.copy.keyspace(), prepare.queries());
     } catch (CommandError e) {
       if (held != null) {
         context.locks.put(held);
@@ -140,7 +145,7 @@ final class TransactionParticipant {
     }
     Lock lock = new Lock(id, coordinator, 0, prepare.scope(), isWrite);
     context.locks.put(lock);
-    Prepared vote = new Prepared(id, isWrite && runner.evictAndCheckFull(0), values);
+    Prepared vote = new Prepared(id, isWrite && runner.evictAndCheckFull(0), values, listing);
     if (isWrite) {
       context.log(TransactionRecords.prepare(lock));
       context.durability.awaitMajority(() -> context.peers.send(coordinator, vote));

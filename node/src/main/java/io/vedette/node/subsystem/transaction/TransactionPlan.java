@@ -21,7 +21,8 @@ import java.util.TreeMap;
  *
  * <p>A step that one participant can execute alone is sent there. Every other step runs on the
  * coordinator, which needs the values of its keys. A step that shares a key with such a step runs
- * on the coordinator too, so the two groups never depend on each other.
+ * on the coordinator too, so the two groups never depend on each other. A script with a {@link
+ * KeyQuery} shares every key.
  */
 final class TransactionPlan {
   /** What one shard contributes. */
@@ -85,6 +86,9 @@ final class TransactionPlan {
       share.keys.add(key);
       share.isWatched = true;
     }
+    if (!steps.queries().isEmpty()) {
+      steps.topology().shards().forEach(shard -> share(shard.name()));
+    }
     if (steps.needsAllShards() && shares.size() > 1) {
       checkAllShardSteps(self);
     }
@@ -107,6 +111,7 @@ final class TransactionPlan {
         if (self.equals(step.shard())) {
           isOnCoordinator[i] = true;
         } else if (step.shard() == null
+            || !steps.queries().isEmpty() && !step.keys().isEmpty()
             || !shipped.isEmpty() && step.keys().stream().anyMatch(shipped::contains)) {
           isOnCoordinator[i] = true;
           hasGrown |= shipped.addAll(step.keys());

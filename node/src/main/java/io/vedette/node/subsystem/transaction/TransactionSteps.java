@@ -17,6 +17,7 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -47,6 +48,8 @@ final class TransactionSteps {
   private boolean runsScript;
   private boolean hasUndeclaredKeys;
   private boolean needsAllShards;
+
+  private final Set<KeyQuery> queries = new LinkedHashSet<>();
 
   /** The error for the first write of a script, or null if scripts may write. */
   private String scriptWriteRefusal;
@@ -242,7 +245,17 @@ final class TransactionSteps {
 
   /** Whether a command concerns every shard, so that each is locked as a whole. */
   boolean needsAllShards() {
-    return needsAllShards;
+    return needsAllShards || !queries.isEmpty();
+  }
+
+  /** Returns what scripts have turned out to need from all shards. */
+  Set<KeyQuery> queries() {
+    return queries;
+  }
+
+  /** Adds a query; returns whether it is new. */
+  boolean addQuery(KeyQuery query) {
+    return queries.add(query);
   }
 
   /**

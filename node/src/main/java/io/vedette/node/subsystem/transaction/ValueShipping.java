@@ -5,9 +5,12 @@ import io.vedette.node.engine.KeyRestoreEffect;
 import io.vedette.node.subsystem.transaction.PeerMessage.Prepare;
 import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.rdb.RdbFormat;
+import io.vedette.protocol.rdb.RdbWriter;
 import io.vedette.store.command.CommandError;
+import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Entry;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.ValueType;
 import io.vedette.store.transaction.DatabaseKey;
 import io.vedette.store.transaction.KeyValue;
 import java.util.ArrayList;
@@ -18,6 +21,13 @@ import java.util.List;
 final class ValueShipping {
   private static final int RDB_LIST = 1;
   private static final int RDB_SET = 2;
+  private static final int RDB_HASH = 4;
+  private static final int RDB_ZSET = 5;
+  private static final int RDB_STREAM = 15;
+
+  /** The lengths that make up an empty stream: nodes, entries, the last ID's two parts, groups. */
+  private static final int EMPTY_STREAM_ZEROS = 5;
+
   private static final byte[] ELEMENT = {0};
 
   private ValueShipping() {}
@@ -45,7 +55,9 @@ final class ValueShipping {
           .forEach(
               (key, isType) ->
                   values.add(
-                      isType ? placeholder(keyspace, key) : KeyRestoreEffect.read(keyspace, key)));
+                      isType
+                          ? placeholder(key, entry(keyspace, key))
+                          : KeyRestoreEffect.read(keyspace, key)));
     } catch (OutOfMemoryError e) {
       throw new CommandError(CommandPreconditions.OOM);
     }
@@ -58,7 +70,7 @@ final class ValueShipping {
   static long payloadBytes(Collection<KeyValue> values) {
     long bytes = 0;
     for (KeyValue value : values) {
-      bytes += value.payload().length;
+      bytes += value.key().name().length() + value.payload().length;
     }
     return bytes;
   }
@@ -74,37 +86,49 @@ final class ValueShipping {
   }
 
   private static Object entry(Keyspace keyspace, DatabaseKey key) {
-    if (key.database() < 0 || key.database() >= keyspace.databases()) {
+    byte[] name = key.bytes();
+    return database(keyspace, key.database()).peek(name, 0, name.length);
+  }
+
+  static Database database(Keyspace keyspace, int index) {
+    if (index < 0 || index >= keyspace.databases()) {
       throw new CommandError("ERR DB index is out of range");
     }
-    byte[] name = key.bytes();
-    return keyspace.database(key.database()).peek(name, 0, name.length);
+    return keyspace.database(index);
   }
 
   /**
-   * Returns a value of one element that stands for the destination of LMOVE or SMOVE. These
-   * commands only need to know whether it exists and whether it is a list, a set, or neither.
+   * Returns a minimal value of an entry's type. It stands for a listed key or for the destination
+   * of LMOVE or SMOVE, where only existence and type matter.
    */
-  private static KeyValue placeholder(Keyspace keyspace, DatabaseKey key) {
-    Object entry = entry(keyspace, key);
-    if (entry == null) {
-      return KeyValue.absent(key);
+  static KeyValue placeholder(DatabaseKey key, Object entry) {
+    return entry == null ? KeyValue.absent(key) : new KeyValue(key, 0, dump(Entry.type(entry)));
+  }
+
+  private static byte[] dump(ValueType type) {
+    return switch (type) {
+      case LIST -> DumpPayload.of(RDB_LIST, out -> writeElement(out, 1));
+      case SET -> DumpPayload.of(RDB_SET, out -> writeElement(out, 1));
+      case HASH -> DumpPayload.of(RDB_HASH, out -> writeElement(out, 2));
+      case ZSET ->
+          DumpPayload.of(
+              RDB_ZSET,
+              out -> {
+                writeElement(out, 1);
+                out.writeLittleEndian(0, Double.BYTES);
+              });
+      case STREAM ->
+          DumpPayload.of(
+              RDB_STREAM, out -> out.writeRaw(new byte[EMPTY_STREAM_ZEROS], 0, EMPTY_STREAM_ZEROS));
+      case STRING, MODULE -> DumpPayload.of(RdbFormat.TYPE_STRING, out -> out.writeInteger(0));
+    };
+  }
+
+  /** Writes a collection with one element, which consists of so many strings. */
+  private static void writeElement(RdbWriter out, int strings) {
+    out.length(1);
+    for (int i = 0; i < strings; i++) {
+      out.writeString(ELEMENT, 0, ELEMENT.length);
     }
-    int type =
-        switch (Entry.type(entry)) {
-          case LIST -> RDB_LIST;
-          case SET -> RDB_SET;
-          default -> RdbFormat.TYPE_STRING;
-        };
-    byte[] payload =
-        DumpPayload.of(
-            type,
-            out -> {
-              if (type != RdbFormat.TYPE_STRING) {
-                out.length(1);
-              }
-              out.writeString(ELEMENT, 0, ELEMENT.length);
-            });
-    return new KeyValue(key, 0, payload);
   }
 }

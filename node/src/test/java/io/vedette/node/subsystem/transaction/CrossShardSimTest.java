@@ -273,17 +273,65 @@ class CrossShardSimTest {
           "MULTI|INCR c%|EVAL redis.call('incr','c%')return(redis.call('get','c%')) 0|INCR c%|EXEC",
           "MULTI|RPUSH l% x|EVAL return(redis.call('llen','l%')) 1 k%|EXEC|LLEN l%");
 
+  /** Written like {@link #SCRIPTS}. {@code call} stands for {@code redis.call}. */
+  private static final List<String> ALL_KEYS_SCRIPTS =
+      List.of(
+          "MSET k% % k%% % k%%% %",
+          "MSET k%% % k%% % j% %",
+          "RPUSH l% %",
+          "HSET h% f %",
+          "ZADD z% 1 %",
+          "SADD s% %",
+          "XADD x% 1-* f %",
+          eval("call('select',1) return call('incr','k%')"),
+          eval("return call('dbsize')"),
+          eval("call('set','k%',1) call('del','k%%') return call('dbsize')"),
+          eval("local n=#call('keys','*') call('del','l%','x%') return {n,call('dbsize')}"),
+          eval("call('set','k%%',1) local t=call('keys','k*') table.sort(t) return t"),
+          eval("local n=0 for _,k in ipairs(call('keys','k%*')) do n=n+call('del',k) end return n"),
+          eval("local n=0 for _,k in ipairs(call('keys','k*')) do n=n+call('get',k) end return n"),
+          eval(
+              "local t=call('keys','[jk]%*') if t[1] then call('unlink',unpack(t)) end"
+                  + " return {#t,call('incr','k%'),#call('keys','k*'),call('exists','j%')}"),
+          eval(
+              "local at,n='0',0 repeat local s=call('scan',at,'count',2,'type',"
+                  + "({'list','hash','zset','set','stream'})[1+%]) at=s[1] for _,k in"
+                  + " ipairs(s[2]) do n=n+call('del',k) end until at=='0' return n"),
+          eval(
+              "local old=call('get','k%') call('flushdb') call('rpush','l%',old or 'none')"
+                  + " call('select',1) local n=call('incr','k%') call('select',0)"
+                  + " return {n,call('dbsize'),call('keys','*'),call('get','k%')}"),
+          eval("if %==0 then call('flushall') end call('select',1) return call('dbsize')"),
+          eval("return {redis.pcall('flushdb','never'),#redis.pcall('keys','*')}"),
+          eval("return {#call('keys','*'),redis.pcall('flushdb').err and 1}")
+              .replace("EVAL", "EVAL_RO"),
+          "MULTI|SET n% 1|" + eval("return #call('keys','n*')") + "|DEL n%|EXEC");
+
+  private static String eval(String script) {
+    return "EVAL " + script.replaceAll("\\bcall\\(", "redis.call(").replace(' ', '\t') + " 0";
+  }
+
   /** Scripts find the keys that they name by themselves, wherever these are. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void scriptsMayBuildTheirKeys(long seed) {
+    compareWithOneServer(seed, SCRIPTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void scriptsListCountAndFlushAllShards(long seed) {
+    compareWithOneServer(seed, ALL_KEYS_SCRIPTS);
+  }
+
+  private static void compareWithOneServer(long seed, List<String> scripts) {
     Random random = new Random(seed);
     ShardsRig sim = new ShardsRig(random, 3, 1);
     ShardRig one = new ShardRig(DebugAccess.NO);
     ShardRig.Connection direct = one.connect();
     ProxyHarness.FakeClient client = sim.proxies.getFirst().client();
     for (int i = 0; i < 250; i++) {
-      String line = SCRIPTS.get(random.nextInt(SCRIPTS.size()));
+      String line = scripts.get(random.nextInt(scripts.size()));
       String same = Integer.toString(random.nextInt(5));
       while (line.contains("%")) {
         // What comes behind a script concerns its own key: so it is the same one.

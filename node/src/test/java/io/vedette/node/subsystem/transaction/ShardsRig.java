@@ -11,9 +11,11 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.ProxySocket;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +35,9 @@ final class ShardsRig {
 
   /** The shards that receive nothing from other shards for now. */
   final Set<Integer> deaf = new HashSet<>();
+
+  /** The shards that ignore the queries of a prepare message, as earlier releases do. */
+  final Set<Integer> ignoringQueries = new HashSet<>();
 
   /** Bytes that shards have sent each other. */
   long peerBytes;
@@ -85,7 +90,7 @@ final class ShardsRig {
     @Override
     public void send(byte[] bytes) {
       peerBytes += bytes.length;
-      requests.add(bytes);
+      requests.add(ignoringQueries.contains(to) ? withoutQueries(bytes) : bytes);
     }
 
     @Override
@@ -98,6 +103,33 @@ final class ShardsRig {
       peerWires.remove(this);
       end.close();
     }
+  }
+
+  private static byte[] withoutQueries(byte[] commands) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (var words = new RespArrayBuilder.Reader(commands); words.nextArray(); ) {
+      RespArrayBuilder command = new RespArrayBuilder();
+      for (String previous = ""; words.hasWord(); ) {
+        String word = words.text();
+        command.add(previous.equals(PeerLinks.LAST) ? dropQueries(word) : word);
+        previous = word;
+      }
+      out.writeBytes(command.toBytes());
+    }
+    return out.toByteArray();
+  }
+
+  private static String dropQueries(String messages) {
+    StringBuilder out = new StringBuilder();
+    var words = new RespArrayBuilder.Reader(RespArrayBuilder.bytes(messages));
+    while (words.nextArray()) {
+      PeerMessage message = PeerMessage.decode(words);
+      if (message instanceof PeerMessage.Prepare prepare) {
+        prepare.queries().clear();
+      }
+      out.append(RespArrayBuilder.text(message.encode()));
+    }
+    return out.toString();
   }
 
   ShardsRig(Random random, int shardCount, int proxyCount) {

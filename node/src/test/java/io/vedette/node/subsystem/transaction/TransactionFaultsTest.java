@@ -305,17 +305,6 @@ class TransactionFaultsTest {
   }
 
   @Test
-  void aScriptThatScansOneShardFailsWithoutEffect() {
-    String script = "EVAL redis.call('set',KEYS[1],1)return(redis.pcall('keys',ARGV[1])) 1 b ";
-
-    assertThat(rig.call(client, script + "site:*")).startsWith("-ERR KEYS in a script");
-    assertThat(rig.call(client, "EVAL redis.call('flushdb') 2 a b"))
-        .startsWith("-ERR FLUSHDB in a script");
-    assertThat(rig.call(client, "EXISTS b")).isEqualTo(":0");
-    assertThat(rig.call(client, script + "{b}:*")).isEqualTo("*0");
-  }
-
-  @Test
   void aFlushCannotBeCombinedWithAScript() {
     rig.call(client, "SET a 1");
 

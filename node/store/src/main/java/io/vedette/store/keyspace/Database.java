@@ -466,8 +466,15 @@ public final class Database {
   /** Like {@link #clear}, but the caller must notify the change listeners. */
   void empty() {
     watched.touchAll(table, null);
-    table.release();
+    keyspace.dispose(new FlushedKeys(this, table));
     table = keyspace.newTable();
+  }
+
+  /** Undoes {@link #empty}. */
+  void restore(EntryTable flushed) {
+    table.release();
+    table = flushed;
+    keyspace.onDatabasesReplaced();
   }
 
   /** Exchanges the contents of two databases. */

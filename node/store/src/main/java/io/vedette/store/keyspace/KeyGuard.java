@@ -11,6 +11,9 @@ public interface KeyGuard {
   /** A whole database is about to be flushed or swapped. */
   void beforeReplacingDatabase();
 
+  /** Takes over the content of a flushed database if the flush may be rolled back. */
+  boolean tryKeep(FlushedKeys flushed);
+
   /** Whether another shard's key was shipped here for the running transaction. */
   boolean isShipped(byte[] key, int offset, int length);
 }

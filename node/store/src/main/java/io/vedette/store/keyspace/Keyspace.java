@@ -326,6 +326,12 @@ public final class Keyspace {
     }
   }
 
+  void dispose(FlushedKeys flushed) {
+    if (guard == null || !guard.tryKeep(flushed)) {
+      flushed.release();
+    }
+  }
+
   void beforeReplacingDatabase() {
     if (guard != null) {
       guard.beforeReplacingDatabase();

@@ -29,11 +29,18 @@ public final class AppendWorkload implements SimWorkload {
       return results
       """;
 
+  /** The same, but it relies on KEYS to skip the reads of missing keys. */
+  private static final String LISTING_SCRIPT =
+      SCRIPT.replace(
+          "redis.call('LRANGE', ARGV[i], 0, -1)",
+          "redis.call('KEYS', ARGV[i])[1] and redis.call('LRANGE', ARGV[i], 0, -1) or {}");
+
   private enum Form {
     COMMAND,
     MULTI,
     SCRIPT,
-    SCRIPT_WITH_UNDECLARED_KEYS
+    SCRIPT_WITH_UNDECLARED_KEYS,
+    SCRIPT_WITH_LISTING
   }
 
   /** An append of the value to the key, or a read of the key. */
@@ -72,7 +79,10 @@ public final class AppendWorkload implements SimWorkload {
       case 2, 3, 4 -> send(connection, Form.MULTI, steps(size, 75), Map.of(), done);
       case 5 -> send(connection, Form.MULTI, steps(size, 0), Map.of(), done);
       case 6 -> send(connection, Form.SCRIPT, steps(size, 75), Map.of(), done);
-      case 7 -> send(connection, Form.SCRIPT_WITH_UNDECLARED_KEYS, steps(size, 75), Map.of(), done);
+      case 7 -> {
+        Form form = size == 2 ? Form.SCRIPT_WITH_LISTING : Form.SCRIPT_WITH_UNDECLARED_KEYS;
+        send(connection, form, steps(size, 75), Map.of(), done);
+      }
       default -> watch(connection, done);
     }
   }
@@ -159,6 +169,7 @@ public final class AppendWorkload implements SimWorkload {
       // A proxy remembers the scripts that use undeclared keys, so these get texts of their own.
       case SCRIPT_WITH_UNDECLARED_KEYS ->
           List.of(eval(SCRIPT + "-- " + scheduler.random().nextInt(4), steps, 1));
+      case SCRIPT_WITH_LISTING -> List.of(eval(LISTING_SCRIPT, steps, 1));
     };
   }
 

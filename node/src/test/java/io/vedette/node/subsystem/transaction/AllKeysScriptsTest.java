@@ -1,0 +1,128 @@
+package io.vedette.node.subsystem.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.ProxyHarness.FakeClient;
+import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.store.keyspace.Database;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Limits and failures of scripts that call KEYS, SCAN, DBSIZE or FLUSHDB. Keys tagged b are on
+ * shard 0, c on shard 1, and a on shard 2.
+ */
+class AllKeysScriptsTest {
+  private static final String DELETE_ALL =
+      "local n=0 for _,k in ipairs(redis.call('keys','*')) do n=n+redis.call('del',k) end return n";
+  private static final String SUM_ALL = DELETE_ALL.replace("'del'", "'get'");
+
+  private final ShardsRig rig = new ShardsRig(new Random(1), 3, 1);
+  private final FakeClient client = rig.proxies.getFirst().client();
+
+  /** Returns a call that shard 0 coordinates. */
+  private static String eval(String script) {
+    return "EVAL " + script.replace(' ', '\t') + " 1 b";
+  }
+
+  private void fill(int shard, String prefix, int count) {
+    Database database = rig.shards.get(shard).keyspace.database(0);
+    for (int i = 0; i < count; i++) {
+      byte[] key = RespArrayBuilder.bytes(prefix + i);
+      database.putInteger(key, 0, key.length, 1, Database.NO_EXPIRY);
+    }
+  }
+
+  @Test
+  void deletingListedKeysNeedsNoValues() {
+    fill(2, "{a}", 12_000);
+
+    assertThat(rig.call(client, eval(SUM_ALL))).startsWith("-ERR This script needs the values");
+    assertThat(rig.call(client, eval(DELETE_ALL))).isEqualTo(":12000");
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void theValuesOfListedKeysAreShippedTogether() {
+    fill(2, "{a}", 500);
+    String failsOnAPlaceholder =
+        SUM_ALL.replace("n=n+", "n=n+1 assert('1'==").replace(",k)", ",k))");
+
+    assertThat(rig.call(client, eval(failsOnAPlaceholder))).isEqualTo(":500");
+  }
+
+  @Test
+  void tooManyMatchesAreRefusedButCanBeCountedAndFlushed() {
+    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
+
+    assertThat(rig.call(client, eval("redis.call('set','b',1) " + DELETE_ALL)))
+        .isEqualTo("-" + KeyListing.TOO_MANY_KEYS);
+    assertThat(rig.call(client, eval("return {redis.call('dbsize'),redis.call('flushdb')}")))
+        .isEqualTo("*2|:" + (KeyListing.MAX_KEYS + 1) + "|+OK");
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aRefusedCommandRollsBackAFlush() {
+    rig.call(client, "MSET a 1 b 2 c 3");
+    long offset = rig.shards.getFirst().log.offset();
+    String flush = "redis.call('incr','b') redis.call('flushall') redis.call('mset','a',7,'b',7) ";
+
+    assertThat(rig.call(client, eval(flush + "redis.pcall('randomkey')")))
+        .startsWith("-ERR RANDOMKEY in a script");
+    assertThat(rig.call(client, eval(flush + "redis.pcall('scan',17)")))
+        .contains("must start at cursor 0");
+    assertThat(rig.call(client, "MGET a b c", "DBSIZE")).isEqualTo("*3|$1|1|$1|2|$1|3|:3");
+    assertThat(rig.shards.getFirst().logged(offset)).doesNotContainIgnoringCase("$8 flushall");
+  }
+
+  @Test
+  void expiredKeysAreNeitherListedNorCountedTwice() {
+    rig.call(client, "SET a 1 PX 5000", "SET c 1");
+    rig.shards.forEach(shard -> shard.nowMs += 6000);
+    String script =
+        "local found=redis.call('keys','*') redis.call('dbsize') redis.call('incr','a')"
+            + " return {found,redis.call('dbsize')}";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo("*2|*1|$1|c|:2");
+  }
+
+  @Test
+  void aPatternWithTheScriptsOwnHashTagNeedsNoOtherShard() {
+    rig.call(client, "SET {b}:1 x");
+
+    assertThat(rig.call(client, eval("return redis.call('keys','{b}:*')")))
+        .isEqualTo("*1|$5|{b}:1");
+    assertThat(rig.peerBytes).isZero();
+  }
+
+  @Test
+  void aDiscardedRunDoesNotBreakTheWatch() {
+    String[] lines = {"WATCH b", "MULTI", "INCR b", eval("return redis.call('dbsize')"), "EXEC"};
+    rig.call(client, "SET a 1");
+
+    assertThat(rig.call(client, lines)).endsWith("*-1");
+    assertThat(rig.call(client, lines)).endsWith("*2|:1|:2");
+  }
+
+  @Test
+  void aShardThatRefusesWritesCanBeListedButNotFlushed() {
+    rig.call(client, "MSET a 1 b 1");
+    ShardRig shard = rig.shards.get(2);
+    shard.state.writeRefusal = "NOREPLICAS Not enough good replicas to write.";
+
+    assertThat(rig.call(client, eval("return redis.call('flushdb')"))).startsWith("-NOREPLICAS");
+    assertThat(rig.call(client, eval("return #redis.call('keys','*')"))).isEqualTo(":2");
+  }
+
+  @Test
+  void aParticipantOfAnEarlierReleaseCausesARefusal() {
+    rig.call(client, "MSET a 1 b 1");
+    rig.ignoringQueries.add(2);
+
+    assertThat(rig.call(client, eval(DELETE_ALL))).contains("shard-2 runs an earlier release");
+    rig.awaitRest();
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":2");
+  }
+}
