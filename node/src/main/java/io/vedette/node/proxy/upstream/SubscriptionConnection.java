@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.channel.ChannelKind;
 import io.vedette.store.channel.ChannelName;
 import io.vedette.store.channel.PubSubFrames;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,6 +51,9 @@ public final class SubscriptionConnection implements SocketOwner {
 
   /** Names whose hearers have changed since the last flush. */
   private final Set<Key> recounted = new LinkedHashSet<>();
+
+  /** The names whose UNSUBSCRIBE has not been confirmed, oldest first. */
+  private final ArrayDeque<Key> unsubscribing = new ArrayDeque<>();
 
   /** Answers that these counts will get; push frames come between them. */
   private int countsToCome;
@@ -134,7 +138,7 @@ public final class SubscriptionConnection implements SocketOwner {
     wish.confirmed = false;
     wish.hearers = 1;
     if (isKnown) {
-      PubSubFrames.unsubscribe(outgoing, kind, name);
+      unsubscribe(key);
     }
     if (wish.confirmationsToCome == 0) {
       wishes.remove(key);
@@ -194,6 +198,12 @@ public final class SubscriptionConnection implements SocketOwner {
     PubSubFrames.subscribe(outgoing, kind, name);
   }
 
+  private void unsubscribe(Key key) {
+    unsubscribing.add(key);
+    unsent++;
+    PubSubFrames.unsubscribe(outgoing, key.kind, key.name);
+  }
+
   /** Ends a loop iteration: connects if there is a reason to, and sends what has gathered. */
   public void flush() {
     if (state == State.DOWN && wishes.isEmpty()) {
@@ -214,10 +224,10 @@ public final class SubscriptionConnection implements SocketOwner {
     }
   }
 
-  /** Once every request is answered: else its answer would be taken for that to the greeting. */
+  /** Repeats the handshake, but not while an earlier reply could be mistaken for its reply. */
   private void greet() {
-    boolean isAnswered = countsToCome + confirmations.missing() - refused - unsent == 0;
-    if (isAnswered && retry.isDue(core.nowMs())) {
+    long unconfirmed = countsToCome + confirmations.missing() + unsubscribing.size();
+    if (unconfirmed <= refused + unsent && retry.isDue(core.nowMs())) {
       mustGreet = false;
       state = State.CONNECTING;
       connectingSinceMs = core.nowMs();
@@ -243,7 +253,7 @@ public final class SubscriptionConnection implements SocketOwner {
       old.close();
     }
     flush();
-    return (state != State.READY || mustGreet) && !wishes.isEmpty();
+    return (state != State.READY || mustGreet) && !(wishes.isEmpty() && unsubscribing.isEmpty());
   }
 
   /** Called when the same master is reappointed in a new epoch. */
@@ -284,6 +294,7 @@ public final class SubscriptionConnection implements SocketOwner {
     socket = null;
     outgoing.clear();
     recounted.clear();
+    unsubscribing.clear();
     countsToCome = 0;
     supportsSubscriberCounts = true;
     isKnown = false;
@@ -318,13 +329,16 @@ public final class SubscriptionConnection implements SocketOwner {
     core.flushSubscriptions();
   }
 
-  /** Something was refused, and it is not known what. */
+  /** Repeats all requests, because a refusal does not say which one it refers to. */
   private void requestAgain() {
     refused = 0;
     countsToCome = 0;
     unsent = 0;
     outgoing.clear();
     confirmations.restart();
+    List<Key> dropped = List.copyOf(unsubscribing);
+    unsubscribing.clear();
+    dropped.stream().filter(key -> !wants(key.kind, key.name)).forEach(this::unsubscribe);
     wishes.values().removeIf(wish -> !wish.wanted);
     wishes.forEach(
         (key, wish) -> {
@@ -394,7 +408,7 @@ public final class SubscriptionConnection implements SocketOwner {
         onConfirmed(new Key(frame.kind(), frame.name()));
         confirmations.onConfirmed();
       }
-      case UNSUBSCRIBED -> {}
+      case UNSUBSCRIBED -> unsubscribing.remove(new Key(frame.kind(), frame.name()));
     }
     return true;
   }

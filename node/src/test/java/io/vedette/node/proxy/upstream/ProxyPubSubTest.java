@@ -66,6 +66,23 @@ class ProxyPubSubTest {
   }
 
   @Test
+  void repeatsARefusedUnsubscribeAfterANewHandshake() {
+    subscribe(client, "a");
+    ProxyHarness.FakeLink link = proxy.messages(0);
+    client.send("UNSUBSCRIBE a");
+    assertThat(link.received()).isEqualTo("unsubscribe a");
+
+    link.reply("-STALEPROXY An earlier command of this connection was refused.");
+    client.send("SUBSCRIBE b");
+    proxy.advance(100);
+
+    assertThat(link.shakesAgain).isTrue();
+    link.accept();
+    proxy.iterate();
+    assertThat(link.received()).isEqualTo("unsubscribe a, subscribe b");
+  }
+
+  @Test
   void keepsWhatAnotherClientIsAboutToHave() {
     subscribe(client, "a");
     proxy.messages(1).lose();
