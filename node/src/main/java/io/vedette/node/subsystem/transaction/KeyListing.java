@@ -34,12 +34,20 @@ record KeyListing(Map<Integer, Long> sizes, List<KeyValue> keys) {
     for (KeyQuery query : queries) {
       Database database = ValueShipping.database(keyspace, query.database());
       if (query.isCount()) {
+        requireExactSize(database);
         listing.sizes.put(query.database(), database.visibleSize());
       } else {
         listing.addMatches(keyspace, database, RespArrayBuilder.bytes(query.pattern()));
       }
     }
     return listing;
+  }
+
+  /** Has the transaction retried while the keys of migrating slots are still being counted. */
+  static void requireExactSize(Database database) {
+    if (!database.isVisibleSizeExact()) {
+      throw new CommandError(TransactionErrors.retry("slots are moving"));
+    }
   }
 
   private void addMatches(Keyspace keyspace, Database database, byte[] pattern) {

@@ -195,6 +195,11 @@ final class TransactionCoordinator {
     if (context.topology().handovers() != steps.topology().handovers()) {
       throw new CommandError(TransactionErrors.retry("slots are moving"));
     }
+    for (KeyQuery query : steps.queries()) {
+      if (query.isCount()) {
+        KeyListing.requireExactSize(context.copy.keyspace().database(query.database()));
+      }
+    }
   }
 
   private void lockNext() {

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.proxy.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.MigratingKeys;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Limits and failures of scripts that call KEYS, SCAN, DBSIZE or FLUSHDB. Keys tagged b are on
@@ -86,6 +91,27 @@ class AllKeysScriptsTest {
             + " return {found,redis.call('dbsize')}";
 
     assertThat(rig.call(client, eval(script))).isEqualTo("*2|*1|$1|c|:2");
+  }
+
+  /** Shard 0 coordinates, and shard 1 participates. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void keysThatAShardIsImportingCountOnce(int importer) {
+    fill(2, "{a}", 5);
+    fill(importer, "{a}", 3);
+    Keyspace keyspace = rig.shards.get(importer).keyspace;
+    keyspace.moving(new MigratingKeys(SlotSet.even(2, 3), MigratingKeys.Fate.ARRIVING));
+    String script =
+        "local n=redis.call('dbsize') redis.call('set','{a}new',1)"
+            + " return {n,#redis.call('keys','*'),redis.call('dbsize')}";
+
+    client.send(eval(script));
+    rig.settle();
+    keyspace.countMoving(() -> 0, 1);
+    rig.runUntil(() -> !client.session.hasUnanswered());
+
+    assertThat(client.replies()).isEqualTo("*3|:5|:6|:6");
+    assertThat(keyspace.database(0).size()).isEqualTo(3);
   }
 
   @Test

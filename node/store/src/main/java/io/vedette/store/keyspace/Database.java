@@ -43,6 +43,11 @@ public final class Database {
     return table.size() - (keyspace.hidesKeys() ? table.moving().keys() : 0);
   }
 
+  /** Whether {@link #visibleSize} is exact. It is too high until migrating keys are counted. */
+  public boolean isVisibleSizeExact() {
+    return !keyspace.hidesKeys() || table.moving().isComplete();
+  }
+
   /** Returns the table's current capacity, in keys. */
   public long slots() {
     return (long) table.segmentCount() * Segment.SLOTS;
