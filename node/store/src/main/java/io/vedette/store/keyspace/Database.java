@@ -43,6 +43,11 @@ public final class Database {
     return table.size() - (keyspace.hidesKeys() ? table.moving().keys() : 0);
   }
 
+  /** Whether {@link #visibleSize} is exact. It is too high until migrating keys are counted. */
+  public boolean isVisibleSizeExact() {
+    return !keyspace.hidesKeys() || table.moving().isComplete();
+  }
+
   /** Returns the table's current capacity, in keys. */
   public long slots() {
     return (long) table.segmentCount() * Segment.SLOTS;
@@ -466,8 +471,15 @@ public final class Database {
   /** Like {@link #clear}, but the caller must notify the change listeners. */
   void empty() {
     watched.touchAll(table, null);
-    table.release();
+    keyspace.dispose(new FlushedKeys(this, table));
     table = keyspace.newTable();
+  }
+
+  /** Undoes {@link #empty}. */
+  void restore(EntryTable flushed) {
+    table.release();
+    table = flushed;
+    keyspace.onDatabasesReplaced();
   }
 
   /** Exchanges the contents of two databases. */
