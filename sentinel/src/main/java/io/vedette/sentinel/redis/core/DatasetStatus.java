@@ -32,18 +32,20 @@ record DatasetStatus(
     if (keys == 0 || id.equals(after.id)) {
       return false;
     }
+    // A lagging replica may still have keys that the master deleted.
+    long expectedKeys = offsetIn(before) >= before.offset ? keys : Math.min(keys, before.keys);
     if (after.hasAof || !isRelatedTo(before)) {
       // Offsets cannot be compared. An AOF is as recent as a replica, unless the file is gone.
-      return !after.hasHalfTheKeysOf(this);
+      return !after.hasHalfOf(expectedKeys);
     }
     boolean loadedOwnSnapshot =
         isSame(after.previousId, before.id) || isSame(after.previousId, before.previousId);
-    return loadedOwnSnapshot ? offsetIn(before) > after.forkOffset : after.keys < keys;
+    return loadedOwnSnapshot ? offsetIn(before) > after.forkOffset : after.keys < expectedKeys;
   }
 
   /** Tells a dataset that was loaded from disk from one that started empty, without offsets. */
-  boolean hasHalfTheKeysOf(DatasetStatus other) {
-    return 2 * keys >= other.keys;
+  boolean hasHalfOf(long expectedKeys) {
+    return 2 * keys >= expectedKeys;
   }
 
   private static boolean isSame(String id, String other) {

@@ -104,7 +104,7 @@ final class MasterMonitor {
     reconfiguration.cancel();
     drop(master.server);
     master.server = connect(master.endpoint(), true);
-    master.trusted = master.server.info;
+    master.trustServer();
     master.agreedDownMs = -1;
     blankUntilMs = context.nowMs + BLANK_MS;
     context.warn(master, "+reset-master", master.describe());
@@ -308,7 +308,7 @@ final class MasterMonitor {
     server.recordInfo(text, askedMs, context.nowMs);
     server.wasInSync |= server == master.server || info.linkUp() && master.leads(server);
     if (server == master.server) {
-      restartGuard.onMasterInfo();
+      restartGuard.onMasterInfo(isRestarted);
     }
     if (server == master.server && info.isMaster()) {
       for (Endpoint replica : info.replicas()) {

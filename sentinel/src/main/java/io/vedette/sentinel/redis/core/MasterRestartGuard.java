@@ -22,6 +22,7 @@ final class MasterRestartGuard {
   private long suspectUntilMs;
   private boolean isHolding;
   private long pauseDueMs;
+  private boolean isPauseFailureReported;
 
   MasterRestartGuard(SentinelContext context, MonitoredMaster master, InstanceCommands commands) {
     this.context = context;
@@ -39,12 +40,18 @@ final class MasterRestartGuard {
     pauseDueMs = 0;
   }
 
-  /** Updates {@link MonitoredMaster#trusted}, unless a restart is still in question. */
-  void onMasterInfo() {
+  /**
+   * Updates {@link MonitoredMaster#trusted}, unless a restart is still in question.
+   *
+   * @param isNewProcess whether this is the first INFO with this run ID
+   */
+  void onMasterInfo(boolean isNewProcess) {
     ReplicationStatus info = master.server.info;
-    if (!master.hasRestarted()) {
+    // After a long partition, replacing the master would discard all its writes since the restart.
+    boolean isTooLate = isNewProcess && info.uptimeMs() > maxHoldMs();
+    if (!master.hasRestarted() || isTooLate) {
       if (!info.isLoading()) {
-        master.trusted = info;
+        master.trustServer();
       }
     } else if (info.isMaster() && !info.isLoading()) {
       if (!info.runId().equals(restartedRunId)) {
@@ -55,7 +62,7 @@ final class MasterRestartGuard {
         master.replicas.values().forEach(commands::requestInfo);
       } else if (context.nowMs >= suspectUntilMs
           || isHolding && context.nowMs - restartedMs > maxHoldMs()) {
-        master.trusted = info;
+        master.trustServer();
       }
     }
   }
@@ -71,7 +78,7 @@ final class MasterRestartGuard {
     isHolding = master.hasRestarted() && RedisReplicaSelector.hasCandidateAhead(master, context);
     if (!isHolding) {
       if (master.hasRestarted() && isRestartHarmless()) {
-        master.trusted = master.server.info;
+        master.trustServer();
       }
       return;
     }
@@ -79,11 +86,19 @@ final class MasterRestartGuard {
     if (context.nowMs >= pauseDueMs) {
       // The master runs the next pause when this one expires, so only one may be pending.
       pauseDueMs = Long.MAX_VALUE;
-      commands.suspendReplication(
-          master.server, PAUSE_MS, reply -> pauseDueMs = context.nowMs + PAUSE_MS / 2);
+      commands.suspendReplication(master.server, PAUSE_MS, this::onPauseReply);
     }
     if (!wasHolding) {
+      isPauseFailureReported = false;
       context.warn(master, "+master-lost-data", master.describe());
+    }
+  }
+
+  private void onPauseReply(RedisReply reply) {
+    pauseDueMs = context.nowMs + PAUSE_MS / 2;
+    if (reply.isError() && isHolding && !isPauseFailureReported) {
+      isPauseFailureReported = true;
+      context.warn(master, "-master-pause-failed", master.describe() + " " + reply.text());
     }
   }
 

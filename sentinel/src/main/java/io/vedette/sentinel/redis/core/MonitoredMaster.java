@@ -25,6 +25,9 @@ final class MonitoredMaster {
    */
   ReplicationStatus trusted = ReplicationStatus.unknown(true);
 
+  /** When {@link #trusted} was received. */
+  long trustedMs;
+
   /** In which epoch the server was appointed. */
   long configEpoch;
 
@@ -78,6 +81,12 @@ final class MonitoredMaster {
         || !replica.runId().isEmpty() && replica.runId().equals(server.runId());
   }
 
+  /** Accepts the master's latest INFO as the dataset to preserve. */
+  void trustServer() {
+    trusted = server.info;
+    trustedMs = server.infoMs;
+  }
+
   /** Whether the master is another process than the one in {@link #trusted}. */
   boolean hasRestarted() {
     return !trusted.runId().isEmpty() && !trusted.runId().equals(server.runId());
@@ -92,7 +101,7 @@ final class MonitoredMaster {
       return own.keys() > 0 || replica.info.linkUp() || own.offset() >= wanted.offset();
     }
     // A restart from an AOF keeps the keys but not the replication ID.
-    return replica.wasInSync && wanted.keys() > 0 && own.hasHalfTheKeysOf(wanted);
+    return replica.wasInSync && wanted.keys() > 0 && own.hasHalfOf(wanted.keys());
   }
 
   /** Whether the master has restarted without data that a replica still has. */

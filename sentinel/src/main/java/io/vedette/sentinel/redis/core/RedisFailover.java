@@ -42,6 +42,12 @@ final class RedisFailover {
   /** How soon the next attempt follows one for which there was no replica. */
   private static final long AGAIN_MS = 5_000;
 
+  /**
+   * The retry interval, in election timeouts, while this sentinel still has no candidate. Every
+   * attempt makes the voters wait for one timeout, and a voter may know a replica that qualifies.
+   */
+  private static final int NO_CANDIDATE_TIMEOUTS = 3;
+
   private static final long ASK_MS = 100;
   private static final String NOT_ELECTED = "-failover-abort-not-elected";
 
@@ -57,6 +63,7 @@ final class RedisFailover {
   private long stepMs;
   private int lostElections;
   private long notBeforeMs;
+  private long needsCandidateUntilMs;
   private RedisInstance chosen;
   private boolean chosenHadData;
   private boolean isObeyed;
@@ -166,7 +173,9 @@ final class RedisFailover {
     if (step == Step.NONE
         && !context.isUnsaved
         && master.agreedDownMs >= 0
-        && context.nowMs >= notBeforeMs) {
+        && context.nowMs >= notBeforeMs
+        && (context.nowMs >= needsCandidateUntilMs
+            || RedisReplicaSelector.best(master, context, false).isPresent())) {
       isForced = false;
       begin();
     }
@@ -240,6 +249,8 @@ final class RedisFailover {
     if (best.isEmpty()) {
       abort("-failover-abort-no-good-slave");
       notBeforeMs = context.nowMs + AGAIN_MS;
+      needsCandidateUntilMs =
+          context.nowMs + NO_CANDIDATE_TIMEOUTS * context.ms(SentinelInterval.ELECTION_TIMEOUT);
       return;
     }
     chosen = best.get();

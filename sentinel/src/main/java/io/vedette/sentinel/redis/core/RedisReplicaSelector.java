@@ -94,6 +94,10 @@ final class RedisReplicaSelector {
       RedisInstance server, MonitoredMaster master, SentinelContext context) {
     long nowMs = context.nowMs;
     long masterDownMs = master.server.isDown() ? nowMs - master.server.downSinceMs() : 0;
+    if (master.hasRestarted()) {
+      // A master that loads its dataset is not down, but its replicas cannot connect.
+      masterDownMs = Math.max(masterDownMs, nowMs - master.trustedMs);
+    }
     return server.link.isOpen()
         && !server.isDown()
         && server.info.priority() != 0

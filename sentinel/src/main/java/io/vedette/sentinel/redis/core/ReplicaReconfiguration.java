@@ -37,6 +37,7 @@ final class ReplicaReconfiguration {
     boolean isInfoFresh =
         context.nowMs - successor.infoMs <= context.validMs(SentinelInterval.INFO_PERIOD);
     master.trusted = isInfoFresh ? successor.info : ReplicationStatus.unknown(true);
+    master.trustedMs = successor.infoMs;
     master.replicas.put(former.endpoint, former);
     master.agreedDownMs = -1;
     // What it was until now is held against it only if it stays so.
@@ -155,7 +156,8 @@ final class ReplicaReconfiguration {
     if (replica.astraySinceMs < 0) {
       replica.astraySinceMs = context.nowMs;
     }
-    boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed;
+    // A server first seen as a master may be a replica that another sentinel has just promoted.
+    boolean hasComeBack = replica.info.isMaster() && !replica.hasFollowed && replica.wasInSync;
     if (isMasterSane()
         && (hasComeBack && isAgreed()
             || context.nowMs - replica.astraySinceMs

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  */
 record ReplicationStatus(
     String runId,
+    long uptimeMs,
     boolean isMaster,
     Endpoint master,
     boolean linkUp,
@@ -37,6 +38,7 @@ record ReplicationStatus(
   static ReplicationStatus unknown(boolean isMaster) {
     return new ReplicationStatus(
         "",
+        0,
         isMaster,
         null,
         false,
@@ -77,6 +79,7 @@ record ReplicationStatus(
     boolean isMaster = !fields.getOrDefault("role", "master").equals("slave");
     return new ReplicationStatus(
         fields.getOrDefault("run_id", ""),
+        1000 * number(fields, "uptime_in_seconds", 0),
         isMaster,
         isMaster ? null : endpoint(fields.get("master_host"), fields.get("master_port")),
         fields.getOrDefault("master_link_status", "").equals("up"),

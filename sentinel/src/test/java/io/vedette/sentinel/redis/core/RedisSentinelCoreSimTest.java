@@ -3,6 +3,7 @@ package io.vedette.sentinel.redis.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.sentinel.redis.core.RedisSimulation.Disk;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -88,7 +89,9 @@ class RedisSentinelCoreSimTest {
     long begunMs = world.nowMs;
     world.runFor(3_000);
     while (world.nodes.values().stream().anyMatch(node -> node.pausedUntilMs > world.nowMs)) {
-      assertThat(world.nowMs - begunMs).as("seed %d: still paused", seed).isLessThan(30_000);
+      assertThat(world.nowMs - begunMs)
+          .as(() -> "seed " + seed + ": still paused" + world.history())
+          .isLessThan(30_000);
       world.runFor(1_000);
     }
     awaitSettled(world, seed, 60_000);
@@ -155,6 +158,95 @@ class RedisSentinelCoreSimTest {
   }
 
   @Test
+  void aSentinelWithoutACandidateLetsTheOthersLead() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.kill(6002);
+    breakReplica(world, 6001, Disk.AOF);
+    // The sentinel that stands first forgets that the replica was in sync.
+    world.sentinels.values().stream()
+        .min(Comparator.comparing(each -> each.id))
+        .orElseThrow()
+        .restart();
+    world.runFor(3_000);
+    world.kill(6000);
+    awaitSettled(world, FIRST_SEED, 15_000);
+    assertThat(world.history()).contains("-failover-abort-no-good-slave");
+    assertThat(world.promotions).containsExactly(6001);
+  }
+
+  @Test
+  void aReplicaThatReturnsAfterAnAbortedFailoverIsPromoted() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    List.of(6002, 6001, 6000).forEach(world::kill);
+    world.runFor(60_000);
+    world.revive(6001);
+    awaitSettled(world, FIRST_SEED, 6_000);
+    assertThat(world.promotions).containsExactly(6001);
+  }
+
+  @Test
+  void aRestartedSentinelDoesNotUndoAPromotionInProgress() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.nodes.get(6001).answer(List.of("SLAVEOF", "NO", "ONE"));
+    world.sentinels.get(26_000).restart();
+    world.runFor(5_000);
+    assertThat(world.nodes.get(6001).leader).isNull();
+    awaitSettled(world, FIRST_SEED, 10_000);
+  }
+
+  @Test
+  void keysThatADisconnectedReplicaFailedToDeleteAreNotLostData() {
+    for (int deleted : List.of(KEYS * 3 / 4, KEYS)) {
+      RedisSimulation world = ready(FIRST_SEED, 3);
+      world.nodes.get(6001).canSync = false;
+      world.nodes.get(6001).unlink();
+      world.nodes.get(6000).delete(deleted);
+      world.runFor(3_000);
+      restart(world, 6000, deleted == KEYS ? Disk.EMPTY : Disk.AOF, 0);
+      world.runFor(10_000);
+      assertThat(world.history()).contains("+reboot").doesNotContain("+sdown");
+    }
+  }
+
+  @Test
+  void aSentinelThatNoticesARestartLateLeavesTheMasterAlone() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.nodes.get(6001).canSync = false;
+    world.sentinels.values().forEach(each -> each.isCutOff = true);
+    restart(world, 6000, Disk.EMPTY, 0);
+    world.nodes.get(6000).write(10);
+    world.runFor(60_000);
+    // The replicas' reports arrive first, while the sentinels still consider the master down.
+    world.nodes.get(6000).pausedUntilMs = world.nowMs + 2_000;
+    world.sentinels.get(26_000).isCutOff = false;
+    world.runFor(20_000);
+    assertThat(world.history()).contains("+reboot").doesNotContain("+master-lost-data");
+  }
+
+  @Test
+  void anOldSnapshotThatLoadsSlowlyLosesNoData() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.nodes.get(6000).loadingUntilMs = world.nowMs + 60_000;
+    world.nodes.values().forEach(node -> node.canSync = false);
+    restart(world, 6000, Disk.OLD_SNAPSHOT, 0);
+    world.runFor(59_000);
+    assertThat(world.history()).doesNotContain("+sdown");
+    world.runFor(1_300);
+    world.nodes.values().forEach(node -> node.canSync = true);
+    assertNoDataLost(world, FIRST_SEED);
+  }
+
+  @Test
+  void aRefusedPauseIsReportedAndDoesNotPreventTheFailover() {
+    RedisSimulation world = ready(FIRST_SEED, 3);
+    world.nodes.get(6000).allowsPause = false;
+    restart(world, 6000, Disk.EMPTY, 0);
+    world.runFor(1_000);
+    assertThat(world.promotions).hasSize(1);
+    assertThat(world.history()).containsPattern("-master-pause-failed master .* NOPERM");
+  }
+
+  @Test
   void aReplicaOfAnotherHistoryIsNotPromoted() {
     RedisSimulation world = ready(FIRST_SEED, 3);
     RedisSimulation.Node foreign = breakReplica(world, 6001, Disk.EMPTY);
@@ -214,8 +306,7 @@ class RedisSentinelCoreSimTest {
   @Test
   void flushingTheMasterCausesNoFailoverAndPreventsNone() {
     RedisSimulation world = ready(FIRST_SEED, 3);
-    world.nodes.get(6000).keys = -1;
-    world.nodes.get(6000).write(1);
+    world.nodes.get(6000).delete(KEYS);
     assertThat(world.nodes.get(6001).keys).isZero();
     world.kill(6000);
     awaitSettled(world, FIRST_SEED, 500);
@@ -257,10 +348,15 @@ class RedisSentinelCoreSimTest {
     RedisSimulation world = ready(FIRST_SEED, 3);
     world.tellAll("simulate-failure crash-after-election");
     restart(world, 6000, Disk.EMPTY, 0);
-    world.runFor(2_000);
+    for (int ms = 0; ms < 2_000; ms++) {
+      world.runFor(1);
+      if (world.sentinels.values().stream().anyMatch(each -> each.isCutOff)) {
+        // Only the first leader dies. A sentinel that missed its vote request may follow at once.
+        world.sentinels.values().forEach(each -> each.watch.context.crashPoints.clear());
+      }
+    }
     assertThat(world.sentinels.values()).filteredOn(each -> each.isCutOff).hasSize(1);
     for (RedisSimulation.Process sentinel : world.sentinels.values()) {
-      sentinel.watch.context.crashPoints.clear();
       if (sentinel.isCutOff) {
         sentinel.isCutOff = false;
         sentinel.restart();

@@ -70,7 +70,13 @@ final class RedisSimulation {
     /** False for a replica whose {@code masterauth} is wrong. */
     boolean canSync = true;
 
+    /** False if the sentinels' ACL user may not run CLIENT PAUSE. */
+    boolean allowsPause = true;
+
     long pausedUntilMs;
+    long loadingUntilMs;
+    private long startedMs = nowMs;
+    private long unlinkedMs;
     private boolean isLinked;
     private boolean wasLinked;
 
@@ -95,7 +101,8 @@ final class RedisSimulation {
       if (!isAlive || !canSync || isLinked || resync != null || master == null) {
         return;
       }
-      if (!master.isAlive || master.leader != null || nowMs < master.pausedUntilMs) {
+      boolean isBusy = nowMs < Math.max(master.pausedUntilMs, master.loadingUntilMs);
+      if (!master.isAlive || master.leader != null || isBusy) {
         return;
       }
       if (replicationId.equals(master.replicationId)
@@ -127,7 +134,10 @@ final class RedisSimulation {
       wasLinked = true;
     }
 
-    private void unlink() {
+    void unlink() {
+      if (isLinked) {
+        unlinkedMs = nowMs;
+      }
       isLinked = false;
       resync = null;
     }
@@ -144,6 +154,12 @@ final class RedisSimulation {
       replicas().stream().filter(node -> node.isLinked).forEach(node -> node.copy(this));
     }
 
+    void delete(int count) {
+      keys -= count;
+      offset += count;
+      write(0);
+    }
+
     private void startNewHistory() {
       previousId = replicationId;
       secondOffset = offset + 1;
@@ -153,6 +169,7 @@ final class RedisSimulation {
     private void restart(Disk disk) {
       isAlive = true;
       runId = newId();
+      startedMs = nowMs;
       wasLinked = false;
       pausedUntilMs = 0;
       hasAof |= disk == Disk.AOF;
@@ -186,7 +203,7 @@ final class RedisSimulation {
 
     String answer(List<String> words) {
       return switch (words.getFirst()) {
-        case "PING" -> "+PONG\r\n";
+        case "PING" -> nowMs < loadingUntilMs ? "-LOADING\r\n" : "+PONG\r\n";
         case "INFO" -> bulk(info());
         case "PUBLISH" -> {
           for (Conversation each : List.copyOf(subscribers)) {
@@ -203,6 +220,9 @@ final class RedisSimulation {
         }
         case "CLIENT" -> {
           if (words.get(1).equals("PAUSE")) {
+            if (!allowsPause) {
+              yield "-NOPERM\r\n";
+            }
             pausedUntilMs = nowMs + Long.parseLong(words.get(2));
           } else if (words.getLast().equals("slave")) {
             replicas().forEach(Node::unlink);
@@ -218,6 +238,8 @@ final class RedisSimulation {
     private String info() {
       List<String> lines = new ArrayList<>();
       lines.add("run_id:" + runId);
+      lines.add("uptime_in_seconds:" + (nowMs - startedMs) / 1_000);
+      lines.add("loading:" + (nowMs < loadingUntilMs ? 1 : 0));
       lines.add("aof_enabled:" + (hasAof ? 1 : 0));
       if (leader == null) {
         lines.add("role:master");
@@ -230,7 +252,8 @@ final class RedisSimulation {
         lines.add("master_link_status:" + (isLinked ? "up" : "down"));
         lines.add("master_sync_in_progress:" + (resync == null ? 0 : 1));
         if (!isLinked) {
-          lines.add("master_link_down_since_seconds:" + (wasLinked ? 0 : -1));
+          long downSeconds = wasLinked ? (nowMs - unlinkedMs) / 1_000 : -1;
+          lines.add("master_link_down_since_seconds:" + downSeconds);
         }
         lines.add("slave_repl_offset:" + offset);
         lines.add("slave_priority:" + priority);
