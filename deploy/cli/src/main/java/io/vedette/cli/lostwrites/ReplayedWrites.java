@@ -26,6 +26,9 @@ final class ReplayedWrites {
         new ReplayedWrites(Path.of(file.path() + LostWritesHeader.PLAYED_SUFFIX));
     if (Files.exists(played.path)) {
       for (String line : Files.readAllLines(played.path)) {
+        if (line.isEmpty()) {
+          continue; // Padding from an interrupted SharedFile.write.
+        }
         if (!line.matches("\\d{1,9}-\\d{1,9}")) {
           throw new IOException("invalid line in " + played.path + ": " + line);
         }

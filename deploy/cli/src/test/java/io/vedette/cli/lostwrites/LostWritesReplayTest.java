@@ -93,6 +93,17 @@ class LostWritesReplayTest {
   }
 
   @Test
+  void paddingFromAnInterruptedSaveIsIgnored() throws IOException {
+    data.put("visits", "5");
+    lose("INCR", "visits");
+    replay(true);
+    Path replayed = directory.resolve("one.aof" + LostWritesHeader.PLAYED_SUFFIX);
+    Files.writeString(replayed, "\n\n", StandardOpenOption.APPEND);
+    replay(true);
+    assertThat(data).isEqualTo(Map.of("visits", "6"));
+  }
+
+  @Test
   void whatWouldHaveExpiredStaysAway() throws IOException {
     lose("HSET", "session", "user", "7");
     lose("PEXPIREAT", "session", "99999");

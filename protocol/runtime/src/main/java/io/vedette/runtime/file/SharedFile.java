@@ -118,7 +118,8 @@ public final class SharedFile {
 
   /**
    * Pads with blank lines, first to claim the space and then to cover the old tail. A full disk or
-   * a killed process therefore leaves the old or the new text.
+   * a killed process therefore leaves the old or the new text. Each step is synced before the next:
+   * NFS reports a full disk only then, and a new length must not become durable with the old text.
    */
   static void overwrite(Path target, byte[] text) throws IOException {
     try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {
@@ -126,8 +127,10 @@ public final class SharedFile {
       byte[] padded = new byte[Math.max(oldSize, text.length)];
       Arrays.fill(padded, (byte) '\n');
       writeFrom(oldSize, padded, channel);
+      channel.force(true);
       System.arraycopy(text, 0, padded, 0, text.length);
       writeFrom(0, padded, channel);
+      channel.force(true);
       channel.truncate(text.length);
       channel.force(true);
     }
