@@ -128,7 +128,7 @@ public final class SentinelSettings {
 
   /** Encrypts the process's connections as the directives say. */
   void configureTls() throws ConfigException {
-    Tls.ofProcess().configure(values, () -> Tls.Entry.PLAIN);
+    Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
   }
 
   /** Opens the HTTP port if there shall be one. */

@@ -21,6 +21,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.tls.Tls;
+import io.vedette.transport.tls.TlsDirectives;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class ProxyGuardian {
     ConfigSet values = ProxyDirectives.parse(arguments);
     PeerAuthentication peerAuthentication = ProxyDirectives.peerAuthentication(values);
     ProxyConfig config = ProxyDirectives.config(values, peerAuthentication);
-    Tls.ofProcess().configure(values, () -> Tls.Entry.PLAIN);
+    Tls.ofProcess().configure(values, () -> TlsDirectives.listedPortEntry(values));
     ProxyPort port = create(config, ProxyDirectives.shown(values));
     ProxyHttpRoutes web = new ProxyHttpRoutes(values, config, port);
     ControlTransport wire = join(config, port, peerAuthentication, web.users());

@@ -83,6 +83,14 @@ public final class TlsDirectives {
     return tlsPort != 0 && (plainPort == 0 || config.get(REPLICATION)) ? tlsPort : plainPort;
   }
 
+  /**
+   * What {@code port} accepts on a cluster's proxy or sentinel. The cluster lists one port per
+   * process, so that port also serves TLS clients once {@code tls-port} is set.
+   */
+  public static Tls.Entry listedPortEntry(ConfigSet config) {
+    return config.get(PORT) == 0 ? Tls.Entry.PLAIN : Tls.Entry.EITHER;
+  }
+
   /** These and the other directives of a process. */
   public static Directives with(Directive<?>... others) {
     return Directives.of(Stream.concat(all().stream(), Stream.of(others)).toList());
