@@ -33,6 +33,13 @@ final class Cutover {
   /** The longest time for which writers wait. The source ends the pause by itself. */
   static final int PAUSE_MS = 30_000;
 
+  private static final int SHORT_LAG_MS = 2_000;
+
+  /** Leaves half of the pause for the comparison. */
+  private static final int MAX_LAG_MS = PAUSE_MS / 2;
+
+  private static final int MAX_STALLED_MEASUREMENTS = 3;
+
   private static final String MIN_REPLICAS = "min-replicas-to-write";
   private static final String MAX_LAG = "min-replicas-max-lag";
 
@@ -109,18 +116,43 @@ final class Cutover {
   }
 
   /**
+   * Waits until the target's lag is short or no longer shrinks, so that writers wait little.
+   *
+   * @throws ClusterException if the remaining lag does not fit into the pause
+   */
+  static void awaitShortLag(LongSupplier measureLagMs) {
+    long lagMs = measureLagMs.getAsLong();
+    long lowestMs = lagMs;
+    for (int stalled = 0; lagMs > SHORT_LAG_MS && stalled < MAX_STALLED_MEASUREMENTS; ) {
+      lagMs = measureLagMs.getAsLong();
+      stalled = lagMs < lowestMs ? 0 : stalled + 1;
+      lowestMs = Math.min(lowestMs, lagMs);
+    }
+    if (lagMs > MAX_LAG_MS) {
+      throw new ClusterException(
+          "the target is "
+              + lagMs / 1000
+              + " s behind the source and does not catch up, so writes were not paused; switch"
+              + " when the load is lower");
+    }
+  }
+
+  /**
    * Performs the cutover.
    *
    * @param catchUp runs while writes are paused, and returns whether the target matches the source
+   * @param drain runs once the source rejects writes. It waits for those that the source accepted
+   *     because another client ended the pause early
    * @return whether the source now rejects writes; if not, it is unchanged
    */
-  boolean run(BooleanSupplier catchUp, Address target) {
+  boolean run(BooleanSupplier catchUp, Runnable drain, Address target) {
     try {
       pause();
       if (!catchUp.getAsBoolean()) {
         return false;
       }
       rejectWrites();
+      drain.run();
       complete(target);
       return true;
     } finally {

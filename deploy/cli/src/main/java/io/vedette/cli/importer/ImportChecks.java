@@ -65,7 +65,7 @@ final class ImportChecks {
 
   private static void checkDatabases(ImportContext context) {
     for (int database : context.source().databases()) {
-      if (context.target().ask(database, List.of(List.of("PING"))).getFirst()
+      if (context.target().ask(database, List.of(List.of("DBSIZE"))).getFirst()
               instanceof Reply.Failure(String message)
           && database > 0) {
         throw new ClusterException(

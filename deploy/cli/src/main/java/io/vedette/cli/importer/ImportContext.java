@@ -14,12 +14,13 @@ record ImportContext(
     ImportSource source,
     ReconnectingClient target,
     TargetLimits limits,
+    ImportConfirmation confirmation,
     ModuleData modules,
     ImportProgress progress,
     Consumer<String> log) {
 
   ParallelKeyWriter newWriter() {
-    return new ParallelKeyWriter(target.endpoint(), limits);
+    return new ParallelKeyWriter(target.endpoint(), limits, confirmation);
   }
 
   void report(String format, Object... arguments) {

@@ -44,11 +44,7 @@ final class ImportVerification {
                 master.client(), keys.getKey(), (long) (keys.getValue() * share), sample::look);
       }
     }
-    for (int i = 0; i < MAX_RECHECKS && !sampled(VerificationSample::unequal).isEmpty(); i++) {
-      PollSleep.ms(RECHECK_DELAY_MS);
-      awaitSync.run();
-      samples.forEach(VerificationSample::lookAgain);
-    }
+    recheck(awaitSync);
     if (reportDifferences(sampled(VerificationSample::different))) {
       return false;
     }
@@ -62,9 +58,19 @@ final class ImportVerification {
     return true;
   }
 
+  private void recheck(Runnable awaitSync) {
+    for (int i = 0; i < MAX_RECHECKS && !sampled(VerificationSample::unequal).isEmpty(); i++) {
+      PollSleep.ms(RECHECK_DELAY_MS);
+      awaitSync.run();
+      samples.forEach(VerificationSample::lookAgain);
+    }
+  }
+
   /** Returns whether the target matches while the source's writes are paused. */
   boolean verifyPaused() {
     samples.forEach(VerificationSample::lookAgain);
+    // A key can expire between the reads of the two sides.
+    recheck(() -> {});
     // Expired keys may count on one side only, so different counts just call for a new sample.
     return !reportDifferences(sampled(VerificationSample::unequal))
         && (haveSameKeyCount() || verify(() -> {}));

@@ -58,6 +58,7 @@ public final class Importer {
               source,
               target,
               TargetLimits.of(target),
+              new ImportConfirmation(log),
               ModuleData.of(source.masters().getFirst().client(), options.skipsModules()),
               new ImportProgress(source.keyCount()),
               log);
@@ -126,11 +127,19 @@ public final class Importer {
     replication.forbidResync();
     if (end == End.NEVER) {
       reportSkippedKeys();
+      replication.allowExpiryWhileInSync();
       follow(replication);
     }
     if (end == End.SWITCHED && matches) {
-      replication.awaitShortLag();
-      return cutOver(() -> replication.awaitSync(cutover::checkPause));
+      Cutover.awaitShortLag(replication::measureLagMs);
+      Runnable awaitSync = () -> replication.awaitSync(cutover::checkPause);
+      return cutOver(
+          () -> {
+            awaitSync.run();
+            // The paused source hides its expired keys, so the target must do the same.
+            replication.endExpiryPause();
+          },
+          awaitSync);
     }
     replication.stop();
     replication.checkFailure();
@@ -164,11 +173,13 @@ public final class Importer {
           "%,d keys copied after %.1f s",
           context.progress().copied(), context.progress().elapsedSeconds());
       boolean matches = scan.converge();
-      return end == End.SWITCHED ? cutOver(() -> scan.copyChanges(cutover::checkPause)) : matches;
+      return end == End.SWITCHED
+          ? cutOver(() -> scan.copyChanges(cutover::checkPause), () -> {})
+          : matches;
     }
   }
 
-  private boolean cutOver(Runnable catchUp) {
+  private boolean cutOver(Runnable catchUp, Runnable drain) {
     // The hook does nothing once the cutover has ended, so it can stay registered.
     Runtime.getRuntime()
         .addShutdownHook(Thread.ofPlatform().name("undo-cutover").unstarted(cutover::abort));
@@ -177,6 +188,7 @@ public final class Importer {
           catchUp.run();
           return verification.verifyPaused();
         },
+        drain,
         context.target().endpoint().address());
   }
 }

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 /** Iterates over all keys of a database with SCAN. */
 final class KeyScanner {
-  /** Few enough that their values fit into memory, many enough that the way there counts little. */
-  private static final String KEYS_AT_ONCE = "200";
+  /** Few enough for their values to fit into memory, and enough to amortize a round trip. */
+  static final int BATCH_KEYS = 200;
 
   private KeyScanner() {}
 
@@ -26,7 +26,10 @@ final class KeyScanner {
     String cursor = "0";
     do {
       Reply reply =
-          server.ask(database, List.of(List.of("SCAN", cursor, "COUNT", KEYS_AT_ONCE))).getFirst();
+          server
+              .ask(
+                  database, List.of(List.of("SCAN", cursor, "COUNT", Integer.toString(BATCH_KEYS))))
+              .getFirst();
       if (reply instanceof Reply.Failure(String message)) {
         throw new ClusterException("SCAN: " + message);
       }

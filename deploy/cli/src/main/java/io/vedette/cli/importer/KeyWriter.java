@@ -24,10 +24,10 @@ final class KeyWriter implements Closeable {
   private final TargetLimits limits;
   private final TargetPipeline pipeline;
 
-  KeyWriter(ImportEndpoint target, TargetLimits limits) {
+  KeyWriter(ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
     this.target = target;
     this.limits = limits;
-    this.pipeline = new TargetPipeline(target);
+    this.pipeline = new TargetPipeline(target, confirmation);
   }
 
   /** Returns whether a write that got this reply may succeed later. */
@@ -72,11 +72,11 @@ final class KeyWriter implements Closeable {
   void executeIdempotent(int database, byte[][] command) {
     String prefix = target + " rejected " + Latin1.text(command[0]) + ": ";
     RetryTimer retries = new RetryTimer();
-    for (boolean isRetry = false; ; isRetry = true) {
+    while (true) {
       Reply reply = execute(database, List.<byte[][]>of(command)).getFirst();
-      // An earlier attempt at FUNCTION DELETE may have succeeded.
+      // An earlier attempt, or another master of a Redis Cluster, may have deleted the library.
       if (!(reply instanceof Reply.Failure(String message))
-          || isRetry && message.contains("Library not found")) {
+          || message.contains("Library not found")) {
         return;
       }
       if (!isRetryable(reply)) {

@@ -154,6 +154,9 @@ final class MasterFeed implements Closeable {
       spool.end(e);
     } catch (ClusterException e) {
       spool.end(new IOException(e.getMessage(), e));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // Otherwise the import would wait for more data forever.
+      spool.end(new IOException("cannot receive data from " + master + ": " + e, e));
     } finally {
       ImportEndpoint.close(connection);
     }

@@ -44,9 +44,9 @@ final class ParallelKeyWriter implements AutoCloseable {
 
   private final List<Connection> connections;
 
-  ParallelKeyWriter(ImportEndpoint target, TargetLimits limits) {
+  ParallelKeyWriter(ImportEndpoint target, TargetLimits limits, ImportConfirmation confirmation) {
     connections =
-        Stream.generate(() -> new Connection(new KeyWriter(target, limits)))
+        Stream.generate(() -> new Connection(new KeyWriter(target, limits, confirmation)))
             .limit(CONNECTIONS)
             .toList();
   }

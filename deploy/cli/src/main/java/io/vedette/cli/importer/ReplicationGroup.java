@@ -1,6 +1,5 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +13,10 @@ final class ReplicationGroup implements AutoCloseable {
   private static final int REPORT_INTERVAL_MS = 2_000;
   private static final int HANDSHAKE_RETRY_MS = 2_000;
 
-  private static final int MAX_CUTOVER_LAG_MS = 2_000;
-  private static final int MAX_CATCH_UP_ATTEMPTS = 10;
-
   private final ImportContext context;
   private final List<ReplicationImport> imports = new ArrayList<>();
   private final ExpiryPause expiry;
-  private volatile boolean isLagging = true;
+  private volatile boolean mayExpire;
 
   private ReplicationGroup(ImportContext context) {
     this.context = context;
@@ -46,7 +42,7 @@ final class ReplicationGroup implements AutoCloseable {
       throw e;
     }
     if (!group.expiry.start(
-        () -> group.isLagging || group.imports.stream().anyMatch(ReplicationImport::isLagging))) {
+        () -> !group.mayExpire || group.imports.stream().anyMatch(ReplicationImport::isLagging))) {
       context.report(
           "warning: %s rejected CONFIG SET keep-expired-until; keys can expire there before a TTL"
               + " extension arrives from the source",
@@ -70,7 +66,6 @@ final class ReplicationGroup implements AutoCloseable {
       if (isCopying) {
         // The writes during a snapshot count too.
         ends = null;
-        isLagging = true;
       } else if (ends == null) {
         ends =
             context.source().masters().stream()
@@ -82,7 +77,6 @@ final class ReplicationGroup implements AutoCloseable {
         behindBytes += Math.max(0, ends.get(i) - reached.get(i));
       }
       if (!isCopying && behindBytes == 0) {
-        isLagging = false;
         return;
       }
       if (RetryTimer.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
@@ -102,22 +96,24 @@ final class ReplicationGroup implements AutoCloseable {
     awaitSync(() -> {});
   }
 
+  /** Returns how long the target takes to get the writes that the source has now. */
+  long measureLagMs() {
+    long startMs = RetryTimer.nowMs();
+    awaitSync();
+    return RetryTimer.nowMs() - startMs;
+  }
+
   /**
-   * Waits until the target lags so little that a write pause will be short.
-   *
-   * @throws ClusterException if the lag does not shrink that far
+   * Lets keys expire on the target whenever it does not lag, because clients may use it. Until this
+   * call, only the source expires keys: even a short lag can lose the value of a renewed key.
    */
-  void awaitShortLag() {
-    for (int i = 0; i < MAX_CATCH_UP_ATTEMPTS; i++) {
-      long startMs = RetryTimer.nowMs();
-      awaitSync();
-      if (RetryTimer.nowMs() - startMs <= MAX_CUTOVER_LAG_MS) {
-        return;
-      }
-    }
-    throw new ClusterException(
-        "the target does not keep up with the source's writes, so they were not paused; switch"
-            + " when the load is lower");
+  void allowExpiryWhileInSync() {
+    mayExpire = true;
+  }
+
+  /** Lets keys expire on the target, which has all writes of the source. */
+  void endExpiryPause() {
+    expiry.close();
   }
 
   /** Rules out a new snapshot, which deletes keys on the target, and waits for one in progress. */

@@ -42,7 +42,7 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
     this.feed = feed;
     this.context = context;
     this.writer = context.newWriter();
-    this.pipeline = new TargetPipeline(context.target().endpoint());
+    this.pipeline = new TargetPipeline(context.target().endpoint(), context.confirmation());
     this.thread =
         Thread.ofPlatform()
             .daemon()

@@ -86,7 +86,13 @@ public record SourceUrl(
   }
 
   private static String decoded(String text) {
-    // A plus sign is one, other than in forms.
-    return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    try {
+      // Unlike in a form, a plus sign in a URL is not a space.
+      return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException _) {
+      // The decoder's message quotes part of the password.
+      throw new ClusterException(
+          "invalid percent-encoding in a user name or password; write % as %25");
+    }
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A connection that sends batches of writes to the target. It never repeats a command. After a lost
@@ -40,14 +41,19 @@ final class TargetPipeline implements Closeable {
   private record Identity(String runId, Reply clientId) {}
 
   private final ImportEndpoint target;
+  private final ImportConfirmation confirmation;
+  private final ImportConfirmation.Monitor monitor;
   private volatile RespClient client;
   private volatile boolean isClosed;
   private Identity identity;
+  private boolean hasImportPolicy;
   private long lastReplyMs;
 
   /** Connects on first use. */
-  TargetPipeline(ImportEndpoint target) {
+  TargetPipeline(ImportEndpoint target, ImportConfirmation confirmation) {
     this.target = target;
+    this.confirmation = confirmation;
+    this.monitor = confirmation.new Monitor();
   }
 
   static byte[][] select(int database) {
@@ -80,6 +86,9 @@ final class TargetPipeline implements Closeable {
       replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
     }
     lastReplyMs = RetryTimer.nowMs();
+    if (hasImportPolicy) {
+      monitor.onReplies(replies, lastReplyMs);
+    }
     return replies;
   }
 
@@ -96,7 +105,7 @@ final class TargetPipeline implements Closeable {
 
   /** Pings an idle connection, which also keeps it alive, and replaces it if it is closed. */
   void checkConnection() {
-    if (client == null) {
+    if (client == null || hasImportPolicy && confirmation.hasFallenBack()) {
       reconnect(null);
     } else if (RetryTimer.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
       try {
@@ -130,7 +139,12 @@ final class TargetPipeline implements Closeable {
   }
 
   private void handshake() throws IOException {
-    Map<String, String> server = ReconnectingClient.infoFields(client.call("INFO", "server"));
+    Reply info = client.call("INFO", "server");
+    if (ReconnectingClient.isTemporaryError(info)) {
+      // Going on without the run ID would hide a restart.
+      throw new IOException(info.text());
+    }
+    Map<String, String> server = ReconnectingClient.infoFields(info);
     String runId = server.get("run_id");
     boolean isProxy = "proxy".equals(server.get("vedette_role"));
     boolean isComparable = !isProxy && identity != null && identity.runId != null && runId != null;
@@ -138,16 +152,15 @@ final class TargetPipeline implements Closeable {
       throw new ClusterException(
           target + " has restarted and may have lost imported data; restart the import");
     }
-    if (isProxy && !hasConfirmPolicy()) {
-      // Otherwise a failover of the target could lose writes that it has acknowledged.
-      client.call("CLIENT", "CONFIRM", "majority");
-    }
+    hasImportPolicy = isProxy && requestConfirmation();
     identity = new Identity(runId, client.call("CLIENT", "ID"));
   }
 
-  private boolean hasConfirmPolicy() throws IOException {
-    Reply policy = client.call("CONFIG", "GET", "confirm-writes").fields().get("confirm-writes");
-    return policy != null && policy.text().startsWith("majority");
+  /** Returns whether the connection now has a stricter policy than the target's. */
+  private boolean requestConfirmation() throws IOException {
+    Reply current = client.call("CONFIG", "GET", "confirm-writes").fields().get("confirm-writes");
+    Optional<String> policy = confirmation.policy(current == null ? "no" : current.text());
+    return policy.isPresent() && client.call("CLIENT", "CONFIRM", policy.get()).is("OK");
   }
 
   /** Kills an earlier connection, and waits until none of its commands can run any more. */

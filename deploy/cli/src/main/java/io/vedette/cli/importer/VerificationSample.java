@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Gatherers;
 
 /**
  * Compares a sample of keys from one source database with the target during a replication import.
@@ -37,11 +38,9 @@ final class VerificationSample {
     equal.forEach(unequal::remove);
   }
 
-  /** Compares those again that differed: they may just have been written. */
+  /** Compares the keys that differed again, because a write may have been in flight. */
   void lookAgain() {
-    if (!unequal.isEmpty()) {
-      look(unequal());
-    }
+    unequal().stream().gather(Gatherers.windowFixed(KeyScanner.BATCH_KEYS)).forEach(this::look);
   }
 
   /** Keys that were never found equal. */

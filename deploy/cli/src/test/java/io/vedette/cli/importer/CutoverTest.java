@@ -76,7 +76,7 @@ class CutoverTest {
 
   @Test
   void aCompleteCutoverSurvivesTheShutdownHook() {
-    assertThat(cutover.run(() -> first.isPaused && second.isPaused, TARGET)).isTrue();
+    assertThat(cutover.run(() -> first.isPaused && second.isPaused, () -> {}, TARGET)).isTrue();
     cutover.abort();
     assertThat(second.settings)
         .isEqualTo(Map.of("min-replicas-to-write", "1000000", "min-replicas-max-lag", "10"));
@@ -98,15 +98,42 @@ class CutoverTest {
   }
 
   @Test
+  void aFailureToDrainTheLastWritesIsUndone() {
+    Runnable drain =
+        () -> {
+          assertThat(second.settings).containsEntry("min-replicas-to-write", "1000000");
+          throw new ClusterException("connection failed");
+        };
+    assertThatThrownBy(() -> cutover.run(() -> true, drain, TARGET))
+        .hasMessage("connection failed");
+    assertSourceUnchanged();
+  }
+
+  @Test
+  void aLagIsAwaitedForAsLongAsItShrinks() {
+    long[] lagMs = {600_000};
+    Cutover.awaitShortLag(() -> lagMs[0] = lagMs[0] * 9 / 10);
+    assertThat(lagMs[0]).isBetween(1_800L, 2_000L);
+  }
+
+  @Test
+  void aSteadyLagIsRefusedOnlyIfItDoesNotFitIntoThePause() {
+    Cutover.awaitShortLag(() -> 5_000);
+    assertThatThrownBy(() -> Cutover.awaitShortLag(() -> 20_000))
+        .hasMessageContaining("20 s behind");
+  }
+
+  @Test
   void aMismatchIsUndone() {
-    assertThat(cutover.run(() -> false, TARGET)).isFalse();
+    assertThat(cutover.run(() -> false, () -> {}, TARGET)).isFalse();
     assertSourceUnchanged();
   }
 
   @Test
   void aPauseThatTimesOutAtTheLastStepIsUndone() {
     second.afterCommand = text -> nowMs += text.endsWith("1000000") ? Cutover.PAUSE_MS : 0;
-    assertThatThrownBy(() -> cutover.run(() -> true, TARGET)).hasMessageContaining("write pause");
+    assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
+        .hasMessageContaining("write pause");
     assertSourceUnchanged();
   }
 
@@ -118,14 +145,16 @@ class CutoverTest {
             throw new ClusterException("connection failed");
           }
         };
-    assertThatThrownBy(() -> cutover.run(() -> true, TARGET)).hasMessage("connection failed");
+    assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
+        .hasMessage("connection failed");
     assertSourceUnchanged();
   }
 
   @Test
   void aSourceThatHasFailedOverIsNotSwitched() {
     second.role = "slave";
-    assertThatThrownBy(() -> cutover.run(() -> true, TARGET)).hasMessageContaining("replica");
+    assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
+        .hasMessageContaining("replica");
     assertSourceUnchanged();
   }
 
@@ -136,7 +165,8 @@ class CutoverTest {
           cutover.abort();
           return true;
         };
-    assertThatThrownBy(() -> cutover.run(interrupted, TARGET)).hasMessageContaining("interrupted");
+    assertThatThrownBy(() -> cutover.run(interrupted, () -> {}, TARGET))
+        .hasMessageContaining("interrupted");
     assertSourceUnchanged();
   }
 
@@ -144,7 +174,8 @@ class CutoverTest {
   void aFailedUndoIsReportedAndTheOtherMastersAreRestored() {
     second.role = "slave";
     second.afterCommand = text -> first.denied = text.startsWith("INFO") ? "CONFIG" : first.denied;
-    assertThatThrownBy(() -> cutover.run(() -> true, TARGET)).isInstanceOf(ClusterException.class);
+    assertThatThrownBy(() -> cutover.run(() -> true, () -> {}, TARGET))
+        .isInstanceOf(ClusterException.class);
     assertThat(second.settings).isEqualTo(FakeMaster.ORIGINAL);
     assertThat(log.getLast())
         .contains("may still reject writes", "min-replicas-to-write 2 on 127.0.0.1:1");

@@ -40,6 +40,14 @@ class SourceUrlTest {
                 Optional.of("mymaster")));
   }
 
+  @Test
+  void aMalformedPasswordIsNotQuoted() {
+    assertThatThrownBy(() -> SourceUrl.parse("redis://:100%secret@db1"))
+        .isInstanceOf(ClusterException.class)
+        .hasMessage("invalid percent-encoding in a user name or password; write % as %25")
+        .hasNoCause();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

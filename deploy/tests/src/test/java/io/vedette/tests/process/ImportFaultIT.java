@@ -11,14 +11,39 @@ import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Imports from a real Redis over connections that fail, and with values that need a detour. */
 class ImportFaultIT {
   private static final int KEYS = 8;
+
+  /** Shared by the tests, because starting it takes longer than most imports. */
+  private static TestServer server;
+
+  @BeforeAll
+  static void startServer() {
+    server = TestServer.startIn(TestDirectory.of("import-faults"), "--proto-max-bulk-len", "1mb");
+  }
+
+  @BeforeEach
+  void emptyServer() throws IOException {
+    try (RespClient client = server.connect()) {
+      client.require("FLUSHALL");
+    }
+  }
+
+  @AfterAll
+  static void stopServer() {
+    server.close();
+  }
 
   private static RealRedis startSource(String name) {
     return RealRedis.start(name, "--repl-diskless-sync-delay", "0", "--repl-backlog-size", "64mb");
@@ -113,15 +138,14 @@ class ImportFaultIT {
 
   @Test
   void replicationToAServerSurvivesCuts() throws Exception {
-    try (TestServer server = TestServer.start("import-cut-server");
-        RespClient target = server.connect()) {
+    try (RespClient target = server.connect()) {
       replicateWithCuts("import-cut-server-source", server.address(), target);
     }
   }
 
   @Test
   void replicationToAProxySurvivesCuts() throws Exception {
-    try (TestDeployment cluster = TestDeployment.startSmall("import-cut-proxy", 3);
+    try (TestDeployment cluster = TestDeployment.startSmall("import-cut-proxy", 2);
         RespClient target = cluster.connect()) {
       replicateWithCuts("import-cut-proxy-source", cluster.proxy(), target);
     }
@@ -130,7 +154,6 @@ class ImportFaultIT {
   @Test
   void scanningSurvivesCutsAndAnInfoWithoutKeyspace() throws Exception {
     try (RealRedis redis = startSource("import-cut-scan-source");
-        TestServer server = TestServer.start("import-cut-scan");
         FaultyRelay from = new FaultyRelay(redis.address());
         FaultyRelay to = new FaultyRelay(server.address());
         RespClient target = server.connect()) {
@@ -140,10 +163,38 @@ class ImportFaultIT {
     }
   }
 
+  /** A renewal may be on its way even if the target is in sync, so only the source expires keys. */
+  @Test
+  void nothingExpiresOnTheTargetUntilTheImportEnds() throws Exception {
+    AtomicBoolean isComparing = new AtomicBoolean();
+    AtomicBoolean mayCompare = new AtomicBoolean();
+    try (RealRedis redis = startSource("import-expiry-source");
+        FaultyRelay to = new FaultyRelay(server.address());
+        RespClient source = redis.connect();
+        RespClient target = server.connect()) {
+      source.require("SET", "key", "value");
+      to.holdUntil("MGET", () -> isComparing.getAndSet(true) && mayCompare.get());
+      CompletableFuture<String> done =
+          CompletableFuture.supplyAsync(
+              () -> requireImport(redis.address(), to.address(), "--switch", "--replace"),
+              Thread::startVirtualThread);
+      try {
+        await().atMost(WAIT_TIMEOUT).untilTrue(isComparing);
+        target.require("SET", "expired", "value", "PXAT", "1");
+        await()
+            .during(Duration.ofMillis(300))
+            .until(() -> target.call("GET", "expired").is("value"));
+      } finally {
+        mayCompare.set(true);
+        done.join();
+      }
+      assertThat(target.call("EXISTS", "expired").text()).isEqualTo("0");
+    }
+  }
+
   @Test
   void valuesAboveTheTargetsLimitAreWrittenInPieces() throws Exception {
     try (RealRedis redis = startSource("import-large-source");
-        TestServer server = TestServer.start("import-large", "--proto-max-bulk-len", "1mb");
         FaultyRelay to = new FaultyRelay(server.address());
         RespClient source = redis.connect();
         RespClient target = server.connect()) {
