@@ -56,7 +56,7 @@ class BackupTest {
   private static byte[] answer(String header, byte[] payload, String end) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes(
-        bytes("+OK\r\n+OK\r\n-ERR unknown\r\n\n+FULLRESYNC " + ID + " 77\r\n\n\n" + header));
+        bytes("+OK\r\n+OK\r\n+OK\r\n-ERR unknown\r\n\n+FULLRESYNC " + ID + " 77\r\n\n\n" + header));
     out.writeBytes(bytes("\r\n"));
     out.writeBytes(payload);
     out.writeBytes(bytes(end));
