@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.script;
 
+import io.vedette.lua.runtime.LuaString;
+import io.vedette.lua.runtime.LuaTable;
 import io.vedette.node.engine.CopyState;
 import io.vedette.node.subsystem.transaction.KeyQuery;
 import io.vedette.node.subsystem.transaction.SpeculativeExecution;
@@ -8,6 +10,9 @@ import io.vedette.protocol.command.KeyPosition;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.Slots;
+import io.vedette.store.command.CommandError;
+import io.vedette.store.command.ScanOptions;
+import io.vedette.store.keyspace.KeyCursor;
 import java.util.Locale;
 
 /**
@@ -26,6 +31,9 @@ final class AllKeysRule {
   private final SpeculativeExecution speculation;
   private boolean hasStartedScan;
 
+  /** Whether the latest SCAN covers the keys of other shards. */
+  private boolean scansAllShards;
+
   AllKeysRule(CopyState copy, SpeculativeExecution speculation) {
     this.copy = copy;
     this.speculation = speculation;
@@ -33,6 +41,7 @@ final class AllKeysRule {
 
   void onScriptStarted() {
     hasStartedScan = false;
+    scansAllShards = false;
   }
 
   /** Dooms the run unless the first command of the batch can give the result of one server. */
@@ -63,22 +72,44 @@ final class AllKeysRule {
     for (int i = 2; i + 1 < words.argumentCount(0); i += 2) {
       pattern = KeyPosition.isWord(words, 0, i, "MATCH") ? argument(words, i + 1) : pattern;
     }
-    if (matchesOwnKeysOnly(pattern)) {
-      return;
-    }
-    hasStartedScan |= argument(words, 1).equals("0");
-    if (hasStartedScan) {
-      speculation.require(new KeyQuery(database, pattern));
-    } else {
+    String cursor = argument(words, 1);
+    scansAllShards = !matchesOwnKeysOnly(pattern);
+    hasStartedScan |= scansAllShards && cursor.equals("0");
+    if (!hasStartedScan && (scansAllShards || isMarked(cursor))) {
       speculation.fail(FOREIGN_CURSOR);
+    } else if (scansAllShards) {
+      speculation.require(new KeyQuery(database, pattern));
     }
   }
 
-  /** Returns a command's reply, with the keys of the other shards added to that of DBSIZE. */
+  private static boolean isMarked(String cursor) {
+    try {
+      return KeyCursor.isMarked(ScanOptions.cursor(cursor));
+    } catch (CommandError _) {
+      // SCAN itself reports an invalid cursor.
+      return false;
+    }
+  }
+
+  /**
+   * Returns a command's reply. DBSIZE gets the keys of the other shards added. The cursor of a SCAN
+   * over all shards gets marked, so that the owner of a pattern's hash tag does not resume from it.
+   */
   Object complete(CommandSpec spec, int database, Object reply) {
-    return speculation.hasAllShards() && spec.name().equals("dbsize") && reply instanceof Double own
-        ? (Object) (own + speculation.uncountedKeys(database))
-        : reply;
+    if (!speculation.hasAllShards()) {
+      return reply;
+    }
+    if (spec.name().equals("dbsize") && reply instanceof Double own) {
+      return own + speculation.uncountedKeys(database);
+    }
+    if (spec.name().equals("scan")
+        && scansAllShards
+        && reply instanceof LuaTable page
+        && page.get(1) instanceof LuaString cursor) {
+      long marked = KeyCursor.marked(Long.parseLong(cursor.toString()));
+      page.set(1, LuaString.of(Long.toString(marked)));
+    }
+    return reply;
   }
 
   private static String argument(CommandBatch words, int index) {

@@ -97,6 +97,11 @@ final class EffectRouter implements ShippedKeys {
   }
 
   @Override
+  public boolean isAnswered(KeyQuery query) {
+    return flushed.get(query.database()) || steps.queries().contains(query);
+  }
+
+  @Override
   public long uncountedKeys(int database) {
     Keyspace keyspace = context.copy.keyspace();
     // DBSIZE leaves out the keys of migrating slots, even if they were shipped here.

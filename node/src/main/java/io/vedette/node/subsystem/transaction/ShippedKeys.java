@@ -19,6 +19,9 @@ interface ShippedKeys {
   /** Returns the queries that all other shards have answered. If there are any, all are locked. */
   Set<KeyQuery> queries();
 
+  /** Whether all other shards have answered the query, or the run has flushed its database. */
+  boolean isAnswered(KeyQuery query);
+
   /** Returns how many keys of a counted database the local {@code DBSIZE} does not include. */
   long uncountedKeys(int database);
 

@@ -44,7 +44,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
    * How a run ended. Unless it is complete, it had no effect.
    *
    * @param missing the keys to retry with
-   * @param query the query to retry with; null if there is none
+   * @param query the query to retry with; null if there is none or if keys are missing
    * @param error why a retry is useless; null if it is not
    */
   public record Result(List<DatabaseKey> missing, KeyQuery query, String error) {
@@ -164,9 +164,9 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     return true;
   }
 
-  /** Ends the run at the current command, unless the other shards have answered the query. */
+  /** Ends the run at the current command, unless the answer to the query is known. */
   public void require(KeyQuery query) {
-    if (shipped == null || !shipped.queries().contains(query)) {
+    if (shipped == null || !shipped.isAnswered(query)) {
       missingQuery = query;
     }
   }
@@ -260,7 +260,11 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
     }
     Result result = Result.COMPLETE;
     if (isDoomed()) {
-      result = new Result(List.copyOf(missing), missingQuery, missing.isEmpty() ? error : null);
+      // A run that lacked a key may have reached its query or error only for that reason.
+      result =
+          missing.isEmpty()
+              ? new Result(List.of(), missingQuery, error)
+              : new Result(List.copyOf(missing), null, null);
       rollBack(start);
       messages.drop();
       expired.forEach(each -> each.toSubscribers().run());

@@ -32,6 +32,7 @@ import java.util.Set;
  * <pre>
  * NEW --Start--> LOCKING --all locks held--> EXECUTING --complete--> COMMITTING
  * EXECUTING --keys or a query are missing--> LOCKING
+ * LOCKING --prefetched values are too large--> NEW
  * COMMITTING --Durable--> COLLECTING --all participants have replied--> DONE
  * LOCKING, EXECUTING --refusal, timeout, handover--> DONE        aborted: no effect anywhere
  * COMMITTING, COLLECTING --timeout, demotion--> DONE             the client gets UNKNOWN
@@ -100,6 +101,11 @@ final class TransactionCoordinator {
   private final Set<DatabaseKey> undeclared = new LinkedHashSet<>();
   private final List<String> writtenShards = new ArrayList<>();
 
+  /**
+   * Listed keys whose values are shipped in case a script needs them. They count toward no limit.
+   */
+  private final Set<DatabaseKey> prefetched = new LinkedHashSet<>();
+
   /** The participants whose reply is outstanding. */
   private final Set<String> awaited = new LinkedHashSet<>();
 
@@ -110,6 +116,7 @@ final class TransactionCoordinator {
   private LocalExecution execution;
   private CommitRecord.Current record;
   private int rounds;
+  private boolean mayPrefetch = true;
   private long deadlineMs;
 
   TransactionCoordinator(RunningTransactions coordinator, ClientCall call, TransactionSteps steps) {
@@ -141,9 +148,14 @@ final class TransactionCoordinator {
     }
   }
 
-  /** Scripts often only read, so they get a second attempt as a read if writes are refused. */
   private void onRefused(String error) {
-    if (steps.isWriteOnlyByScripts() && TransactionErrors.mayAdmitRead(error)) {
+    if (!prefetched.isEmpty() && error.equals(TransactionErrors.TOO_LARGE)) {
+      prefetched.clear();
+      mayPrefetch = false;
+      state = State.NEW;
+      on(new Event.Start());
+    } else if (steps.isWriteOnlyByScripts() && TransactionErrors.mayAdmitRead(error)) {
+      // Scripts often only read, so they get a second attempt as a read if writes are refused.
       locks.releaseExcept(List.of());
       state = State.DONE;
       coordinator.unregister(id);
@@ -176,7 +188,9 @@ final class TransactionCoordinator {
   }
 
   private void beginRound() {
-    plan = new TransactionPlan(steps, context.shard(), undeclared, call.request().watchedKeys());
+    List<DatabaseKey> keys = new ArrayList<>(undeclared);
+    keys.addAll(prefetched);
+    plan = new TransactionPlan(steps, context.shard(), keys, call.request().watchedKeys());
     checkAdmission();
     // A shard that gave a watched key away has broken the watch, but may not be asked any more.
     if (plan.watchedShardCount() != call.request().watchConnections()) {
@@ -321,9 +335,10 @@ final class TransactionCoordinator {
     boolean hasNewKeys = undeclared.addAll(missing);
     // A script that reads one listed key probably reads all, and may fail at each placeholder.
     Set<DatabaseKey> listed = locks.remote().listedOnly();
-    if (undeclared.size() + listed.size() <= MAX_UNDECLARED_KEYS
+    if (mayPrefetch
+        && undeclared.size() + prefetched.size() + listed.size() <= MAX_UNDECLARED_KEYS
         && !Collections.disjoint(listed, missing)) {
-      undeclared.addAll(listed);
+      prefetched.addAll(listed);
     }
     if (!hasNewKeys && !hasNewQuery) {
       fail(TransactionErrors.retry("slots are moving"));

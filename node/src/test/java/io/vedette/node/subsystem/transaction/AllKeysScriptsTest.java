@@ -58,6 +58,78 @@ class AllKeysScriptsTest {
   }
 
   @Test
+  void prefetchedValuesDoNotCountTowardTheSizeLimit() {
+    fill(2, "{a}", 1);
+    byte[] value = new byte[1 << 20];
+    new Random(1).nextBytes(value);
+    Database database = rig.shards.get(2).keyspace.database(0);
+    for (int i = 0; i <= TransactionErrors.MAX_SHIPPED_BYTES / value.length; i++) {
+      byte[] key = RespArrayBuilder.bytes("{a}large" + i);
+      database.putString(key, 0, key.length, value, 0, value.length, Database.NO_EXPIRY);
+    }
+
+    assertThat(rig.call(client, eval("redis.call('keys','*') return redis.call('incr','{a}0')")))
+        .isEqualTo(":2");
+    rig.awaitRest();
+  }
+
+  @Test
+  void prefetchedValuesDoNotCountTowardTheKeyLimit() {
+    fill(2, "{a}", 9_990);
+    fill(1, "{c}", 20);
+    String script =
+        "redis.call('keys','{a}*') local n=redis.call('get','{a}0') assert(n=='1')"
+            + " for i=0,19 do n=n+redis.call('exists','{c}'..i) end return n";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo(":21");
+  }
+
+  @Test
+  void aPatternBuiltFromAMissingValueIsNotListed() {
+    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
+    rig.call(client, "MSET a c c {b}: {b}:1 x");
+    String script =
+        "local prefix=redis.call('get',redis.call('get','a') or 'b') or ''"
+            + " return redis.call('keys',prefix..'*')";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo("*1|$5|{b}:1");
+  }
+
+  @Test
+  void aFlushedDatabaseNeedsNoListing() {
+    fill(2, "{a}", KeyListing.MAX_KEYS + 1);
+    String script =
+        "redis.call('flushdb') redis.call('set','a',1)"
+            + " return {redis.call('keys','*'),redis.call('scan',0,'match','a*')[2]}";
+
+    assertThat(rig.call(client, eval(script))).isEqualTo("*2|*1|$1|a|*1|$1|a");
+  }
+
+  @Test
+  void aTaggedScanResumesOnlyFromACursorOfItsOwnShard() {
+    fill(2, "{a}", 100);
+    String scan = "EVAL return(redis.call('scan',ARGV[1],'match','{a}*')[1]) 1 ";
+    String own = rig.call(client, scan + "a 0").split("\\|")[1];
+    String foreign = rig.call(client, scan + "b 0").split("\\|")[1];
+
+    assertThat(own).isNotEqualTo("0");
+    assertThat(rig.call(client, scan + "a " + own)).startsWith("$");
+    assertThat(rig.call(client, scan + "a " + foreign)).contains("must start at cursor 0");
+    assertThat(rig.call(client, scan + "a x")).startsWith("-ERR invalid cursor");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"s[1]", "tonumber(s[1])", "tostring(tonumber(s[1]))"})
+  void aScanOfAllShardsReturnsEachKeyOnce(String cursor) {
+    fill(2, "{a}", 3_000);
+    String script =
+        "local s,n={'0'},0 repeat s=redis.call('scan',%s,'count',100) n=n+#s[2] until s[1]=='0'"
+            + " return n";
+
+    assertThat(rig.call(client, eval(script.formatted(cursor)))).isEqualTo(":3000");
+  }
+
+  @Test
   void tooManyMatchesAreRefusedButCanBeCountedAndFlushed() {
     fill(2, "{a}", KeyListing.MAX_KEYS + 1);
 

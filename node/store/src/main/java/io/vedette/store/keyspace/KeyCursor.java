@@ -20,6 +20,9 @@ package io.vedette.store.keyspace;
  *
  * <p>Only proxies use the noted format. They remove the note before they send the cursor to a
  * shard.
+ *
+ * <p>A script that scans the keys of all shards gets marked cursors: the wide format with one more
+ * bit, which a scan ignores. They have 14 digits, which Lua still prints in full.
  */
 public final class KeyCursor {
   static final int HOME_BITS = 9;
@@ -44,7 +47,20 @@ public final class KeyCursor {
 
   private static final int HOME_MASK = (1 << HOME_BITS) - 1;
 
+  /** Above the longest compact cursor. */
+  private static final long MARK = 1L << 1 + PREFIX_BITS + DEPTH_BITS + HOME_BITS;
+
   private KeyCursor() {}
+
+  /** Returns the marked form of a cursor. The cursor 0, which ends a scan, stays 0. */
+  public static long marked(long cursor) {
+    return cursor == 0 ? 0 : wide(cursor) | MARK;
+  }
+
+  /** Whether a cursor is in the marked form. */
+  public static boolean isMarked(long cursor) {
+    return (cursor & MARK) != 0;
+  }
 
   /** The form to give out of a cursor in any form. */
   public static long compact(long cursor) {
