@@ -9,6 +9,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.MigratingKeys;
+import io.vedette.store.keyspace.StringValue;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,16 +61,16 @@ class AllKeysScriptsTest {
   @Test
   void prefetchedValuesDoNotCountTowardTheSizeLimit() {
     fill(2, "{a}", 1);
-    byte[] value = new byte[1 << 20];
-    new Random(1).nextBytes(value);
     Database database = rig.shards.get(2).keyspace.database(0);
-    for (int i = 0; i <= TransactionErrors.MAX_SHIPPED_BYTES / value.length; i++) {
+    // The keys share one value of 1 MiB, which keeps the test fast.
+    StringValue value = new StringValue(new byte[1 << 20], 1 << 20);
+    for (int i = 0; i < 1_000; i++) {
       byte[] key = RespArrayBuilder.bytes("{a}large" + i);
-      database.putString(key, 0, key.length, value, 0, value.length, Database.NO_EXPIRY);
+      database.putValue(key, 0, key.length, value, Database.NO_EXPIRY);
     }
 
-    assertThat(rig.call(client, eval("redis.call('keys','*') return redis.call('incr','{a}0')")))
-        .isEqualTo(":2");
+    assertThat(rig.call(client, eval("redis.call('keys','*') return redis.call('get','{a}0')")))
+        .isEqualTo("$1|1");
     rig.awaitRest();
   }
 
