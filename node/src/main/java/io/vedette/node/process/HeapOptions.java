@@ -30,10 +30,12 @@ public final class HeapOptions {
     long maxMemoryBytes = maxMemoryBytes(List.of(args).subList(1, args.length), System.in);
     long capacityBytes = HeapCapacity.within(limitBytes).dataBytes();
     if (limitBytes > 0 && maxMemoryBytes > capacityBytes) {
-      System.err.printf(
-          "vedette: the memory limit of %d MB leaves room for only %d MB of data;"
-              + " raise the limit or lower maxmemory%n",
-          limitBytes / MIB, capacityBytes / MIB);
+      System.err.println(
+          "vedette: the memory limit of "
+              + limitBytes / MIB
+              + " MB leaves room for only "
+              + capacityBytes / MIB
+              + " MB of data; raise the limit or lower maxmemory");
     }
     System.out.println(String.join(" ", options(limitBytes, maxMemoryBytes)));
   }

@@ -104,7 +104,7 @@ class BackupTest {
           answer("$1000", Arrays.copyOf(rdb(), 15), ""),
           answer("$EOF:" + MARK, rdb(), "x".repeat(40)),
           answer("-ERR no", new byte[0], ""),
-          bytes("+OK\r\n+OK\r\n+OK\r\n-LOADING the dataset\r\n"),
+          bytes("+OK\r\n+OK\r\n+OK\r\n+OK\r\n-LOADING the dataset\r\n"),
           bytes("+OK\r\n+OK\r\n")
         }) {
       assertThatThrownBy(() -> backUp(answer))
